@@ -47,11 +47,11 @@ controller/handover/Patience:
     becomes: "if (justMoved || enough) {"
 controller/handover/Drift:
   - name: leaves an address where somebody else has put it
-    was: "if (told.isEmpty()) {\n      return Optional.empty();"
+    was: "if (events.isEmpty()) {\n      return Optional.empty();"
     becomes: "if (true) {\n      return Optional.empty();"
-controller/handover/Choice:
+controller/handover/PlacementDecision:
   - name: takes a part of a group for the whole
-    was: "return stopped.isEmpty();"
+    was: "return inactive.isEmpty();"
     becomes: "return true;"
 controller/handover/Beginning:
   - name: the epoch does not grow
@@ -64,7 +64,7 @@ controller/handover/Beginning:
     was: "recent.add(s.now());"
     becomes: ""
   - name: forgets an outstanding call when a new handover begins
-    was: "s.assignment().lateUntil(),"
+    was: "s.assignment().callsMayLandUntil(),"
     becomes: "null,"
   - name: asks no living owner to stop
     was: "return !s.isGone(from) || s.cluster().fence() == Fencing.STOP;"
@@ -89,7 +89,7 @@ controller/handover/Word:
   - name: takes stopping for stopped
     was: "case STANDBY, FAILED -> true;\n              case STARTING, ACTIVE, STOPPING, STOP_FAILED, UNMANAGED -> false;"
     becomes: "case STANDBY, FAILED, STOPPING -> true;\n              case STARTING, ACTIVE, STOP_FAILED, UNMANAGED -> false;"
-controller/handover/Situation:
+controller/handover/HandoverContext:
   - name: takes a node's word for stopped that is older than its orders
     was: "|| beat(node).filter(this::hasItsOrders).isPresent());"
     becomes: "|| beat(node).isPresent());"
@@ -110,7 +110,7 @@ controller/decision/FirstStart:
   - name: does not wait for a node that cannot be read
     was: "case Verdict.NeverHeard _, Verdict.Unreadable _ -> true;"
     becomes: "case Verdict.Unreadable _ -> false;\n      case Verdict.NeverHeard _ -> true;"
-controller/liveness/LateBeats:
+controller/liveness/StaleBeats:
   - name: takes a beat of a boot that has ended for a newer one
     was: "record.node(node).endedBoots().contains(heard.beat().boot())"
     becomes: "record.node(node).endedBoots().size() > 9"
@@ -122,11 +122,11 @@ controller/liveness/LateBeats:
     becomes: ";"
 controller/liveness/Liveness:
   - name: never hears a boot again that seemed to have ended
-    was: "LateBeats.goesOn(before, nonsense.late())"
+    was: "StaleBeats.goesOn(before, malformed.late())"
     becomes: "false"
   - name: a reporter's word alone makes a node silent
-    was: "testimony.isPresent() && looksOld"
-    becomes: "testimony.isPresent()"
+    was: "peerReport.isPresent() && looksOld"
+    becomes: "peerReport.isPresent()"
   - name: takes a report about an older beat for one about this
     was: "&& missed.sequence() == accused.sequence();"
     becomes: ";"
@@ -134,10 +134,10 @@ controller/liveness/Liveness:
     was: "&& evidence.sinceFirstLook().compareTo(apart) >= 0;"
     becomes: ";"
   - name: two looks a beat apart are enough where no watcher has measured anything
-    was: "testimony.isPresent() ? spec.interval() : provenWithin(spec)"
+    was: "peerReport.isPresent() ? spec.interval() : confirmationTime(spec)"
     becomes: "spec.interval()"
   - name: no fresh window after a hold
-    was: " || inFreshWindow(evidence, spec)"
+    was: " || inGraceWindow(evidence, spec)"
     becomes: ""
   - name: a node that was silent once is silent for ever
     was: "known.presence() == Presence.SILENT && !unmoved.isNegative()"
@@ -149,19 +149,19 @@ controller/liveness/Liveness:
     was: "boolean stale = unmoved.compareTo(spec.timeout()) >= 0;"
     becomes: "boolean stale = unmoved.compareTo(spec.interval()) >= 0;"
   - name: the wall clock of a node alone makes it silent
-    was: "if ((testimony.isEmpty() && !stale) || inFreshWindow(evidence, spec)) {"
-    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new Verdict.Silent(beat, spec.timeout());\n    }\n    if ((testimony.isEmpty() && !stale) || inFreshWindow(evidence, spec)) {"
+    was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
+    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new Verdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/decision/Controller:
   - name: moves when every node is silent
     was: "if (allSilent(verdicts)) {"
     becomes: "if (false) {"
   - name: moves when too many clusters lose nodes at once
-    was: "if (snapshot.losses() != null && snapshot.losses().areOurFault()) {"
+    was: "if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {"
     becomes: "if (false) {"
   - name: moves in spite of maintenance
     was: "record.maintenance() || unreadable(verdicts)"
     becomes: "unreadable(verdicts)"
-controller/decision/Problems:
+controller/decision/PlacementInput:
   - name: takes a node that cannot be read for one without attributes
     was: "ofReadableNodes(by.rule())"
     becomes: "by.rule()"
@@ -169,10 +169,10 @@ controller/decision/Problems:
     was: "if (isUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
 controller/decision/Moves:
-  - name: biases never end
-    was: "return left.size() == record.biases().size() ? record : record.withBiases(left);"
+  - name: constraints never end
+    was: "return left.size() == record.constraints().size() ? record : record.withConstraints(left);"
     becomes: "return record;"
-controller/decision/Census:
+controller/decision/NodeStatusUpdate:
   - name: failures outlive a reboot
     was: "newBoot ? Map.of() : known.failures()"
     becomes: "known.failures()"
@@ -196,7 +196,7 @@ controller/record/Failures:
   - name: a cleanup forgives nothing
     was: "reported - forgiven, 0"
     becomes: "reported, 0"
-controller/Round:
+controller/EvaluationRun:
   - name: acts although it has lost the race
     was: "return ++conflicts > MAX_CONFLICTS ? new Outcome.Overtaken() : overtaken();"
     becomes: "version = found.version();"
@@ -204,12 +204,12 @@ controller/Round:
     was: "return new Outcome.Unavailable(unknown.detail());\n        }\n      }\n    }\n    knownVersion"
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"
   - name: does not look again before a call
-    was: "return ports.store().read(cluster) instanceof Reading.Found found\n        && found.record().saysTheSameAs(known);"
+    was: "return ports.store().read(cluster) instanceof Reading.Found found\n        && found.record().hasSameDecisionsAs(known);"
     becomes: "return true;"
   - name: moves before it has committed
     was: "boolean worthIt = changed &&"
     becomes: "act(next, version, decision, readings);\n    boolean worthIt = changed &&"
-controller/Deliveries:
+controller/OutboxRelay:
   - name: strikes alerts that nobody got
     was: "if (notified(record, entry, waiting)) {"
     becomes: "notified(record, entry, waiting);\n      {"
@@ -219,7 +219,7 @@ controller/Deliveries:
   - name: sends mail although the journal has nothing of it
     was: "troubles.add(\"journal: \" + e.getMessage());\n      return;"
     becomes: "troubles.add(\"journal: \" + e.getMessage());"
-controller/Dispatch:
+controller/OrderSender:
   - name: tells each node only once
     was: "told == null || (told.revision() < wanted.revision() && !told.sameAs(wanted))"
     becomes: "told == null"
@@ -233,14 +233,14 @@ controller/placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
     becomes: "if ((a <= -INFINITY || b <= -INFINITY) && a < INFINITY && b < INFINITY) {\n      return -INFINITY;"
-controller/placement/Choice:
+controller/placement/BestNode:
   - name: a score of zero is not enough
-    was: "&& board.worth(member, node) >= 0"
-    becomes: "&& board.worth(member, node) > 0"
+    was: "&& table.worth(member, node) >= 0"
+    becomes: "&& table.worth(member, node) > 0"
   - name: goes to any node that is as good
-    was: "&& board.worth(member, best) > 0"
+    was: "&& table.worth(member, best) > 0"
     becomes: "&& false"
-controller/placement/Pull:
+controller/placement/DependentScores:
   - name: what stays draws along what it is only better off beside
     was: "absolute && link.absolute()"
     becomes: "true"
@@ -252,7 +252,7 @@ controller/placement/LocalScores:
     was: "&& stickiness >= 1"
     becomes: "&& stickiness > 1"
   - name: a ban outlives its time
-    was: "&& !wish.isOver(board.problem.now())"
+    was: "&& !wish.isOver(table.problem.now())"
     becomes: ""
 beacon/loop/StandingOrders:
   - name: follows orders for another boot

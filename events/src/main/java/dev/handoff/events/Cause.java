@@ -69,7 +69,7 @@ public sealed interface Cause {
   /**
    * Whether nobody has asked for what comes of it: something is wrong, and the controller mends it.
    */
-  default boolean isTrouble() {
+  default boolean isUnplanned() {
     return switch (this) {
       case NodeSilent _,
           NodeLeft _,

@@ -12,7 +12,7 @@ public sealed interface Hold {
   record SelfPreservation(int losing, int clusters) implements Hold {}
 
   /** The group has used up its moves for the window. */
-  record Parked(int moves, Instant until) implements Hold {}
+  record MoveLimitReached(int moves, Instant until) implements Hold {}
 
   /** The old owner could not stop a service, and nobody may run it twice. */
   record StopFailed(String node) implements Hold {}
@@ -32,7 +32,7 @@ public sealed interface Hold {
       case AllSilent h -> "every node is silent, so nothing is moved until one is heard again";
       case SelfPreservation h ->
           h.losing + " of " + h.clusters + " clusters lost a node at once, so nothing is moved";
-      case Parked h ->
+      case MoveLimitReached h ->
           "moved "
               + (h.moves == 1 ? "once" : h.moves + " times")
               + " already; parked until "

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  *     entry is of an older version
  */
 public record JournalEntry(
-    String cluster, long number, Instant at, Happening happening, @Nullable Incident incident) {
+    String cluster, long number, Instant at, ClusterEvent happening, @Nullable Incident incident) {
 
   private static final int DIGITS = 36;
 
   /** An entry that belongs to no incident. */
-  public JournalEntry(String cluster, long number, Instant at, Happening happening) {
+  public JournalEntry(String cluster, long number, Instant at, ClusterEvent happening) {
     this(cluster, number, at, happening, null);
   }
 

@@ -54,7 +54,7 @@ public sealed interface OperatorCommand {
    *
    * @param addresses what becomes of them; null: they stay as they are, like everything else
    */
-  record Destroy(@Nullable Disposal addresses) implements OperatorCommand {
+  record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {
     public Destroy() {
       this(null);
     }
@@ -74,9 +74,9 @@ public sealed interface OperatorCommand {
       case Destroy c ->
           switch (c.addresses()) {
             case null -> "destroy";
-            case Disposal.Keep _ -> "destroy";
-            case Disposal.Release _ -> "destroy --addresses release";
-            case Disposal.LeadTo to -> "destroy --addresses " + to.node();
+            case DeletionPolicy.Keep _ -> "destroy";
+            case DeletionPolicy.Release _ -> "destroy --addresses release";
+            case DeletionPolicy.MoveTo to -> "destroy --addresses " + to.node();
           };
     };
   }

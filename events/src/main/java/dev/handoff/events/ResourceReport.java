@@ -18,7 +18,7 @@ public record ResourceReport(
     State state,
     long failures,
     @Nullable String detail,
-    @Nullable Aftermath aftermath) {
+    @Nullable OnFailAction aftermath) {
 
   /** A report of a service that goes on as usual, whatever has failed. */
   public ResourceReport(String resource, State state, long failures, @Nullable String detail) {

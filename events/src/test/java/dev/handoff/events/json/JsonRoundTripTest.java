@@ -13,7 +13,7 @@ import com.google.gson.JsonPrimitive;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.MissedBeat;
@@ -42,7 +42,7 @@ class JsonRoundTripTest {
         Cause.class,
         ClusterSpec.class,
         Constraint.class,
-        Happening.class,
+        ClusterEvent.class,
         Hold.class,
         JournalEntry.class,
         MissedBeat.class,

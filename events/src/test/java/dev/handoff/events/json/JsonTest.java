@@ -158,7 +158,7 @@ class JsonTest {
 
   @Test
   void aNumberThatIsNotWholeOrTooLargeIsRefused() {
-    String head = "{\"type\":\"parked\",\"until\":\"2026-01-01T00:00:00Z\",\"moves\":";
+    String head = "{\"type\":\"move-limit-reached\",\"until\":\"2026-01-01T00:00:00Z\",\"moves\":";
     refusal(head + "1.5}", Hold.class);
     refusal(head + "3000000000}", Hold.class);
     refusal(head + "\"3\"}", Hold.class);
@@ -169,7 +169,7 @@ class JsonTest {
   void aTimeThatIsNoneIsRefusedWithItsText() {
     assertEquals(
         "not a Hold: 'soon' cannot be read at $.until",
-        refusal("{\"type\":\"parked\",\"moves\":1,\"until\":\"soon\"}", Hold.class));
+        refusal("{\"type\":\"move-limit-reached\",\"moves\":1,\"until\":\"soon\"}", Hold.class));
   }
 
   @Test

@@ -3,9 +3,9 @@ package dev.handoff.aws;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.ClusterMetrics;
+import dev.handoff.dispatch.ClusterMetrics.Move;
 import dev.handoff.dispatch.EventLog;
-import dev.handoff.dispatch.Figures;
-import dev.handoff.dispatch.Figures.Move;
 import dev.handoff.dispatch.Metrics;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
   }
 
   @Override
-  public void tell(Figures figures) {
+  public void tell(ClusterMetrics figures) {
     List<Move> moves = figures.moves();
     int first = Math.min(MOST_VALUES, moves.size());
     Line line = new Line(figures.cluster());

@@ -14,8 +14,8 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.dispatch.Figures;
-import dev.handoff.dispatch.Figures.Move;
+import dev.handoff.dispatch.ClusterMetrics;
+import dev.handoff.dispatch.ClusterMetrics.Move;
 import dev.handoff.dispatch.Metrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void aFailoverIsToldWithItsTimes() {
-    metrics.tell(new Figures("web", 1, 2, 1, List.of(FAILOVER)));
+    metrics.tell(new ClusterMetrics("web", 1, 2, 1, List.of(FAILOVER)));
 
     assertEquals(
         """
@@ -66,7 +66,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void whatIsZeroIsNotTold() {
-    metrics.tell(new Figures("web", 1, 0, 0, List.of()));
+    metrics.tell(new ClusterMetrics("web", 1, 0, 0, List.of()));
 
     assertEquals(List.of("Evaluations"), names(lines.getFirst()));
     checkAll();
@@ -74,7 +74,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void aMoveThatSomebodyWantedHadNothingToDetect() {
-    metrics.tell(new Figures("web", 0, 0, 0, List.of(WISH)));
+    metrics.tell(new ClusterMetrics("web", 0, 0, 0, List.of(WISH)));
 
     assertEquals(List.of("Moves", "TimeToMove"), names(lines.getFirst()));
     checkAll();
@@ -83,7 +83,7 @@ class EmbeddedMetricsTest {
   /** A line may hold a hundred values of a metric. */
   @Test
   void aMetricOfManyValuesTakesSeveralLines() {
-    metrics.tell(new Figures("web", 1, 0, 0, Collections.nCopies(250, FAILOVER)));
+    metrics.tell(new ClusterMetrics("web", 1, 0, 0, Collections.nCopies(250, FAILOVER)));
 
     assertEquals(3, lines.size());
     assertEquals(250, lines.stream().mapToInt(line -> parse(line).get("Moves").getAsInt()).sum());
@@ -93,7 +93,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void theSchemaNoticesWhatTheSpecificationForbids() {
-    metrics.tell(new Figures("web", 1, 0, 0, List.of(FAILOVER)));
+    metrics.tell(new ClusterMetrics("web", 1, 0, 0, List.of(FAILOVER)));
     String good = lines.getFirst();
 
     assertEquals(List.of(), complaints(good));

@@ -16,8 +16,8 @@ import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.dispatch.Checkup;
 import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.OperatorEvent;
 import dev.handoff.events.OperatorCommand;
@@ -63,7 +63,7 @@ class ResponderTest {
   void aDoctorHearsOfEveryCluster() throws Exception {
     apply("one");
 
-    Checkup checkup = Json.read(responder.answer(new Event.Doctor(), log), Checkup.class);
+    DoctorReport checkup = Json.read(responder.answer(new Event.Doctor(), log), DoctorReport.class);
 
     assertEquals(Set.of("one"), checkup.permissions().keySet());
   }

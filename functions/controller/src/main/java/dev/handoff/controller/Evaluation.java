@@ -12,10 +12,10 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 public final class Evaluation {
 
   private final Ports ports;
-  private final PlanBook plans;
+  private final PlanCache plans;
 
   public Evaluation(Ports ports) {
-    this(ports, new PlanBook());
+    this(ports, new PlanCache());
   }
 
   /**
@@ -23,14 +23,17 @@ public final class Evaluation {
    *
    * @param plans what evaluations before this one have worked out
    */
-  public Evaluation(Ports ports, PlanBook plans) {
+  public Evaluation(Ports ports, PlanCache plans) {
     this.ports = ports;
     this.plans = plans;
   }
 
-  /** Runs one evaluation; takes at most {@link Round#STAY} plus the time of the calls under way. */
+  /**
+   * Runs one evaluation; takes at most {@link EvaluationRun#STAY} plus the time of the calls under
+   * way.
+   */
   public Outcome run(String cluster, Trigger trigger) {
-    Round round = new Round(ports, plans, cluster, trigger);
+    EvaluationRun round = new EvaluationRun(ports, plans, cluster, trigger);
     while (true) {
       switch (ports.store().read(cluster)) {
         case Reading.Absent _ -> {

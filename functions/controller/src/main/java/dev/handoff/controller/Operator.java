@@ -8,7 +8,7 @@ import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
@@ -83,7 +83,7 @@ public final class Operator {
     }
     if (command instanceof OperatorCommand.Destroy
         && !last.isEmpty()
-        && last.getLast().happening() instanceof Happening.ClusterDestroyed) {
+        && last.getLast().happening() instanceof ClusterEvent.ClusterDestroyed) {
       return new Reply.Done("cluster " + cluster + " is destroyed already");
     }
     if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec))) {
@@ -107,7 +107,7 @@ public final class Operator {
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
     return switch (Operations.rule(evidence(found.record()), command, by)) {
       case Ruling.Refused refused -> new Reply.Refused(refused.why());
-      case Ruling.AlreadySo already -> concludedBefore(cluster, found.record(), already.message());
+      case Ruling.Unchanged already -> concludedBefore(cluster, found.record(), already.message());
       case Ruling.Granted(ClusterRecord next, String message) -> {
         Commit commit = ports.store().commit(cluster, found.version(), next);
         yield commit instanceof Commit.Conflict ? null : concluded(cluster, commit, message);
@@ -122,7 +122,7 @@ public final class Operator {
 
   /** A cluster that is being destroyed gets a push by who asks for it once more. */
   private Reply concludedBefore(String cluster, ClusterRecord record, String message) {
-    return record.closing() == null ? new Reply.Done(message) : evaluated(cluster, message);
+    return record.deletion() == null ? new Reply.Done(message) : evaluated(cluster, message);
   }
 
   private Reply concluded(String cluster, Commit commit, String message) {

@@ -2,7 +2,7 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Disposal;
+import dev.handoff.events.DeletionPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public sealed interface Outcome {
   }
 
   /** What an operator asked for is done: the cluster is forgotten, and this was its last look. */
-  record Destroyed(String cluster, Disposal disposal) implements Outcome {
+  record Destroyed(String cluster, DeletionPolicy disposal) implements Outcome {
 
     /** For the operator. */
     public String inWords() {
@@ -32,9 +32,9 @@ public sealed interface Outcome {
           + cluster
           + " is destroyed: "
           + switch (disposal) {
-            case Disposal.Keep _ -> "services go on running, addresses stay where they are";
-            case Disposal.Release _ -> "groups are stopped, and the addresses are taken off";
-            case Disposal.LeadTo to -> "everything is on " + to.node() + ", and stays there";
+            case DeletionPolicy.Keep _ -> "services go on running, addresses stay where they are";
+            case DeletionPolicy.Release _ -> "groups are stopped, and the addresses are taken off";
+            case DeletionPolicy.MoveTo to -> "everything is on " + to.node() + ", and stays there";
           };
     }
   }

@@ -1,10 +1,10 @@
 package dev.handoff.controller;
 
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
@@ -27,7 +27,7 @@ final class Actor {
   private final Stage stage;
   private final NodeSpec node;
   private final Map<String, Long> failures = new TreeMap<>();
-  private final Map<String, Aftermath> aftermaths = new TreeMap<>();
+  private final Map<String, OnFailAction> aftermaths = new TreeMap<>();
   private final Map<String, Progress> progress = new TreeMap<>();
   private final Map<String, Long> epochs = new TreeMap<>();
   private final Map<String, List<String>> stopped = new TreeMap<>();
@@ -187,7 +187,7 @@ final class Actor {
   /** A service of the group fails, and the node does what its monitor's on-fail asks for. */
   void fail(String group, String service, OnFail onFail) {
     long count = failures.merge(service, 1L, Long::sum);
-    aftermaths.put(service, new Aftermath(onFail, count));
+    aftermaths.put(service, new OnFailAction(onFail, count));
     if (onFail != OnFail.BLOCK) {
       progress.put(group, Progress.FAILED);
     }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.controller.memory.MemoryAddresses;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ class CloudCallTest {
     assertEquals("node-a", stage.owner());
     assertEquals(1, stage.group().epoch());
     assertEquals(
-        List.of(new Happening.DriftFound("web", "eipalloc-1", "node-b")),
-        stage.happenings(Happening.DriftFound.class));
+        List.of(new ClusterEvent.DriftFound("web", "eipalloc-1", "node-b")),
+        stage.happenings(ClusterEvent.DriftFound.class));
     assertEquals(new MemoryAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
     assertInstanceOf(Phase.Settled.class, stage.phase());
   }
@@ -79,7 +79,7 @@ class CloudCallTest {
     stage.evaluate();
 
     assertInstanceOf(Phase.Starting.class, stage.phase());
-    assertNotNull(stage.group().lateUntil());
+    assertNotNull(stage.group().callsMayLandUntil());
   }
 
   @Test
@@ -92,7 +92,7 @@ class CloudCallTest {
     new Evaluation(racing).run(stage.spec.cluster(), Trigger.BEAT);
 
     assertInstanceOf(Phase.Starting.class, stage.phase());
-    assertNull(stage.group().lateUntil());
+    assertNull(stage.group().callsMayLandUntil());
   }
 
   @Test
@@ -104,7 +104,7 @@ class CloudCallTest {
 
     new Evaluation(returning).run(stage.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(List.of(), stage.happenings(Happening.DriftFound.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.DriftFound.class));
   }
 
   @Test
@@ -116,7 +116,7 @@ class CloudCallTest {
 
     new Evaluation(wavering).run(stage.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(1, stage.happenings(Happening.DriftFound.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.DriftFound.class).size());
   }
 
   @Test
@@ -127,7 +127,7 @@ class CloudCallTest {
 
     new Evaluation(racing).run(stage.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(1, stage.happenings(Happening.DriftFound.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.DriftFound.class).size());
   }
 
   @Test
@@ -138,7 +138,7 @@ class CloudCallTest {
     stage.node("node-a").leave();
     stage.evaluate();
     stage.schedule();
-    assertEquals(1, stage.happenings(Happening.AddressStuck.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.AddressMoveRefused.class).size());
 
     stage.schedule();
     stage.play(3);

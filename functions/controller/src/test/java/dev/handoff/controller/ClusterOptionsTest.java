@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
@@ -28,7 +28,7 @@ class ClusterOptionsTest {
 
     assertNull(stage.owner());
     assertFalse(stage.node("node-a").isActive("web"));
-    Happening.GroupStopped stopped = stage.happenings(Happening.GroupStopped.class).getLast();
+    ClusterEvent.GroupStopped stopped = stage.happenings(ClusterEvent.GroupStopped.class).getLast();
     assertEquals(new Cause.StopAll(), stopped.cause());
     assertEquals(List.of("eip is to be stopped"), stopped.reasons());
   }

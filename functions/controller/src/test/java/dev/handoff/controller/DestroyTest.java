@@ -15,8 +15,8 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Disposal;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Isolation;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class DestroyTest {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     int calls = stage.addresses.calls().size();
 
-    Reply.Done reply = done(stage, new Disposal.Keep());
+    Reply.Done reply = done(stage, new DeletionPolicy.Keep());
 
     assertTrue(reply.message().contains("is destroyed"), reply.message());
     assertGone(stage);
@@ -40,8 +40,8 @@ class DestroyTest {
     assertEquals(new Place.AtNode("node-a"), place(stage));
     stage.play(5);
     assertTrue(stage.node("node-a").isActive("web"));
-    Happening.ClusterDestroyed last =
-        assertInstanceOf(Happening.ClusterDestroyed.class, stage.happenings().getLast());
+    ClusterEvent.ClusterDestroyed last =
+        assertInstanceOf(ClusterEvent.ClusterDestroyed.class, stage.happenings().getLast());
     assertEquals("stays at node-a", last.addresses().get("eipalloc-1"));
     assertTrue(
         stage.notifier.delivered().getLast().alert().subject().contains("destroyed"),
@@ -52,7 +52,7 @@ class DestroyTest {
   void releasesAddressesOnceTheGroupsHaveStopped() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
-    Reply.Done reply = done(stage, new Disposal.Release());
+    Reply.Done reply = done(stage, new DeletionPolicy.Release());
 
     assertTrue(reply.message().contains("is being destroyed"), reply.message());
     assertEquals(List.of(), stage.addresses.releases());
@@ -71,9 +71,9 @@ class DestroyTest {
     stage.node("node-a").die();
     stage.node("node-b").die();
     stage.schedule();
-    assertEquals(1, stage.happenings(Happening.Held.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.Held.class).size());
 
-    done(stage, new Disposal.Release());
+    done(stage, new DeletionPolicy.Release());
     stage.schedule();
 
     assertGone(stage);
@@ -92,9 +92,9 @@ class DestroyTest {
       // the call to move the address is on its way
     }
     assertInstanceOf(Phase.Moving.class, stage.phase());
-    var late = java.util.Objects.requireNonNull(stage.group().lateUntil());
+    var late = java.util.Objects.requireNonNull(stage.group().callsMayLandUntil());
 
-    stage.operate(new OperatorCommand.Destroy(new Disposal.Release()));
+    stage.operate(new OperatorCommand.Destroy(new DeletionPolicy.Release()));
     assertTrue(
         stage.addresses.releases().isEmpty() || !stage.clock.now().isBefore(late),
         "released while a move could still land");
@@ -110,7 +110,7 @@ class DestroyTest {
   void movesEverythingToTheNodeThatIsNamed() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
-    done(stage, new Disposal.LeadTo("node-b"));
+    done(stage, new DeletionPolicy.MoveTo("node-b"));
     stage.play(4);
 
     assertGone(stage);
@@ -128,7 +128,7 @@ class DestroyTest {
     Reply.Refused reply =
         assertInstanceOf(
             Reply.Refused.class,
-            stage.operate(new OperatorCommand.Destroy(new Disposal.LeadTo("node-b"))));
+            stage.operate(new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
 
     assertTrue(reply.why().contains("node-b cannot run web now: standby"), reply.why());
     assertEquals(before, stage.record());
@@ -137,14 +137,14 @@ class DestroyTest {
   @Test
   void canBeTakenBackUntilItIsDone() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
-    done(stage, new Disposal.Release());
+    done(stage, new DeletionPolicy.Release());
     assertInstanceOf(
         Reply.Refused.class, stage.operate(new OperatorCommand.Move("web", "node-b", null)));
 
     assertInstanceOf(Reply.Done.class, stage.apply(stage.spec));
     stage.play(6);
 
-    assertNull(stage.record().closing());
+    assertNull(stage.record().deletion());
     assertEquals(List.of(), stage.addresses.releases());
     assertInstanceOf(Phase.Settled.class, stage.phase());
     assertTrue(stage.node(java.util.Objects.requireNonNull(stage.owner())).isActive("web"));
@@ -153,15 +153,15 @@ class DestroyTest {
   @Test
   void askedAgainItGoesOnAndAfterwardsItIsSoAlready() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
-    done(stage, new Disposal.Release());
-    done(stage, new Disposal.Release());
+    done(stage, new DeletionPolicy.Release());
+    done(stage, new DeletionPolicy.Release());
     stage.play(3);
     assertGone(stage);
 
-    Reply.Done reply = done(stage, new Disposal.Release());
+    Reply.Done reply = done(stage, new DeletionPolicy.Release());
 
     assertTrue(reply.message().contains("destroyed already"), reply.message());
-    assertEquals(1, stage.happenings(Happening.ClusterDestroyed.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.ClusterDestroyed.class).size());
     assertInstanceOf(
         Reply.Refused.class, new Operator(stage.ports).run("typo", new OperatorCommand.Destroy()));
   }
@@ -171,11 +171,11 @@ class DestroyTest {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
 
-    done(stage, new Disposal.Release());
+    done(stage, new DeletionPolicy.Release());
     stage.play(3);
     stage.schedule();
 
-    assertEquals(1, stage.happenings(Happening.AddressStuck.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.AddressMoveRefused.class).size());
     assertInstanceOf(Reading.Found.class, stage.store.read("cluster-1"));
     stage.schedule();
     assertGone(stage);
@@ -190,7 +190,7 @@ class DestroyTest {
                 .spec());
     stage.node("node-a").cannotStop("web");
 
-    done(stage, new Disposal.Release());
+    done(stage, new DeletionPolicy.Release());
     stage.play(20);
     stage.schedule();
     assertEquals(List.of(), stage.addresses.releases());
@@ -205,7 +205,7 @@ class DestroyTest {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
-    done(stage, new Disposal.Keep());
+    done(stage, new DeletionPolicy.Keep());
     stage.play(3);
 
     stage.apply(stage.spec);
@@ -226,14 +226,14 @@ class DestroyTest {
   void goesOnUntilPeopleHaveBeenToldButNotForATopicThatIsGone() {
     Stage slow = Stage.serving(Specs.twoNodes().spec());
     slow.notifier.failNext(MemoryNotifier.Fault.FAIL);
-    done(slow, new Disposal.Keep());
+    done(slow, new DeletionPolicy.Keep());
     assertInstanceOf(Reading.Found.class, slow.store.read("cluster-1"));
     slow.evaluate(Trigger.SCHEDULE);
     assertGone(slow);
 
     Stage gone = Stage.serving(Specs.twoNodes().spec());
     gone.notifier.drop("topic");
-    done(gone, new Disposal.Keep());
+    done(gone, new DeletionPolicy.Keep());
     assertGone(gone);
   }
 
@@ -261,25 +261,27 @@ class DestroyTest {
             stage.time);
     Reply reply =
         new Operator(ports)
-            .run("cluster-1", new OperatorCommand.Destroy(new Disposal.Keep()), "somebody");
+            .run("cluster-1", new OperatorCommand.Destroy(new DeletionPolicy.Keep()), "somebody");
 
     assertInstanceOf(Reply.Done.class, reply);
     assertInstanceOf(Reading.Found.class, stage.store.read("cluster-1"));
-    assertNull(stage.record().closing());
+    assertNull(stage.record().deletion());
     assertInstanceOf(
         NodeReading.Heard.class,
         stage.channel.read(stage.spec).get("node-a"),
         "its nodes were forgotten");
   }
 
-  private static Reply.Done done(Stage stage, Disposal disposal) {
-    return assertInstanceOf(Reply.Done.class, stage.operate(new OperatorCommand.Destroy(disposal)));
+  private static Reply.Done done(Stage stage, DeletionPolicy policy) {
+    return assertInstanceOf(Reply.Done.class, stage.operate(new OperatorCommand.Destroy(policy)));
   }
 
   private static void assertGone(Stage stage) {
     assertInstanceOf(Reading.Absent.class, stage.store.read("cluster-1"));
     assertEquals(
-        1, stage.happenings(Happening.ClusterDestroyed.class).size(), stage.happenings()::toString);
+        1,
+        stage.happenings(ClusterEvent.ClusterDestroyed.class).size(),
+        stage.happenings()::toString);
   }
 
   private static Place place(Stage stage) {

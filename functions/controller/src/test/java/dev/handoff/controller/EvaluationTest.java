@@ -11,7 +11,7 @@ import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
@@ -73,7 +73,7 @@ class EvaluationTest {
 
     assertEquals("node-a", stage.owner());
     assertEquals(1, stage.record().node("node-a").failures("httpd").count());
-    assertEquals(1, stage.happenings(Happening.ResourceFailed.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
   }
 
   @Test
@@ -89,7 +89,7 @@ class EvaluationTest {
     assertInstanceOf(Phase.Settled.class, stage.phase());
     assertTrue(stage.node("node-b").isActive("web"));
     assertFalse(stage.node("node-a").isActive("web"));
-    Happening.OwnerChanged moved = stage.happenings(Happening.OwnerChanged.class).getLast();
+    ClusterEvent.OwnerChanged moved = stage.happenings(ClusterEvent.OwnerChanged.class).getLast();
     assertEquals(new Cause.ServiceFailed("httpd", "node-a", 2, 2), moved.cause());
     Alert alert = stage.notifier.delivered().getLast().alert();
     assertTrue(alert.subject().contains("moved node-a -> node-b"), alert.subject());
@@ -135,7 +135,7 @@ class EvaluationTest {
     assertEquals("node-c", stage.owner());
     assertEquals(
         List.of("node-b"),
-        stage.happenings(Happening.StartFailed.class).stream().map(f -> f.node()).toList());
+        stage.happenings(ClusterEvent.StartFailed.class).stream().map(f -> f.node()).toList());
   }
 
   @Test
@@ -151,7 +151,7 @@ class EvaluationTest {
     stage.node("node-a").fail("web", "httpd", true);
     stage.play(3);
 
-    assertInstanceOf(Phase.Stranded.class, stage.phase());
+    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
     Alert alert = stage.notifier.delivered().getLast().alert();
     assertEquals("cluster-1/web: eip on node-a, httpd stopped (no eligible node)", alert.subject());
     assertTrue(alert.text().contains("handoff cleanup web"), alert.text());
@@ -167,7 +167,7 @@ class EvaluationTest {
     stage.play(1);
     stage.node("node-a").fail("web", "httpd", true);
     stage.play(3);
-    assertInstanceOf(Phase.Stranded.class, stage.phase());
+    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
 
     stage.operate(new OperatorCommand.Cleanup("web", null));
     stage.play(3);

@@ -90,8 +90,8 @@ final class Explorer {
   private static String fingerprint(Stage stage) {
     var record = stage.record();
     StringBuilder state = new StringBuilder();
-    state.append(record.groups()).append(record.nodes()).append(record.biases());
-    state.append(record.maintenance()).append(record.hold()).append(record.freshSince());
+    state.append(record.groups()).append(record.nodes()).append(record.constraints());
+    state.append(record.maintenance()).append(record.hold()).append(record.graceSince());
     stage.spec.nodes().forEach(node -> state.append(stage.channel.orders(stage.spec, node)));
     state.append(stage.actors).append(stage.addresses).append(stage.store);
     String aged = INSTANT.matcher(state).replaceAll(found -> age(found.group(), stage.clock.now()));

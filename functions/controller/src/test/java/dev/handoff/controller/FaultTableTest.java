@@ -88,7 +88,7 @@ class FaultTableTest {
     words.add(
         switch (stage.phase()) {
           case Phase.Settled _ -> "active on " + stage.owner();
-          case Phase.Stranded _ -> "partly active on " + stage.owner();
+          case Phase.PartiallyActive _ -> "partly active on " + stage.owner();
           case Phase.Stopped _ -> "stopped";
           case Phase.Releasing releasing -> "waits for " + releasing.handover().from() + " to stop";
           case Phase.Moving _ -> "its address moves to " + stage.owner();

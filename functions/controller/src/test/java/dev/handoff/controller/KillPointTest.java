@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
@@ -114,8 +114,8 @@ class KillPointTest {
     assertEquals(List.of(), stage.record().outbox());
     List<JournalEntry> moved =
         stage.journal.newest(stage.spec.cluster(), 1000).stream()
-            .filter(entry -> entry.happening() instanceof Happening.OwnerChanged)
-            .filter(entry -> ((Happening.OwnerChanged) entry.happening()).to().equals("node-b"))
+            .filter(entry -> entry.happening() instanceof ClusterEvent.OwnerChanged)
+            .filter(entry -> ((ClusterEvent.OwnerChanged) entry.happening()).to().equals("node-b"))
             .toList();
     assertEquals(1, moved.size(), moved.toString());
     assertEquals(

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
 import java.util.List;
@@ -59,7 +59,7 @@ class LateBeatTest {
 
     assertEquals("node-b", stage.owner());
     assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(1, stage.happenings(Happening.NodeSilent.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.handoff.controller;
 import dev.handoff.controller.memory.MemoryAddresses.Fault;
 import dev.handoff.controller.memory.MemoryNotifier.Message;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Disposal;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
@@ -238,7 +238,7 @@ enum Mailed {
       "an operator destroys the cluster",
       Specs.twoNodes(),
       stage -> {
-        stage.operate(new OperatorCommand.Destroy(new Disposal.Keep()));
+        stage.operate(new OperatorCommand.Destroy(new DeletionPolicy.Keep()));
         stage.evaluate();
       });
 

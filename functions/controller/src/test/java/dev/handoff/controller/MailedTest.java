@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.json.Kebab;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class MailedTest {
   @Test
   void everyKindOfNewsIsBroughtAboutByAScene() {
     Set<String> kinds = new TreeSet<>();
-    for (Class<?> happening : Happening.class.getPermittedSubclasses()) {
+    for (Class<?> happening : ClusterEvent.class.getPermittedSubclasses()) {
       kinds.add(Kebab.of(happening));
     }
     kinds.removeAll(NO_NEWS);

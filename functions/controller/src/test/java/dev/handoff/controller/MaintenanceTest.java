@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.events.Happening;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,6 +78,6 @@ class MaintenanceTest {
 
     assertEquals("node-a", stage.owner());
     assertEquals(1, stage.record().node("node-a").failures("httpd").count());
-    assertEquals(1, stage.happenings(Happening.ResourceFailed.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
   }
 }

@@ -7,8 +7,8 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Sighting;
-import dev.handoff.events.Happening;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -72,7 +72,7 @@ class MeanwhileTest {
     stage.node("node-a").beat();
     evaluation.run(stage.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(List.of(), stage.happenings(Happening.NodeSilent.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
   }
 
   @Test
@@ -87,11 +87,11 @@ class MeanwhileTest {
                         "node-b",
                         record
                             .node("node-b")
-                            .sighted(new Sighting("another boot", 1, stage.clock.now())))));
+                            .withLastBeat(new LastBeat("another boot", 1, stage.clock.now())))));
 
     new Evaluation(with(new Once(heard))).run(stage.spec.cluster(), Trigger.BEAT);
 
-    List<Happening.NodeSilent> silences = stage.happenings(Happening.NodeSilent.class);
+    List<ClusterEvent.NodeSilent> silences = stage.happenings(ClusterEvent.NodeSilent.class);
     assertTrue(
         stage.clock.nanos() - began >= 2 * stage.spec.beat().timeout().toNanos()
             || silences.isEmpty(),

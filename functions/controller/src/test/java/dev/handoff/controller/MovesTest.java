@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.record.Bias;
-import dev.handoff.controller.record.Bias.Kind;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Meta;
@@ -39,8 +39,9 @@ class MovesTest {
 
     assertEquals("node-b", stage.owner());
     assertEquals(
-        List.of(new Bias("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
-        stage.record().biases());
+        List.of(
+            new OperatorConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
+        stage.record().constraints());
     assertTrue(
         reply.message().contains("1h; 'handoff clear web node-b' lifts it before"),
         reply.message());
@@ -56,7 +57,7 @@ class MovesTest {
 
     assertEquals("node-a", stage.owner());
     assertTrue(stage.node("node-a").isActive("web"));
-    assertEquals(List.of(), stage.happenings(Happening.GroupStopped.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.GroupStopped.class));
   }
 
   @Test
@@ -80,7 +81,7 @@ class MovesTest {
     done(stage, new OperatorCommand.Move("web", null, null));
     stage.play(3);
     assertEquals("node-b", stage.owner());
-    assertEquals(Kind.PREFER, stage.record().biases().getFirst().kind());
+    assertEquals(Kind.PREFER, stage.record().constraints().getFirst().kind());
 
     failThrice(stage, "node-b");
 
@@ -97,7 +98,7 @@ class MovesTest {
 
     failThrice(stage, "node-b");
 
-    assertInstanceOf(Phase.Stranded.class, stage.phase());
+    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
     String lift = "handoff clear web node-a";
     Alert alert = stage.notifier.delivered().getLast().alert();
     assertTrue(
@@ -131,7 +132,7 @@ class MovesTest {
     stage.play(3);
 
     assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.record().biases());
+    assertEquals(List.of(), stage.record().constraints());
   }
 
   @Test
@@ -140,7 +141,9 @@ class MovesTest {
     Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
     stage.play(3);
 
-    assertEquals(List.of(new Bias("web", "node-a", Kind.BAN, null)), stage.record().biases());
+    assertEquals(
+        List.of(new OperatorConstraint("web", "node-a", Kind.BAN, null)),
+        stage.record().constraints());
     assertTrue(reply.message().contains("until 'handoff clear web node-a'"), reply.message());
   }
 
@@ -150,7 +153,7 @@ class MovesTest {
     stage.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
     stage.play(3);
 
-    Happening.OwnerChanged moved = stage.happenings(Happening.OwnerChanged.class).getLast();
+    ClusterEvent.OwnerChanged moved = stage.happenings(ClusterEvent.OwnerChanged.class).getLast();
     Cause.Operator cause = assertInstanceOf(Cause.Operator.class, moved.cause());
     assertEquals("handoff clear web node-b", cause.lift());
     String text = stage.notifier.delivered().getLast().alert().text();
@@ -235,14 +238,14 @@ class MovesTest {
     stage.operate(move);
     stage.operate(ban);
     stage.play(3);
-    var biases = stage.record().biases();
-    int told = stage.happenings(Happening.OperatorActed.class).size();
+    var constraints = stage.record().constraints();
+    int told = stage.happenings(ClusterEvent.OperatorActed.class).size();
 
     done(stage, move);
     done(stage, ban);
 
-    assertEquals(biases, stage.record().biases());
-    assertEquals(told, stage.happenings(Happening.OperatorActed.class).size());
+    assertEquals(constraints, stage.record().constraints());
+    assertEquals(told, stage.happenings(ClusterEvent.OperatorActed.class).size());
   }
 
   @Test
@@ -254,7 +257,8 @@ class MovesTest {
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
 
     assertEquals(
-        stage.clock.now().plus(Duration.ofHours(1)), stage.record().biases().getFirst().until());
+        stage.clock.now().plus(Duration.ofHours(1)),
+        stage.record().constraints().getFirst().until());
   }
 
   @Test
@@ -291,7 +295,7 @@ class MovesTest {
 
     assertEquals("node-a", stage.owner());
     assertTrue(stage.node("node-a").isActive("web"));
-    assertEquals(Kind.AWAY, stage.record().biases().getFirst().kind());
+    assertEquals(Kind.AWAY, stage.record().constraints().getFirst().kind());
   }
 
   @Test
@@ -307,7 +311,7 @@ class MovesTest {
 
     assertEquals("node-b", stage.owner());
     assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(Kind.PREFER, stage.record().biases().getFirst().kind());
+    assertEquals(Kind.PREFER, stage.record().constraints().getFirst().kind());
   }
 
   @Test
@@ -322,9 +326,9 @@ class MovesTest {
     stage.play(3);
 
     assertEquals(
-        new Happening.OperatorActed(
+        new ClusterEvent.OperatorActed(
             new OperatorCommand.Move("web", "node-b", null), "arn:aws:iam::1:user/ann"),
-        stage.happenings(Happening.OperatorActed.class).getLast());
+        stage.happenings(ClusterEvent.OperatorActed.class).getLast());
   }
 
   @Test

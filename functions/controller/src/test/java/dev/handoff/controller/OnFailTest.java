@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -45,9 +45,9 @@ class OnFailTest {
   }
 
   private static Optional<Cause> lastCause(Stage stage) {
-    return stage.happenings(Happening.HandoverBegun.class).stream()
+    return stage.happenings(ClusterEvent.HandoverBegun.class).stream()
         .reduce((a, b) -> b)
-        .map(Happening.HandoverBegun::cause);
+        .map(ClusterEvent.HandoverBegun::cause);
   }
 
   @Test

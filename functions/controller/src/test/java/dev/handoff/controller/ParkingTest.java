@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Limits;
@@ -30,8 +30,8 @@ class ParkingTest {
     failTwice(stage, "node-b");
 
     assertEquals("node-b", stage.owner());
-    assertInstanceOf(Hold.Parked.class, stage.group().hold());
-    assertEquals(1, stage.happenings(Happening.Held.class).size());
+    assertInstanceOf(Hold.MoveLimitReached.class, stage.group().hold());
+    assertEquals(1, stage.happenings(ClusterEvent.Held.class).size());
   }
 
   @Test

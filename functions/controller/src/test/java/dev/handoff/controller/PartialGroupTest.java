@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.memory.MemoryAddresses;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -49,8 +49,8 @@ class PartialGroupTest {
     Stage stage = failedEverywhere();
 
     assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Stranded.class, stage.phase());
-    assertEquals(List.of("httpd"), stage.group().stopped());
+    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
+    assertEquals(List.of("httpd"), stage.group().inactive());
     assertEquals(List.of("httpd"), stage.orders("node-b").of("web").orElseThrow().stopped());
     assertFalse(stage.node("node-b").runs("web", "httpd"));
     assertEquals(new MemoryAddresses.Call("eip", "node-b"), stage.addresses.calls().getLast());
@@ -64,7 +64,7 @@ class PartialGroupTest {
     assertEquals("cluster-1/web: eip on node-b, httpd stopped (no eligible node)", alert.subject());
     assertTrue(alert.text().contains("- node-a: httpd failed 2 of 2"), alert.text());
     assertTrue(alert.text().contains("- node-b: httpd failed 2 of 2"), alert.text());
-    assertEquals(1, stage.happenings(Happening.GroupIncomplete.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.GroupPartiallyActive.class).size());
   }
 
   @Test
@@ -100,7 +100,7 @@ class PartialGroupTest {
     stage.play(3);
 
     assertEquals("node-a", stage.owner());
-    assertEquals(List.of("httpd"), stage.group().stopped());
+    assertEquals(List.of("httpd"), stage.group().inactive());
     assertFalse(stage.node("node-a").runs("web", "httpd"));
     assertEquals(new MemoryAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
   }
@@ -112,7 +112,7 @@ class PartialGroupTest {
     stage.play(6);
 
     assertEquals("node-a", stage.owner());
-    assertEquals(List.of("httpd"), stage.group().stopped());
+    assertEquals(List.of("httpd"), stage.group().inactive());
     assertFalse(stage.node("node-a").runs("web", "httpd"));
     assertEquals(
         "cluster-1/web: eip on node-a, httpd stopped (target-role is stopped)",
@@ -147,7 +147,7 @@ class PartialGroupTest {
 
     failTwice(stage, "node-a");
 
-    assertEquals(List.of("httpd", "php"), stage.group().stopped());
+    assertEquals(List.of("httpd", "php"), stage.group().inactive());
   }
 
   @Test
@@ -162,7 +162,7 @@ class PartialGroupTest {
                 .spec());
     failTwice(stage, "node-a");
     failTwice(stage, "node-b");
-    assertEquals(List.of("httpd", "eip"), stage.group().stopped());
+    assertEquals(List.of("httpd", "eip"), stage.group().inactive());
     int calls = stage.addresses.calls().size();
 
     stage.node("node-b").die();

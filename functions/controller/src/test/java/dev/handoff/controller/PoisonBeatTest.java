@@ -11,9 +11,9 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.OperatorCommand;
@@ -59,7 +59,7 @@ class PoisonBeatTest {
     poison("node-a", witness.replace("\"sequence\":5", "\"sequence\":" + sequence));
     evaluated(Trigger.BEAT);
 
-    assertEquals(1, stage.happenings(Happening.NodeSilent.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
     assertEquals(List.of(), stage.record().outbox(), "people were told");
   }
 
@@ -82,7 +82,7 @@ class PoisonBeatTest {
     poison("node-a", json.replaceFirst("\\{\"resource\":[^}]*}", many));
     evaluated(Trigger.BEAT);
 
-    assertEquals(1, stage.happenings(Happening.ResourceFailed.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
   }
 
   @Test
@@ -91,7 +91,8 @@ class PoisonBeatTest {
     poison("node-a", json);
     evaluated(Trigger.BEAT);
 
-    Happening.ResourceFailed failed = stage.happenings(Happening.ResourceFailed.class).getFirst();
+    ClusterEvent.ResourceFailed failed =
+        stage.happenings(ClusterEvent.ResourceFailed.class).getFirst();
     String detail = String.valueOf(failed.detail());
     assertTrue(detail.length() <= ResourceReport.LONGEST_DETAIL, detail);
     assertTrue(detail.startsWith("\\u001b[31mx"), detail);
@@ -105,7 +106,7 @@ class PoisonBeatTest {
     String many = String.join(",", Collections.nCopies(10_000, one));
     poison("node-a", json.replaceFirst("\\{\"resource\":[^}]*}", many));
 
-    assertInstanceOf(NodeReading.Nonsense.class, stage.channel.read(stage.spec).get("node-a"));
+    assertInstanceOf(NodeReading.Malformed.class, stage.channel.read(stage.spec).get("node-a"));
     evaluated(Trigger.BEAT);
   }
 
@@ -113,7 +114,7 @@ class PoisonBeatTest {
   void aBootIdBeyondAllMeasureIsNonsense() {
     poison("node-a", beat("node-a", State.RUNNING).replaceFirst("boot-1", "b".repeat(100_000)));
 
-    assertInstanceOf(NodeReading.Nonsense.class, stage.channel.read(stage.spec).get("node-a"));
+    assertInstanceOf(NodeReading.Malformed.class, stage.channel.read(stage.spec).get("node-a"));
     evaluated(Trigger.BEAT);
   }
 
@@ -126,7 +127,7 @@ class PoisonBeatTest {
 
     assertEquals("node-b", stage.owner());
     assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
-    assertEquals(1, stage.happenings(Happening.NodeSilent.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
   }
 
   @Test
@@ -152,7 +153,7 @@ class PoisonBeatTest {
     }
 
     assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.happenings(Happening.NodeSilent.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
   }
 
   @Test
@@ -171,7 +172,7 @@ class PoisonBeatTest {
     poison("node-b", beat("node-b", State.FAILED).replaceFirst("\\{\"resource\":[^}]*}", reports));
     for (int seen : List.of(100, 200, 300, 400, 400)) {
       stage.evaluate(Trigger.BEAT);
-      assertEquals(seen, stage.happenings(Happening.ResourceFailed.class).size());
+      assertEquals(seen, stage.happenings(ClusterEvent.ResourceFailed.class).size());
     }
   }
 

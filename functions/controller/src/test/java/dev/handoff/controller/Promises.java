@@ -10,7 +10,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.util.ArrayList;
@@ -52,8 +52,8 @@ final class Promises {
     history.addAll(stage.record().outbox());
     return history.stream()
         .map(JournalEntry::happening)
-        .filter(Happening.HandoverBegun.class::isInstance)
-        .map(happening -> String.valueOf(((Happening.HandoverBegun) happening).to()))
+        .filter(ClusterEvent.HandoverBegun.class::isInstance)
+        .map(happening -> String.valueOf(((ClusterEvent.HandoverBegun) happening).to()))
         .toList();
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
@@ -59,7 +59,7 @@ class RecordTooLargeTest {
     stage.schedule();
 
     assertEquals("node-b", stage.owner());
-    assertEquals(1, stage.happenings(Happening.HoldEnded.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.HoldEnded.class).size());
   }
 
   @Test
@@ -125,7 +125,9 @@ class RecordTooLargeTest {
   private void owe(int alerts) {
     ClusterRecord record = stage.record();
     for (int i = 0; i < alerts; i++) {
-      record = record.telling(Stage.NOON, new Happening.AddressStuck("web", "eipalloc-1", "no"));
+      record =
+          record.withEvent(
+              Stage.NOON, new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "no"));
     }
     long version = ((Reading.Found) stage.store.read("cluster-1")).version();
     stage.store.commit("cluster-1", version, record);

@@ -3,7 +3,7 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.ResourceOptions;
@@ -28,8 +28,8 @@ class ResourceOptionsTest {
     assertEquals("node-b", stage.owner());
     assertEquals(
         new Cause.ServiceFailed("httpd", "node-a", 3, 3),
-        stage.happenings(Happening.OwnerChanged.class).getLast().cause());
-    assertEquals(3, stage.happenings(Happening.ResourceFailed.class).getLast().threshold());
+        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
+    assertEquals(3, stage.happenings(ClusterEvent.ResourceFailed.class).getLast().threshold());
   }
 
   @Test

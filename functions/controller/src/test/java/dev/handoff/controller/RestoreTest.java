@@ -173,11 +173,11 @@ class RestoreTest {
     restore();
 
     stage.evaluate();
-    assertEquals(List.of("httpd"), stage.group().unasked());
+    assertEquals(List.of("httpd"), stage.group().awaitingProbes());
 
     stage.node("node-b").knowsNoPlan(false);
     stage.schedule();
-    assertEquals(List.of(), stage.group().unasked());
+    assertEquals(List.of(), stage.group().awaitingProbes());
   }
 
   private void restore() {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
@@ -33,7 +33,8 @@ class SilenceTest {
     assertEquals("node-b", stage.owner());
     assertTrue(stage.node("node-b").isActive("web"));
     assertInstanceOf(
-        Cause.NodeSilent.class, stage.happenings(Happening.OwnerChanged.class).getLast().cause());
+        Cause.NodeSilent.class,
+        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
   }
 
   @Test
@@ -91,7 +92,7 @@ class SilenceTest {
     stage.play(3);
 
     assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.happenings(Happening.NodeSilent.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
   }
 
   @Test
@@ -108,8 +109,8 @@ class SilenceTest {
     assertEquals("node-a", stage.owner());
     assertEquals(calls, stage.addresses.calls().size());
     assertEquals(
-        List.of(new Happening.Held(null, new Hold.AllSilent())),
-        stage.happenings(Happening.Held.class));
+        List.of(new ClusterEvent.Held(null, new Hold.AllSilent())),
+        stage.happenings(ClusterEvent.Held.class));
   }
 
   @Test
@@ -144,8 +145,8 @@ class SilenceTest {
 
     assertEquals("node-a", stage.owner());
     assertEquals(
-        List.of(new Happening.Held(null, new Hold.SelfPreservation(4, 10))),
-        stage.happenings(Happening.Held.class));
+        List.of(new ClusterEvent.Held(null, new Hold.SelfPreservation(4, 10))),
+        stage.happenings(ClusterEvent.Held.class));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.answer.Answers;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.memory.MemoryAddresses;
 import dev.handoff.controller.memory.MemoryClusterStore;
@@ -16,7 +16,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
@@ -73,7 +73,7 @@ final class Stage {
   Answer explain(String groupOrResource) {
     Evidence evidence =
         new Evidence(record(), channel.read(spec), Map.of(), Duration.ZERO, time.now());
-    return Answers.about(evidence, groupOrResource).orElseThrow();
+    return Explain.about(evidence, groupOrResource).orElseThrow();
   }
 
   Actor node(String name) {
@@ -131,11 +131,11 @@ final class Stage {
     return group().phase();
   }
 
-  List<Happening> happenings() {
+  List<ClusterEvent> happenings() {
     return journal.newest(spec.cluster(), 1000).stream().map(JournalEntry::happening).toList();
   }
 
-  <T extends Happening> List<T> happenings(Class<T> type) {
+  <T extends ClusterEvent> List<T> happenings(Class<T> type) {
     return happenings().stream().filter(type::isInstance).map(type::cast).toList();
   }
 

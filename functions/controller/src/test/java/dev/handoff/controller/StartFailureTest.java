@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.Bias;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class StartFailureTest {
     stage.play(4);
 
     assertEquals("node-b", stage.owner());
-    assertEquals(List.of(), stage.happenings(Happening.StartFailed.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.StartFailed.class));
     assertEquals(1, stage.record().node("node-b").failures("httpd").count());
   }
 
@@ -46,8 +46,10 @@ class StartFailureTest {
     assertEquals("node-a", stage.owner());
     assertEquals(
         new Cause.ServiceFailed("httpd", "node-b", 2, 2),
-        stage.happenings(Happening.OwnerChanged.class).getLast().cause());
-    assertTrue(stage.record().biases().stream().noneMatch(b -> b.kind() == Bias.Kind.START_FAILED));
+        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
+    assertTrue(
+        stage.record().constraints().stream()
+            .noneMatch(b -> b.kind() == OperatorConstraint.Kind.START_FAILED));
   }
 
   @Test
@@ -60,7 +62,7 @@ class StartFailureTest {
     stage.play(60);
 
     assertEquals("node-b", stage.owner());
-    assertEquals(List.of(), stage.happenings(Happening.StartFailed.class));
+    assertEquals(List.of(), stage.happenings(ClusterEvent.StartFailed.class));
   }
 
   @Test
@@ -85,7 +87,7 @@ class StartFailureTest {
     stage.clock.advance(stage.spec.beat().timeout().multipliedBy(5));
     stage.evaluate();
 
-    assertEquals(1, stage.happenings(Happening.StartFailed.class).size());
+    assertEquals(1, stage.happenings(ClusterEvent.StartFailed.class).size());
     assertTrue(stage.orders("node-c").of("web").filter(o -> o.role() == Role.ACTIVE).isEmpty());
     stage.node("node-b").ignoresOrders(false);
     stage.play(4);

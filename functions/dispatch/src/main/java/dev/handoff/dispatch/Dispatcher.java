@@ -5,7 +5,7 @@ import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Operator;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.Outcome;
-import dev.handoff.controller.PlanBook;
+import dev.handoff.controller.PlanCache;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.Trigger;
 import dev.handoff.controller.port.CloudUnavailable;
@@ -38,7 +38,7 @@ public final class Dispatcher {
   private final Ports ports;
   private final Function<ClusterSpec, List<Permission>> dryRuns;
   private final Metrics metrics;
-  private final PlanBook plans = new PlanBook();
+  private final PlanCache plans = new PlanCache();
 
   /** A dispatcher that keeps no metrics. */
   public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns) {
@@ -58,7 +58,7 @@ public final class Dispatcher {
   }
 
   /** The ports of one invocation. */
-  private Ports watched(EventLog log, Tally tally) {
+  private Ports watched(EventLog log, MetricsCollector tally) {
     return tally.watching(ports.with(new LoggedJournal(ports.journal(), log)));
   }
 
@@ -71,7 +71,7 @@ public final class Dispatcher {
    */
   public String schedule(EventLog log) {
     List<String> clusters = ports.store().clusters();
-    Survey survey = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
+    EvaluationSummary survey = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
     log.info(
         "schedule",
         Map.of(
@@ -103,7 +103,7 @@ public final class Dispatcher {
   }
 
   private String operate(Operation operation, EventLog log) {
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
     Reply reply;
     try {
       reply =
@@ -127,7 +127,7 @@ public final class Dispatcher {
   /**
    * Says what this function is permitted, for {@code handoff doctor}.
    *
-   * @return a {@link Checkup} as JSON
+   * @return a {@link DoctorReport} as JSON
    * @throws CloudUnavailable if the clusters cannot be listed
    */
   public String checkup(EventLog log) {
@@ -144,12 +144,12 @@ public final class Dispatcher {
     }
     String version = Dispatcher.class.getPackage().getImplementationVersion();
     log.info("doctor", Map.of("clusters", permissions.size() + unreadable.size()));
-    return Json.write(new Checkup(version == null ? "" : version, permissions, unreadable));
+    return Json.write(new DoctorReport(version == null ? "" : version, permissions, unreadable));
   }
 
   /** Evaluates clusters side by side. */
-  public Survey evaluate(Set<String> clusters, Trigger trigger, EventLog log) {
-    Tally tally = new Tally();
+  public EvaluationSummary evaluate(Set<String> clusters, Trigger trigger, EventLog log) {
+    MetricsCollector tally = new MetricsCollector();
     Evaluation evaluation = new Evaluation(watched(log, tally), plans);
     Semaphore places = new Semaphore(AT_ONCE);
     Map<String, Future<Outcome>> running = new LinkedHashMap<>();
@@ -191,6 +191,6 @@ public final class Dispatcher {
       throw new IllegalStateException("interrupted while clusters were evaluated", e);
     }
     tally.tell(metrics);
-    return new Survey(outcomes, failures);
+    return new EvaluationSummary(outcomes, failures);
   }
 }

@@ -71,7 +71,7 @@ final class EvaluationLine {
     Decision decision = evaluated.decision();
     return !evaluated.troubles().isEmpty()
         || (decision != null
-            && decision.steps().values().stream().anyMatch(s -> !(s instanceof Step.Keep)));
+            && decision.steps().values().stream().anyMatch(s -> !(s instanceof Step.NoChange)));
   }
 
   /** The groups that something is done with, or that are held; all others are as they were. */
@@ -93,7 +93,7 @@ final class EvaluationLine {
   private static @Nullable Step step(Outcome.Evaluated evaluated, String group) {
     Decision decision = evaluated.decision();
     Step step = decision == null ? null : decision.steps().get(group);
-    return step instanceof Step.Keep ? null : step;
+    return step instanceof Step.NoChange ? null : step;
   }
 
   private static Map<String, Object> group(Assignment group, @Nullable Step step) {

@@ -3,7 +3,7 @@ package dev.handoff.dispatch;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.port.Journal;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import java.util.List;
@@ -20,7 +20,7 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
     List<JournalEntry> news = journal.append(entries);
     for (JournalEntry entry : entries) {
       JsonElement happening =
-          JsonParser.parseString(Json.write(entry.happening(), Happening.class));
+          JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class));
       log.info(
           "journal",
           Map.of("cluster", entry.cluster(), "entry", entry.id(), "happening", happening));

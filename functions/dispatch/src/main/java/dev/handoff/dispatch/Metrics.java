@@ -10,5 +10,5 @@ public interface Metrics {
   /**
    * Takes the figures of a cluster, of which at least one is not zero; at once, and never throws.
    */
-  void tell(Figures figures);
+  void tell(ClusterMetrics figures);
 }

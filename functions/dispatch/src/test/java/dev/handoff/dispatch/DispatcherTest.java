@@ -67,7 +67,7 @@ class DispatcherTest {
     apply("one");
     apply("two");
 
-    Checkup checkup = Json.read(dispatcher.checkup(log), Checkup.class);
+    DoctorReport checkup = Json.read(dispatcher.checkup(log), DoctorReport.class);
 
     assertEquals(
         List.of(new Permission("AssociateAddress", "two", Ruling.REFUSED, "no")),
@@ -81,7 +81,7 @@ class DispatcherTest {
     apply("good");
     store.poison("bad", "no record");
 
-    Checkup checkup = Json.read(dispatcher.checkup(log), Checkup.class);
+    DoctorReport checkup = Json.read(dispatcher.checkup(log), DoctorReport.class);
 
     assertEquals(Set.of("good"), checkup.permissions().keySet());
     assertEquals(Set.of("bad"), checkup.unreadable().keySet());
@@ -157,7 +157,7 @@ class DispatcherTest {
     long version = version("web");
     long others = version("other");
 
-    Survey survey = dispatcher.evaluate(Set.of("web"), Trigger.BEAT, log);
+    EvaluationSummary survey = dispatcher.evaluate(Set.of("web"), Trigger.BEAT, log);
 
     assertEquals(Set.of("web"), survey.outcomes().keySet());
     assertTrue(version("web") > version);

@@ -22,9 +22,9 @@ import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.dispatch.Figures.Move;
+import dev.handoff.dispatch.ClusterMetrics.Move;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening.OwnerChanged;
+import dev.handoff.events.ClusterEvent.OwnerChanged;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class MetricsTest {
   private final MemoryJournal journal = new MemoryJournal();
   private final VirtualTime time = new VirtualTime(Samples.NOON);
   private final EventLog log = new EventLog(_ -> {}, "request-1");
-  private final List<Figures> told = new ArrayList<>();
+  private final List<ClusterMetrics> told = new ArrayList<>();
   private final Ports ports =
       new Ports(
           store,
@@ -66,7 +66,9 @@ class MetricsTest {
     dispatcher.schedule(log);
 
     assertEquals(
-        List.of(new Figures("one", 1, 0, 0, List.of()), new Figures("two", 1, 0, 0, List.of())),
+        List.of(
+            new ClusterMetrics("one", 1, 0, 0, List.of()),
+            new ClusterMetrics("two", 1, 0, 0, List.of())),
         told);
   }
 
@@ -97,7 +99,7 @@ class MetricsTest {
   @Test
   void aCommitThatCameTooLateIsAConflict() {
     apply("one");
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
     ClusterStore watched = tally.watching(ports).store();
     ClusterRecord record = ((Reading.Found) store.read("one")).record();
 
@@ -105,22 +107,23 @@ class MetricsTest {
     watched.remove("one", 1);
     tally.tell(told::add);
 
-    assertEquals(new Figures("one", 0, 2, 0, List.of()), told.getLast());
+    assertEquals(new ClusterMetrics("one", 0, 2, 0, List.of()), told.getLast());
   }
 
   @Test
   void aFailoverIsAMoveWithTheTimeThatItTookToBeNoticed() {
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
     tally.tell(told::add);
 
-    assertEquals(List.of(new Figures("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), told);
+    assertEquals(
+        List.of(new ClusterMetrics("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), told);
   }
 
   @Test
   void aMoveThatSomebodyAskedForHadNothingToBeNoticed() {
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
     tally.tell(told::add);
@@ -130,7 +133,7 @@ class MetricsTest {
 
   @Test
   void whatIsOnlyBegunIsNoMove() {
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(Samples.entry("one", 3)));
     tally.tell(told::add);
@@ -142,8 +145,8 @@ class MetricsTest {
   @Test
   void aMoveThatIsAppendedAgainCountsOnce() {
     JournalEntry moved = moved(1, new Cause.NodeSilent("n1"));
-    new Tally().watching(ports).journal().append(List.of(moved));
-    Tally minuteLater = new Tally();
+    new MetricsCollector().watching(ports).journal().append(List.of(moved));
+    MetricsCollector minuteLater = new MetricsCollector();
 
     minuteLater.watching(ports).journal().append(List.of(moved));
     minuteLater.tell(told::add);
@@ -154,7 +157,7 @@ class MetricsTest {
   /** It is appended again, and would count twice. */
   @Test
   void anEntryThatDidNotReachTheJournalDoesNotCount() {
-    Tally tally = new Tally();
+    MetricsCollector tally = new MetricsCollector();
     journal.outage("scripted");
     Journal watched = tally.watching(ports).journal();
 

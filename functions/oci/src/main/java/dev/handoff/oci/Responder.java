@@ -4,9 +4,9 @@ import com.google.gson.JsonObject;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.EvaluationSummary;
 import dev.handoff.dispatch.EvaluationsFailed;
 import dev.handoff.dispatch.EventLog;
-import dev.handoff.dispatch.Survey;
 import dev.handoff.events.json.Json;
 import java.util.Map;
 
@@ -56,7 +56,7 @@ record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
     for (String detail : look.unreadable()) {
       log.error("bad-record", Map.of("detail", detail));
     }
-    Survey survey = dispatcher.evaluate(look.clusters(), look.trigger(), log);
+    EvaluationSummary survey = dispatcher.evaluate(look.clusters(), look.trigger(), log);
     if (!survey.failures().isEmpty()) {
       throw new EvaluationsFailed(survey.failures(), look.clusters().size());
     }

@@ -18,8 +18,8 @@ import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.dispatch.Checkup;
 import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.EvaluationsFailed;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.OperatorEvent;
@@ -90,7 +90,7 @@ class ResponderTest {
   void aDoctorHearsOfEveryCluster() throws Exception {
     apply("one");
 
-    Checkup checkup = Json.read(operators.answer(DOCTOR, log), Checkup.class);
+    DoctorReport checkup = Json.read(operators.answer(DOCTOR, log), DoctorReport.class);
 
     assertEquals(Set.of("one"), checkup.permissions().keySet());
   }

@@ -74,11 +74,11 @@ public final class Program {
 
   /** What it prints when it succeeds. */
   public String output(Path folder) {
-    Ending ending = run(folder);
-    if (ending.code() != 0) {
+    Ending flush = run(folder);
+    if (flush.code() != 0) {
       throw new IllegalStateException(
-          command + " ended with " + ending.code() + ":\n" + ending.output());
+          command + " ended with " + flush.code() + ":\n" + flush.output());
     }
-    return ending.output();
+    return flush.output();
   }
 }

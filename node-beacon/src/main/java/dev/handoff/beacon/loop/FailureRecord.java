@@ -1,6 +1,6 @@
 package dev.handoff.beacon.loop;
 
-import dev.handoff.events.Aftermath;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +42,12 @@ public record FailureRecord(
 
   /** The hold that is still in force; null: none. */
   @Nullable OnFail hold(long forgiven) {
-    Aftermath aftermath = aftermath(forgiven);
+    OnFailAction aftermath = aftermath(forgiven);
     return aftermath == null ? null : aftermath.onFail();
   }
 
   /** The hold that is still in force, as the controller learns of it; null: none. */
-  @Nullable Aftermath aftermath(long forgiven) {
-    return hold != null && forgiven < heldAt ? new Aftermath(hold, heldAt) : null;
+  @Nullable OnFailAction aftermath(long forgiven) {
+    return hold != null && forgiven < heldAt ? new OnFailAction(hold, heldAt) : null;
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.loop;
 
-import dev.handoff.events.Aftermath;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,7 @@ final class Faults {
   }
 
   /** What the controller has to know of that hold; null: there is none. */
-  @Nullable Aftermath aftermath() {
+  @Nullable OnFailAction aftermath() {
     return record.aftermath(forgiven);
   }
 

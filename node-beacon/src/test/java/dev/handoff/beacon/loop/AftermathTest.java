@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.events.Aftermath;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -34,7 +34,7 @@ class AftermathTest {
     World world = World.active(plan(onFail));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));
-    assertEquals(new Aftermath(onFail, 1), world.report("web").aftermath());
+    assertEquals(new OnFailAction(onFail, 1), world.report("web").aftermath());
 
     world.service("web").health = Outcome.OK;
     world.order(1, Role.ACTIVE, Map.of("web", 1L));
@@ -65,6 +65,6 @@ class AftermathTest {
     world.restartBeacon();
     world.run(Duration.ofSeconds(5));
 
-    assertEquals(new Aftermath(OnFail.STANDBY, 1), world.report("web").aftermath());
+    assertEquals(new OnFailAction(OnFail.STANDBY, 1), world.report("web").aftermath());
   }
 }

@@ -7,7 +7,7 @@ import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.ClusterView.AddressView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.controller.port.Time;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
@@ -132,7 +132,7 @@ final class FailoverPlayer {
         waiting.until(
             group.name() + " has left " + owner, TIMEOUT, () -> moved(group, owner, last, seen));
     waiting.until("clients are served again", TIMEOUT, () -> served(group));
-    Happening.OwnerChanged changed = (Happening.OwnerChanged) end.happening();
+    ClusterEvent.OwnerChanged changed = (ClusterEvent.OwnerChanged) end.happening();
     List<JournalEntry> entries =
         testbed.contact().history(ENTRIES).stream().filter(e -> e.number() > last).toList();
     return new Failover(
@@ -147,10 +147,10 @@ final class FailoverPlayer {
   }
 
   private static Optional<JournalEntry> decision(
-      List<JournalEntry> entries, Happening.OwnerChanged changed) {
+      List<JournalEntry> entries, ClusterEvent.OwnerChanged changed) {
     return entries.stream()
         .filter(entry ->
-            entry.happening() instanceof Happening.HandoverBegun begun
+            entry.happening() instanceof ClusterEvent.HandoverBegun begun
                 && begun.epoch() == changed.epoch())
         .findFirst();
   }
@@ -175,7 +175,7 @@ final class FailoverPlayer {
     return testbed.contact().history(ENTRIES).stream()
         .filter(entry -> entry.number() > last)
         .filter(entry ->
-            entry.happening() instanceof Happening.OwnerChanged changed
+            entry.happening() instanceof ClusterEvent.OwnerChanged changed
                 && changed.group().equals(group.name())
                 && !changed.to().equals(former))
         .findFirst()

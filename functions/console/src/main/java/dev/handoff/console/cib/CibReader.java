@@ -1,10 +1,10 @@
 package dev.handoff.console.cib;
 
+import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.controller.placement.PlacementProblem;
 import dev.handoff.controller.placement.Policy;
 import dev.handoff.controller.placement.Policy.Quorum;
 import dev.handoff.controller.placement.Unit;
-import dev.handoff.controller.placement.Wish;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -68,7 +68,7 @@ public final class CibReader {
     Nodes nodes = new Nodes(cib);
     Resources resources = new Resources(cib);
     List<Unit> units = new Observations(cib, nodes, resources).units();
-    List<Wish> wishes = new ArrayList<>(new Health(cib, nodes, resources).wishes());
+    List<PlacementConstraint> wishes = new ArrayList<>(new Health(cib, nodes, resources).wishes());
     wishes.addAll(new Constraints(cib, nodes, resources).wishes());
     return new PlacementProblem(
         cib.now(), policy(cib, resources), nodes.candidates(), units, wishes);

@@ -1,6 +1,6 @@
 package dev.handoff.console.cib;
 
-import dev.handoff.controller.placement.Wish;
+import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ final class Colocations {
   private final Resources resources;
   private final Element constraint;
   private final String id;
-  private final List<Wish> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> wishes = new ArrayList<>();
 
   Colocations(Cib cib, Resources resources, Element constraint) throws InvalidCib {
     this.cib = cib;
@@ -22,7 +22,7 @@ final class Colocations {
     this.id = constraint.id();
   }
 
-  List<Wish> read() throws InvalidCib, UnsupportedCib {
+  List<PlacementConstraint> read() throws InvalidCib, UnsupportedCib {
     if (constraint.get("node-attribute") != null) {
       throw new UnsupportedCib("node-attribute in constraint " + id);
     }
@@ -102,7 +102,8 @@ final class Colocations {
 
   private void add(String dependent, String primary, Score score) throws InvalidCib {
     if (score.value() != 0 && resources.has(dependent) && resources.has(primary)) {
-      wishes.add(new Wish.Colocation(id, dependent, primary, score, influence(dependent)));
+      wishes.add(
+          new PlacementConstraint.Colocation(id, dependent, primary, score, influence(dependent)));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.console.cib;
 
-import dev.handoff.controller.placement.Wish;
+import dev.handoff.controller.placement.PlacementConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +15,7 @@ final class Constraints {
   private final Locations locations;
   private final Resources resources;
   private final Set<String> tags;
-  private final List<Wish> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> wishes = new ArrayList<>();
 
   Constraints(Cib cib, Nodes nodes, Resources resources) {
     this.cib = cib;
@@ -27,7 +27,7 @@ final class Constraints {
             .collect(Collectors.toSet());
   }
 
-  List<Wish> wishes() throws InvalidCib, UnsupportedCib {
+  List<PlacementConstraint> wishes() throws InvalidCib, UnsupportedCib {
     for (Element constraint : cib.section("constraints").children()) {
       // A constraint may be written in a rule of lifetime of its own, long obsolete.
       if (constraint.child("lifetime") != null) {

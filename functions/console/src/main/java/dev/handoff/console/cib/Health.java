@@ -1,7 +1,7 @@
 package dev.handoff.console.cib;
 
 import dev.handoff.controller.placement.Candidate;
-import dev.handoff.controller.placement.Wish;
+import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Health {
     this.resources = resources;
   }
 
-  List<Wish> wishes() throws InvalidCib {
+  List<PlacementConstraint> wishes() throws InvalidCib {
     String strategy = cib.options().get("node-health-strategy", "none").toLowerCase(Locale.ROOT);
     Score red = score("node-health-red", Score.MINUS_INFINITY);
     Score yellow = score("node-health-yellow", Score.ZERO);
@@ -46,12 +46,12 @@ final class Health {
       default -> throw new InvalidCib("unknown node-health-strategy '%s'".formatted(strategy));
     }
     Map<String, Score> colors = Map.of("red", red, "yellow", yellow, "green", green);
-    List<Wish> wishes = new ArrayList<>();
+    List<PlacementConstraint> wishes = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       Score health = health(node, base, colors);
       for (Resources.Root root : resources.roots()) {
         if (health.value() != 0 && !(health.value() < 0 && resources.runsOnUnhealthy(root.id()))) {
-          wishes.add(new Wish.OnNode(strategy, root.id(), node.name(), health));
+          wishes.add(new PlacementConstraint.OnNode(strategy, root.id(), node.name(), health));
         }
       }
     }

@@ -1,8 +1,8 @@
 package dev.handoff.console.cib;
 
 import dev.handoff.controller.placement.Candidate;
-import dev.handoff.controller.placement.Wish;
-import dev.handoff.controller.placement.Wish.Origin;
+import dev.handoff.controller.placement.PlacementConstraint;
+import dev.handoff.controller.placement.PlacementConstraint.Origin;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.time.Instant;
@@ -29,12 +29,12 @@ final class Locations {
     this.rules = new Rules(references, nodes);
   }
 
-  List<Wish> read(Element constraint) throws InvalidCib, UnsupportedCib {
+  List<PlacementConstraint> read(Element constraint) throws InvalidCib, UnsupportedCib {
     if (!constraint.get("resource-discovery", "always").equals("always")) {
       throw new UnsupportedCib("resource-discovery in constraint " + constraint.id());
     }
     Constraints.refuseRole(constraint, "role");
-    List<Wish> wishes = new ArrayList<>();
+    List<PlacementConstraint> wishes = new ArrayList<>();
     List<Element> sets = constraint.children("resource_set");
     for (Element reference : sets) {
       Element set = references.resolve(reference);
@@ -81,7 +81,8 @@ final class Locations {
     }
   }
 
-  private List<Wish> of(String subject, Element constraint, @Nullable String setScore)
+  private List<PlacementConstraint> of(
+      String subject, Element constraint, @Nullable String setScore)
       throws InvalidCib, UnsupportedCib {
     String id = constraint.id();
     String node = constraint.get("node");
@@ -90,16 +91,16 @@ final class Locations {
       Score worth = Values.score("constraint " + id, score);
       return nodes.get(node) == null
           ? List.of()
-          : List.of(new Wish.OnNode(id, subject, node, worth, origin(id), null));
+          : List.of(new PlacementConstraint.OnNode(id, subject, node, worth, origin(id), null));
     }
-    List<Wish> wishes = new ArrayList<>();
+    List<PlacementConstraint> wishes = new ArrayList<>();
     for (Element rule : constraint.children("rule")) {
       wishes.addAll(byRule(id, subject, references.resolve(rule)));
     }
     return wishes;
   }
 
-  private List<Wish> byRule(String id, String subject, Element element)
+  private List<PlacementConstraint> byRule(String id, String subject, Element element)
       throws InvalidCib, UnsupportedCib {
     Rule rule = rules.read(element);
     String score = element.get("score");
@@ -108,14 +109,15 @@ final class Locations {
       return byAttribute(id, subject, rule, attribute);
     }
     Score worth = Values.score("constraint " + id, score);
-    Wish.OnNode limited = limited(id, subject, rule, worth);
-    return List.of(limited == null ? new Wish.ByRule(id, subject, rule, worth) : limited);
+    PlacementConstraint.OnNode limited = limited(id, subject, rule, worth);
+    return List.of(
+        limited == null ? new PlacementConstraint.ByRule(id, subject, rule, worth) : limited);
   }
 
   /** Where the score is an attribute of the node; without it the node is banned. */
-  private List<Wish> byAttribute(String id, String subject, Rule rule, String attribute)
-      throws InvalidCib {
-    List<Wish> wishes = new ArrayList<>();
+  private List<PlacementConstraint> byAttribute(
+      String id, String subject, Rule rule, String attribute) throws InvalidCib {
+    List<PlacementConstraint> wishes = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       String value = node.attributes().get(attribute);
       Score worth =
@@ -123,7 +125,8 @@ final class Locations {
               ? Score.MINUS_INFINITY
               : Values.score("constraint %s, node %s".formatted(id, node.name()), value);
       Rule here = new Rule.Compare("#uname", Rule.Operator.EQ, node.name(), Rule.Type.STRING);
-      wishes.add(new Wish.ByRule(id, subject, new Rule.All(List.of(here, rule)), worth));
+      wishes.add(
+          new PlacementConstraint.ByRule(id, subject, new Rule.All(List.of(here, rule)), worth));
     }
     return wishes;
   }
@@ -131,7 +134,8 @@ final class Locations {
   /**
    * What {@code crm_resource --lifetime} writes: a node's name, and a date until which it holds.
    */
-  private Wish.@Nullable OnNode limited(String id, String subject, Rule rule, Score score) {
+  private PlacementConstraint.@Nullable OnNode limited(
+      String id, String subject, Rule rule, Score score) {
     if (rule instanceof Rule.All(List<Rule> parts)
         && parts.size() == 2
         && parts.get(0) instanceof Rule.Compare(var attribute, var operator, var value, var type)
@@ -142,7 +146,7 @@ final class Locations {
         && parts.get(1) instanceof Rule.Between(Instant from, Instant to)
         && from.equals(Instant.MIN)
         && origin(id) != Origin.CONFIGURED) {
-      return new Wish.OnNode(id, subject, value, score, origin(id), to);
+      return new PlacementConstraint.OnNode(id, subject, value, score, origin(id), to);
     }
     return null;
   }

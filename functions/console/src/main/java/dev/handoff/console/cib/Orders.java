@@ -1,6 +1,6 @@
 package dev.handoff.console.cib;
 
-import dev.handoff.controller.placement.Wish;
+import dev.handoff.controller.placement.PlacementConstraint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ final class Orders {
   private final Resources resources;
   private final Element constraint;
   private final String id;
-  private final List<Wish> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> wishes = new ArrayList<>();
 
   Orders(Cib cib, Resources resources, Element constraint) throws InvalidCib {
     this.cib = cib;
@@ -21,7 +21,7 @@ final class Orders {
     this.id = constraint.id();
   }
 
-  List<Wish> read() throws InvalidCib, UnsupportedCib {
+  List<PlacementConstraint> read() throws InvalidCib, UnsupportedCib {
     boolean mandatory = isMandatory(constraint, true);
     List<Element> sets = constraint.children("resource_set");
     if (sets.isEmpty()) {
@@ -125,7 +125,7 @@ final class Orders {
 
   private void add(String first, String then, boolean mandatory, boolean symmetrical) {
     if (resources.has(first) && resources.has(then)) {
-      wishes.add(new Wish.Order(id, first, then, mandatory, symmetrical));
+      wishes.add(new PlacementConstraint.Order(id, first, then, mandatory, symmetrical));
     }
   }
 }

@@ -15,7 +15,7 @@ import dev.handoff.console.report.Report;
 import dev.handoff.console.report.ReportPage;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -158,7 +158,7 @@ final class DrillCommand implements Callable<Integer> {
       throws Failure, BadInput {
     Gaps seen = client == null ? new Gaps(time.nanos()) : client;
     seen.mark(time.nanos());
-    Happening.OwnerChanged there = drill.move(exercise, within);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, within);
     boolean served = told(there, client);
     if (back) {
       seen.mark(time.nanos());
@@ -178,7 +178,7 @@ final class DrillCommand implements Callable<Integer> {
   }
 
   /** Tells of a move, once its client is served again; whether that is so in the end. */
-  private boolean told(Happening.OwnerChanged changed, @Nullable Gaps client) {
+  private boolean told(ClusterEvent.OwnerChanged changed, @Nullable Gaps client) {
     tell(
         "moved    %s -> %s; its addresses arrived after %s, it served after %s"
             .formatted(

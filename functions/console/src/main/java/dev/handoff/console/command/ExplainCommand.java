@@ -9,7 +9,7 @@ import dev.handoff.console.remote.Contact;
 import dev.handoff.console.remote.Failure;
 import dev.handoff.console.status.ExplanationText;
 import dev.handoff.console.story.Moments;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.events.json.Json;
 import java.io.PrintWriter;
 import java.time.Instant;

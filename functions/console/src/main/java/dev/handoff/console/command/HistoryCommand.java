@@ -11,7 +11,7 @@ import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.HistoryText;
 import dev.handoff.console.status.JournalFilter;
 import dev.handoff.console.story.Moments;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.yaml.Durations;
@@ -171,7 +171,7 @@ final class HistoryCommand implements Callable<Integer> {
     JsonObject line = new JsonObject();
     line.addProperty("at", Moments.iso(entry.at()));
     JsonObject happening =
-        JsonParser.parseString(Json.write(entry.happening(), Happening.class)).getAsJsonObject();
+        JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
     line.add("event", happening.remove("type"));
     line.addProperty("number", entry.number());
     line.addProperty("cluster", entry.cluster());

@@ -4,7 +4,7 @@ import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.story.News;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.time.Instant;
@@ -122,42 +122,42 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
       Instant at = entry.at();
       String text = News.of(entry.happening());
       switch (entry.happening()) {
-        case Happening.HandoverBegun h -> {
+        case ClusterEvent.HandoverBegun h -> {
           LaneDraft lane = group(h.group());
           if (h.from() != null) {
             lane.before(at, "on", h.from(), "on " + h.from());
           }
           lane.becomes(at, "moving", h.to(), text, h.epoch());
         }
-        case Happening.OwnerChanged h ->
+        case ClusterEvent.OwnerChanged h ->
             group(h.group()).becomes(at, "on", h.to(), "on " + h.to(), h.epoch());
-        case Happening.GroupStopped h ->
+        case ClusterEvent.GroupStopped h ->
             group(h.group()).becomes(at, "stopped", null, text, h.epoch());
-        case Happening.GroupIncomplete h ->
+        case ClusterEvent.GroupPartiallyActive h ->
             group(h.group()).becomes(at, "partial", h.node(), text, h.epoch());
-        case Happening.StartFailed h -> group(h.group()).mark(entry, text);
-        case Happening.AddressStuck h -> group(h.group()).mark(entry, text);
-        case Happening.DriftFound h -> group(h.group()).mark(entry, text);
-        case Happening.ResourceFailed h ->
+        case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.ResourceFailed h ->
             groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
         // A restart that helped is over before anybody could see it; the list tells of it.
-        case Happening.ResourceRecovered _ -> {}
-        case Happening.WishExpires h -> group(h.group()).mark(entry, text);
-        case Happening.NodeReturned h ->
+        case ClusterEvent.ResourceRecovered _ -> {}
+        case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.NodeReturned h ->
             node(h.node()).becomes(at, "present", null, "present", null);
-        case Happening.NodeSilent h -> {
+        case ClusterEvent.NodeSilent h -> {
           Instant since = at.minus(h.silentFor());
           LaneDraft lane = node(h.node());
           lane.before(since, "present", null, "present");
           lane.becomes(since, "silent", null, text, null);
         }
-        case Happening.NodeLeft h -> {
+        case ClusterEvent.NodeLeft h -> {
           node(h.node()).before(at, "present", null, "present");
           node(h.node()).becomes(at, "left", null, text, null);
         }
-        case Happening.Held h -> lane(h.group()).becomes(at, "held", null, text, null);
-        case Happening.HoldEnded h -> lane(h.group()).goesOn(at);
-        case Happening.OperatorActed h -> {
+        case ClusterEvent.Held h -> lane(h.group()).becomes(at, "held", null, text, null);
+        case ClusterEvent.HoldEnded h -> lane(h.group()).goesOn(at);
+        case ClusterEvent.OperatorActed h -> {
           if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
             if (maintenance.on()) {
               cluster.becomes(at, "maintenance", null, "maintenance is on", null);
@@ -167,7 +167,8 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
           }
           cluster.mark(entry, text);
         }
-        case Happening.SpecApplied _, Happening.ClusterDestroyed _ -> cluster.mark(entry, text);
+        case ClusterEvent.SpecApplied _, ClusterEvent.ClusterDestroyed _ ->
+            cluster.mark(entry, text);
       }
     }
 

@@ -7,8 +7,8 @@ import dev.handoff.console.remote.Failure;
 import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.Pulse;
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.answer.Answers;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -173,7 +173,7 @@ public final class DeployedContact implements Contact {
             Map.of(),
             Duration.ZERO,
             installation.time().now());
-    return Answers.about(evidence, group)
+    return Explain.about(evidence, group)
         .orElseThrow(() -> new Failure("there is no group or resource '" + group + "'", true));
   }
 

@@ -81,11 +81,11 @@ final class BeatChecks {
                   who + " has never been heard",
                   "install the beacon there; then 'handoff-beacon check' and 'journalctl -u"
                       + " handoff-beacon' on that machine say what it lacks"));
-      case NodeReading.Nonsense nonsense ->
+      case NodeReading.Malformed malformed ->
           checks.add(
               Check.fail(
                   BEATS,
-                  who + " has written what is no beat of it: " + nonsense.detail(),
+                  who + " has written what is no beat of it: " + malformed.detail(),
                   "does its beacon.yaml name this cluster and this node?"));
       case NodeReading.Unreadable unreadable ->
           checks.add(

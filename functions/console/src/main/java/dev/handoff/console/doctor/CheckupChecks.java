@@ -2,7 +2,7 @@ package dev.handoff.console.doctor;
 
 import dev.handoff.console.deployment.Invocation;
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.dispatch.Checkup;
+import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Ruling;
 import dev.handoff.events.json.Json;
@@ -49,7 +49,7 @@ record CheckupChecks(String cloud, @Nullable String version, String log, String 
 
   private List<Check> answered(String payload) {
     try {
-      return said(Json.read(payload, Checkup.class));
+      return said(Json.read(payload, DoctorReport.class));
     } catch (MalformedEvent e) {
       return List.of(
           refusal(payload)
@@ -74,7 +74,7 @@ record CheckupChecks(String cloud, @Nullable String version, String log, String 
     }
   }
 
-  private List<Check> said(Checkup checkup) {
+  private List<Check> said(DoctorReport checkup) {
     List<Check> checks = new ArrayList<>();
     if (version != null && !checkup.version().isEmpty() && !version.equals(checkup.version())) {
       checks.add(

@@ -8,9 +8,9 @@ import dev.handoff.console.status.ClusterView.BarView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.controller.port.Time;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Happening;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
@@ -67,7 +67,7 @@ public final class Drill {
       long epoch,
       int nodes,
       @Nullable URI url,
-      @Nullable Bias kept) {}
+      @Nullable OperatorConstraint kept) {}
 
   /**
    * Looks whether the drill can go well. Nothing is changed.
@@ -80,7 +80,7 @@ public final class Drill {
     ClusterView view = contact.status();
     ClusterRecord record = contact.record();
     GroupView group = group(view, record.spec(), named);
-    List<Bias> wishes = wishes(record, group.name());
+    List<OperatorConstraint> wishes = wishes(record, group.name());
     List<String> reasons = new ArrayList<>(troubles(view, group));
     wishes.stream()
         .filter(wish -> !wish.isOn(String.valueOf(group.owner())))
@@ -111,10 +111,12 @@ public final class Drill {
   }
 
   /** The moves in force, which a drill's own would replace. */
-  private List<Bias> wishes(ClusterRecord record, String group) {
-    return record.biases().stream()
-        .filter(bias -> bias.group().equals(group) && !bias.isOver(time.now()))
-        .filter(bias -> bias.kind() == Bias.Kind.PREFER || bias.kind() == Bias.Kind.MOVE)
+  private List<OperatorConstraint> wishes(ClusterRecord record, String group) {
+    return record.constraints().stream()
+        .filter(constraint -> constraint.group().equals(group) && !constraint.isOver(time.now()))
+        .filter(constraint ->
+            constraint.kind() == OperatorConstraint.Kind.PREFER
+                || constraint.kind() == OperatorConstraint.Kind.MOVE)
         .toList();
   }
 
@@ -179,7 +181,7 @@ public final class Drill {
    * @return what the journal says of it
    * @throws Failure if it did not come about
    */
-  public Happening.OwnerChanged move(Exercise exercise, Duration within) throws Failure {
+  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration within) throws Failure {
     return move(exercise.group(), exercise.to(), WISH, exercise.epoch(), within);
   }
 
@@ -191,32 +193,32 @@ public final class Drill {
    * @return what the journal says of it
    * @throws Failure if it did not come about
    */
-  public Happening.OwnerChanged moveBack(
-      Exercise exercise, Happening.OwnerChanged there, Duration within) throws Failure {
-    Bias kept = exercise.kept();
+  public ClusterEvent.OwnerChanged moveBack(
+      Exercise exercise, ClusterEvent.OwnerChanged there, Duration within) throws Failure {
+    OperatorConstraint kept = exercise.kept();
     Instant now = time.now();
     if (kept != null && !kept.isOver(now)) {
       return move(exercise.group(), exercise.from(), left(kept, now), there.epoch(), within);
     }
-    Happening.OwnerChanged back =
+    ClusterEvent.OwnerChanged back =
         move(exercise.group(), exercise.from(), WISH, there.epoch(), within);
     // Of this node only: what bars the group from others is none of the drill's.
     contact.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
 
-  private static Lifetime left(Bias wish, Instant now) {
+  private static Lifetime left(OperatorConstraint wish, Instant now) {
     return wish.until() == null
         ? Lifetime.FOREVER
         : Lifetime.of(Duration.between(now, wish.until()));
   }
 
-  private Happening.OwnerChanged move(
+  private ClusterEvent.OwnerChanged move(
       String group, String to, Lifetime wish, long former, Duration within) throws Failure {
     contact.operate(new OperatorCommand.Move(group, to, wish));
     long end = time.nanos() + within.toNanos();
     while (true) {
-      Optional<Happening.OwnerChanged> arrived = arrived(group, to, former);
+      Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, former);
       if (arrived.isPresent()) {
         return arrived.get();
       }
@@ -231,16 +233,16 @@ public final class Drill {
   }
 
   /** A node that could not start it will not be asked again, so there is nothing to wait for. */
-  private Optional<Happening.OwnerChanged> arrived(String group, String to, long former)
+  private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long former)
       throws Failure {
     for (JournalEntry entry : contact.history(ENTRIES).reversed()) {
-      if (entry.happening() instanceof Happening.OwnerChanged changed
+      if (entry.happening() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
           && to.equals(changed.to())
           && changed.epoch() > former) {
         return Optional.of(changed);
       }
-      if (entry.happening() instanceof Happening.StartFailed failed
+      if (entry.happening() instanceof ClusterEvent.StartFailed failed
           && failed.group().equals(group)
           && to.equals(failed.node())
           && failed.epoch() > former) {

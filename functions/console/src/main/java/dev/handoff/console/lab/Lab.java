@@ -16,8 +16,8 @@ import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Operator;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.answer.Answers;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -251,7 +251,7 @@ public final class Lab implements AutoCloseable {
 
   /** Why a group, or the group of a resource, is where it is; empty if there is none. */
   public Optional<Answer> explain(String groupOrResource) {
-    return record().flatMap(found -> Answers.about(evidence(found), groupOrResource));
+    return record().flatMap(found -> Explain.about(evidence(found), groupOrResource));
   }
 
   private Evidence evidence(ClusterRecord found) {

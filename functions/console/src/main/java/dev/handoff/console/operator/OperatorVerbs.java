@@ -1,6 +1,6 @@
 package dev.handoff.console.operator;
 
-import dev.handoff.events.Disposal;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.yaml.Durations;
@@ -199,17 +199,17 @@ public final class OperatorVerbs {
 
     @Override
     public OperatorCommand command(Path directory) throws BadInput {
-      Disposal disposal =
+      DeletionPolicy policy =
           switch (addresses) {
-            case "keep" -> new Disposal.Keep();
-            case "release" -> new Disposal.Release();
-            default -> new Disposal.LeadTo(addresses);
+            case "keep" -> new DeletionPolicy.Keep();
+            case "release" -> new DeletionPolicy.Release();
+            default -> new DeletionPolicy.MoveTo(addresses);
           };
       if (!yes) {
         throw new BadInput(
-            "destroy forgets the cluster (%s); add --yes to do it".formatted(disposal.inWords()));
+            "destroy forgets the cluster (%s); add --yes to do it".formatted(policy.inWords()));
       }
-      return new OperatorCommand.Destroy(disposal);
+      return new OperatorCommand.Destroy(policy);
     }
   }
 

@@ -2,7 +2,7 @@ package dev.handoff.console.remote;
 
 import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.Pulse;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;

@@ -1,7 +1,7 @@
 package dev.handoff.console.replay;
 
 import dev.handoff.console.operator.OperatorVerb.BadInput;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -67,26 +67,26 @@ final class Cast {
     });
   }
 
-  private void take(Happening happening, int line) {
+  private void take(ClusterEvent happening, int line) {
     switch (happening) {
-      case Happening.NodeReturned h -> node(h.node(), line);
-      case Happening.NodeSilent h -> node(h.node(), line);
-      case Happening.NodeLeft h -> node(h.node(), line);
-      case Happening.ResourceFailed h -> node(h.node(), line);
-      case Happening.ResourceRecovered h -> node(h.node(), line);
-      case Happening.HandoverBegun h -> handover(h.group(), h.from(), h.to(), line);
-      case Happening.OwnerChanged h -> handover(h.group(), h.from(), h.to(), line);
-      case Happening.GroupStopped h -> groups.putIfAbsent(h.group(), line);
-      case Happening.GroupIncomplete h -> handover(h.group(), null, h.node(), line);
-      case Happening.StartFailed h -> handover(h.group(), null, h.node(), line);
-      case Happening.DriftFound h -> groups.putIfAbsent(h.group(), line);
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.WishExpires _,
-          Happening.AddressStuck _,
-          Happening.Held _,
-          Happening.HoldEnded _ -> {}
+      case ClusterEvent.NodeReturned h -> node(h.node(), line);
+      case ClusterEvent.NodeSilent h -> node(h.node(), line);
+      case ClusterEvent.NodeLeft h -> node(h.node(), line);
+      case ClusterEvent.ResourceFailed h -> node(h.node(), line);
+      case ClusterEvent.ResourceRecovered h -> node(h.node(), line);
+      case ClusterEvent.HandoverBegun h -> handover(h.group(), h.from(), h.to(), line);
+      case ClusterEvent.OwnerChanged h -> handover(h.group(), h.from(), h.to(), line);
+      case ClusterEvent.GroupStopped h -> groups.putIfAbsent(h.group(), line);
+      case ClusterEvent.GroupPartiallyActive h -> handover(h.group(), null, h.node(), line);
+      case ClusterEvent.StartFailed h -> handover(h.group(), null, h.node(), line);
+      case ClusterEvent.DriftFound h -> groups.putIfAbsent(h.group(), line);
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.ConstraintExpiring _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.Held _,
+          ClusterEvent.HoldEnded _ -> {}
     }
   }
 

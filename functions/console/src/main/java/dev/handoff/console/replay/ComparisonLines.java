@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.console.story.Moments;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.simulation.replay.Balance;
@@ -84,7 +84,7 @@ public final class ComparisonLines {
   }
 
   private static JsonObject outcome(JournalEntry entry) {
-    JsonObject happening = object(Json.write(entry.happening(), Happening.class));
+    JsonObject happening = object(Json.write(entry.happening(), ClusterEvent.class));
     JsonElement type = happening.remove("type");
     JsonObject line = event(type.getAsString(), entry.at());
     happening.entrySet().forEach(member -> line.add(member.getKey(), member.getValue()));

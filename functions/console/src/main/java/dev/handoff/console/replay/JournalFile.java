@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.handoff.console.operator.OperatorVerb.BadInput;
 import dev.handoff.console.status.JournalFilter;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
@@ -108,7 +108,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
         throw new BadInput(file + ": it has no entries" + EXPORTED);
       }
       if (lines.stream()
-          .allMatch(line -> line.entry().happening() instanceof Happening.ClusterDestroyed)) {
+          .allMatch(line -> line.entry().happening() instanceof ClusterEvent.ClusterDestroyed)) {
         throw new BadInput(file + ": it only tells of the cluster's end" + EXPORTED);
       }
       return new JournalFile(file, cluster, lines);
@@ -145,7 +145,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       object.addProperty("type", kind);
       try {
         return new JournalEntry(
-            of, count.getAsLong(), at, Json.read(object.toString(), Happening.class));
+            of, count.getAsLong(), at, Json.read(object.toString(), ClusterEvent.class));
       } catch (MalformedEvent | NumberFormatException e) {
         throw wrong(number, "this is no entry of a journal: " + e.getMessage());
       }

@@ -2,7 +2,7 @@ package dev.handoff.console.replay;
 
 import dev.handoff.console.scenario.Times;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.simulation.replay.Comparison.Row;
@@ -101,40 +101,40 @@ final class Wording {
 
   private static @Nullable Instant decided(Side side) {
     return side.outcomes().stream()
-        .filter(entry -> entry.happening() instanceof Happening.OwnerChanged)
+        .filter(entry -> entry.happening() instanceof ClusterEvent.OwnerChanged)
         .map(Wording::decided)
         .findFirst()
         .orElse(null);
   }
 
   private static Instant decided(JournalEntry entry) {
-    return entry.happening() instanceof Happening.OwnerChanged h
+    return entry.happening() instanceof ClusterEvent.OwnerChanged h
         ? entry.at().minus(h.serve())
         : entry.at();
   }
 
   private static String outcome(Row row, JournalEntry entry) {
     return switch (entry.happening()) {
-      case Happening.OwnerChanged h -> changed(row, entry, h);
-      case Happening.HandoverBegun h ->
+      case ClusterEvent.OwnerChanged h -> changed(row, entry, h);
+      case ClusterEvent.HandoverBegun h ->
           "%s leaves for %s%s; it does not arrive".formatted(h.group(), h.to(), why(h.cause()));
-      case Happening.GroupStopped h -> h.group() + " stops" + why(h.cause());
-      case Happening.GroupIncomplete h ->
+      case ClusterEvent.GroupStopped h -> h.group() + " stops" + why(h.cause());
+      case ClusterEvent.GroupPartiallyActive h ->
           "%s in part on %s, without %s%s"
               .formatted(h.group(), h.node(), String.join(", ", h.stopped()), why(h.cause()));
-      case Happening.Held h -> "hold: " + h.hold().inWords();
-      case Happening.HoldEnded _ -> "the hold ends";
-      case Happening.ResourceRecovered h ->
+      case ClusterEvent.Held h -> "hold: " + h.hold().inWords();
+      case ClusterEvent.HoldEnded _ -> "the hold ends";
+      case ClusterEvent.ResourceRecovered h ->
           "%s restarts in place (%s)"
               .formatted(h.resource(), counted(h.failCount(), h.threshold()));
-      case Happening.ResourceFailed h ->
+      case ClusterEvent.ResourceFailed h ->
           "%s stays failed (%s)".formatted(h.resource(), counted(h.failCount(), h.threshold()));
-      case Happening.StartFailed h -> h.group() + " does not start on " + h.node();
+      case ClusterEvent.StartFailed h -> h.group() + " does not start on " + h.node();
       default -> throw new IllegalArgumentException(entry + " is no outcome");
     };
   }
 
-  private static String changed(Row row, JournalEntry entry, Happening.OwnerChanged h) {
+  private static String changed(Row row, JournalEntry entry, ClusterEvent.OwnerChanged h) {
     if (h.from() == null) {
       return h.group() + " starts on " + h.to() + why(h.cause());
     }

@@ -1,6 +1,6 @@
 package dev.handoff.console.report;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
@@ -65,38 +65,38 @@ record Excerpt(List<JournalEntry> entries) {
 
   private static boolean isLaterDecision(Handover handover, JournalEntry entry) {
     return entry.number() > handover.entry()
-        && entry.happening() instanceof Happening.HandoverBegun(String group, _, _, _, _)
+        && entry.happening() instanceof ClusterEvent.HandoverBegun(String group, _, _, _, _)
         && group.equals(handover.group());
   }
 
-  private static boolean isAbout(Handover handover, Happening happening, ClusterSpec spec) {
+  private static boolean isAbout(Handover handover, ClusterEvent happening, ClusterSpec spec) {
     String group = groupOf(happening, spec);
     return group == null || group.equals(handover.group());
   }
 
   /** Null: it is about all of them. */
-  private static @Nullable String groupOf(Happening happening, ClusterSpec spec) {
+  private static @Nullable String groupOf(ClusterEvent happening, ClusterSpec spec) {
     return switch (happening) {
-      case Happening.ResourceFailed h ->
+      case ClusterEvent.ResourceFailed h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
-      case Happening.ResourceRecovered h ->
+      case ClusterEvent.ResourceRecovered h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
-      case Happening.WishExpires h -> h.group();
-      case Happening.HandoverBegun h -> h.group();
-      case Happening.OwnerChanged h -> h.group();
-      case Happening.GroupStopped h -> h.group();
-      case Happening.GroupIncomplete h -> h.group();
-      case Happening.StartFailed h -> h.group();
-      case Happening.AddressStuck h -> h.group();
-      case Happening.DriftFound h -> h.group();
-      case Happening.Held h -> h.group();
-      case Happening.HoldEnded h -> h.group();
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.NodeReturned _,
-          Happening.NodeSilent _,
-          Happening.NodeLeft _ ->
+      case ClusterEvent.ConstraintExpiring h -> h.group();
+      case ClusterEvent.HandoverBegun h -> h.group();
+      case ClusterEvent.OwnerChanged h -> h.group();
+      case ClusterEvent.GroupStopped h -> h.group();
+      case ClusterEvent.GroupPartiallyActive h -> h.group();
+      case ClusterEvent.StartFailed h -> h.group();
+      case ClusterEvent.AddressMoveRefused h -> h.group();
+      case ClusterEvent.DriftFound h -> h.group();
+      case ClusterEvent.Held h -> h.group();
+      case ClusterEvent.HoldEnded h -> h.group();
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.NodeReturned _,
+          ClusterEvent.NodeSilent _,
+          ClusterEvent.NodeLeft _ ->
           null;
     };
   }
@@ -108,26 +108,26 @@ record Excerpt(List<JournalEntry> entries) {
         .toList();
   }
 
-  private static Optional<String> nodeOf(Happening happening) {
+  private static Optional<String> nodeOf(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.ResourceFailed h -> Optional.of(h.node());
-      case Happening.ResourceRecovered h -> Optional.of(h.node());
-      case Happening.NodeReturned h -> Optional.of(h.node());
-      case Happening.NodeSilent h -> Optional.of(h.node());
-      case Happening.NodeLeft h -> Optional.of(h.node());
-      case Happening.StartFailed h -> Optional.of(h.node());
-      case Happening.GroupIncomplete h -> Optional.of(h.node());
-      case Happening.OwnerChanged h -> Optional.of(h.to());
-      case Happening.DriftFound h -> Optional.ofNullable(h.foundAt());
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.HandoverBegun _,
-          Happening.GroupStopped _,
-          Happening.WishExpires _,
-          Happening.AddressStuck _,
-          Happening.Held _,
-          Happening.HoldEnded _ ->
+      case ClusterEvent.ResourceFailed h -> Optional.of(h.node());
+      case ClusterEvent.ResourceRecovered h -> Optional.of(h.node());
+      case ClusterEvent.NodeReturned h -> Optional.of(h.node());
+      case ClusterEvent.NodeSilent h -> Optional.of(h.node());
+      case ClusterEvent.NodeLeft h -> Optional.of(h.node());
+      case ClusterEvent.StartFailed h -> Optional.of(h.node());
+      case ClusterEvent.GroupPartiallyActive h -> Optional.of(h.node());
+      case ClusterEvent.OwnerChanged h -> Optional.of(h.to());
+      case ClusterEvent.DriftFound h -> Optional.ofNullable(h.foundAt());
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.HandoverBegun _,
+          ClusterEvent.GroupStopped _,
+          ClusterEvent.ConstraintExpiring _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.Held _,
+          ClusterEvent.HoldEnded _ ->
           Optional.empty();
     };
   }

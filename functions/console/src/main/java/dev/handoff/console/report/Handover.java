@@ -65,7 +65,7 @@ public record Handover(
 
   /** Whether somebody or something has made the group leave a node: no first start, no wish. */
   public boolean isFailover() {
-    return from != null && cause.isTrouble();
+    return from != null && cause.isUnplanned();
   }
 
   /** The whole of it in one line, without its end. */

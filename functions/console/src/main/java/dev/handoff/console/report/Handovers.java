@@ -2,8 +2,8 @@ package dev.handoff.console.report;
 
 import dev.handoff.console.report.Handover.Course;
 import dev.handoff.console.report.Handover.Outcome;
-import dev.handoff.events.Happening;
-import dev.handoff.events.Happening.HandoverBegun;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,32 +67,36 @@ public final class Handovers {
           end(former, entry.at(), Outcome.OVERTAKEN, null);
         }
       }
-      case Happening.OwnerChanged changed ->
+      case ClusterEvent.OwnerChanged changed ->
           ended(changed.group(), changed.epoch(), entry.at(), Outcome.MOVED, changed);
-      case Happening.GroupStopped stopped ->
+      case ClusterEvent.GroupStopped stopped ->
           ended(stopped.group(), stopped.epoch(), entry.at(), Outcome.STOPPED, null);
-      case Happening.GroupIncomplete part ->
+      case ClusterEvent.GroupPartiallyActive part ->
           ended(part.group(), part.epoch(), entry.at(), Outcome.INCOMPLETE, null);
-      case Happening.StartFailed failed ->
+      case ClusterEvent.StartFailed failed ->
           ended(failed.group(), failed.epoch(), entry.at(), Outcome.START_FAILED, null);
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.NodeReturned _,
-          Happening.NodeSilent _,
-          Happening.NodeLeft _,
-          Happening.ResourceFailed _,
-          Happening.ResourceRecovered _,
-          Happening.WishExpires _,
-          Happening.AddressStuck _,
-          Happening.DriftFound _,
-          Happening.Held _,
-          Happening.HoldEnded _ -> {}
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.NodeReturned _,
+          ClusterEvent.NodeSilent _,
+          ClusterEvent.NodeLeft _,
+          ClusterEvent.ResourceFailed _,
+          ClusterEvent.ResourceRecovered _,
+          ClusterEvent.ConstraintExpiring _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.DriftFound _,
+          ClusterEvent.Held _,
+          ClusterEvent.HoldEnded _ -> {}
     }
   }
 
   private void ended(
-      String group, long epoch, Instant at, Outcome outcome, Happening.@Nullable OwnerChanged how) {
+      String group,
+      long epoch,
+      Instant at,
+      Outcome outcome,
+      ClusterEvent.@Nullable OwnerChanged how) {
     Decision decision = open.get(group);
     if (decision != null && decision.begun().epoch() <= epoch) {
       open.remove(group);
@@ -104,7 +108,7 @@ public final class Handovers {
       Decision decision,
       @Nullable Instant at,
       Outcome outcome,
-      Happening.@Nullable OwnerChanged how) {
+      ClusterEvent.@Nullable OwnerChanged how) {
     HandoverBegun begun = decision.begun();
     done.add(
         new Handover(

@@ -4,7 +4,7 @@ import dev.handoff.console.remote.Contact;
 import dev.handoff.console.remote.Failure;
 import dev.handoff.console.status.ClusterView;
 import dev.handoff.controller.alert.Alerts;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;

@@ -196,7 +196,7 @@ public record ClusterView(
     }
     return switch (assignment.phase()) {
       case Phase.Stopped _ -> "stopped";
-      case Phase.Stranded _ -> "partial";
+      case Phase.PartiallyActive _ -> "partial";
       case Phase.Settled _ -> "active";
       case Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> "moving";
     };

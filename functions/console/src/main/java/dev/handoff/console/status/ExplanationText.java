@@ -2,8 +2,8 @@ package dev.handoff.console.status;
 
 import dev.handoff.console.story.Paint;
 import dev.handoff.console.story.Wrapping;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.answer.Answer.NodeLine;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Answer.NodeLine;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.handoff.console.status.Row.Mark;
 import dev.handoff.console.story.Moments;
 import dev.handoff.console.story.News;
 import dev.handoff.console.story.Paint;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -39,26 +39,29 @@ public final class HistoryText {
     return new Row(mark(entry.happening()), 0, head.length(), head + News.of(entry.happening()));
   }
 
-  private static Mark mark(Happening happening) {
+  private static Mark mark(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.OwnerChanged _,
-          Happening.NodeReturned _,
-          Happening.HoldEnded _,
-          Happening.ResourceRecovered _ ->
+      case ClusterEvent.OwnerChanged _,
+          ClusterEvent.NodeReturned _,
+          ClusterEvent.HoldEnded _,
+          ClusterEvent.ResourceRecovered _ ->
           Mark.WELL;
-      case Happening.HandoverBegun _ -> Mark.MOVING;
-      case Happening.ResourceFailed _,
-          Happening.NodeSilent _,
-          Happening.DriftFound _,
-          Happening.StartFailed _,
-          Happening.WishExpires _ ->
+      case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
+      case ClusterEvent.ResourceFailed _,
+          ClusterEvent.NodeSilent _,
+          ClusterEvent.DriftFound _,
+          ClusterEvent.StartFailed _,
+          ClusterEvent.ConstraintExpiring _ ->
           Mark.LOOK;
-      case Happening.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;
-      case Happening.GroupIncomplete _, Happening.AddressStuck _, Happening.Held _ -> Mark.BROKEN;
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.NodeLeft _ ->
+      case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;
+      case ClusterEvent.GroupPartiallyActive _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.Held _ ->
+          Mark.BROKEN;
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.NodeLeft _ ->
           Mark.NONE;
     };
   }

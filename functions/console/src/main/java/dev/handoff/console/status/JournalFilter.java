@@ -3,7 +3,7 @@ package dev.handoff.console.status;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.Kebab;
@@ -34,7 +34,10 @@ public record JournalFilter(
 
   /** What can happen, as JSON and {@code --kind} call it. */
   public static List<String> allKinds() {
-    return Arrays.stream(Happening.class.getPermittedSubclasses()).map(Kebab::of).sorted().toList();
+    return Arrays.stream(ClusterEvent.class.getPermittedSubclasses())
+        .map(Kebab::of)
+        .sorted()
+        .toList();
   }
 
   /** Whether everything is wanted. */
@@ -45,7 +48,7 @@ public record JournalFilter(
   /** Whether an entry is wanted. */
   public boolean admits(JournalEntry entry) {
     JsonObject happening =
-        JsonParser.parseString(Json.write(entry.happening(), Happening.class)).getAsJsonObject();
+        JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
     return (since == null || !entry.at().isBefore(since))
         && (kinds.isEmpty() || kinds.contains(happening.get("type").getAsString()))
         && (names.isEmpty() || mentions(happening, GROUPS, names))

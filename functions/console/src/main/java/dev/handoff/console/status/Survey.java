@@ -7,14 +7,14 @@ import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.IncidentView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
-import dev.handoff.controller.decision.Outlook;
+import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Closing;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
@@ -49,7 +49,7 @@ final class Survey {
   private final ClusterRecord record;
   private final Map<String, NodeReading> readings;
   private final Instant now;
-  private final Outlook outlook;
+  private final PlacementPreview preview;
 
   /**
    * Looks at a cluster.
@@ -61,7 +61,8 @@ final class Survey {
     this.record = record;
     this.readings = Map.copyOf(readings);
     this.now = now;
-    this.outlook = Outlook.of(new Evidence(record, readings, Map.of(), Duration.ZERO, now));
+    this.preview =
+        PlacementPreview.of(new Evidence(record, readings, Map.of(), Duration.ZERO, now));
   }
 
   /**
@@ -71,22 +72,26 @@ final class Survey {
    */
   ClusterView view(List<Located> located, Map<String, String> urls) {
     Hold hold = record.hold();
-    Closing closing = record.closing();
+    Deletion deletion = record.deletion();
     return new ClusterView(
         record.spec().cluster(),
         now,
         record.maintenance(),
         hold == null ? null : hold.inWords(),
-        closing == null ? null : closing.disposal().inWords(),
+        deletion == null ? null : deletion.policy().inWords(),
         record.spec().nodes().stream().map(this::node).toList(),
         record.spec().groups().stream().map(this::group).toList(),
         located.stream().map(each -> address(each, urls)).toList(),
         record.spec().constraints().stream().map(Survey::words).toList(),
-        record.biases().stream()
-            .filter(bias -> !bias.isOver(now))
-            .map(bias ->
+        record.constraints().stream()
+            .filter(constraint -> !constraint.isOver(now))
+            .map(constraint ->
                 new BiasView(
-                    bias.group(), bias.node(), Kebab.of(bias.kind()), bias.until(), bias.lift()))
+                    constraint.group(),
+                    constraint.node(),
+                    Kebab.of(constraint.kind()),
+                    constraint.until(),
+                    constraint.lift()))
             .toList(),
         record.incidents().stream()
             .filter(incident -> incident.isOpen() && !incident.about().startsWith("wish "))
@@ -131,9 +136,9 @@ final class Survey {
         group.resources().stream().map(Resource::name).toList(),
         services,
         group.managed(),
-        others(assignment).filter(node -> outlook.couldTake(group.name(), node)).toList(),
+        others(assignment).filter(node -> preview.couldTake(group.name(), node)).toList(),
         others(assignment)
-            .filter(node -> !outlook.couldTake(group.name(), node))
+            .filter(node -> !preview.couldTake(group.name(), node))
             .map(node -> bar(group.name(), node))
             .toList());
   }
@@ -146,7 +151,7 @@ final class Survey {
 
   private BarView bar(String group, String node) {
     return new BarView(
-        node, String.join("; ", outlook.obstacles(group, node)), outlook.remedies(group, node));
+        node, String.join("; ", preview.obstacles(group, node)), preview.remedies(group, node));
   }
 
   private static @Nullable String detail(GroupSpec group, Assignment assignment) {
@@ -157,7 +162,7 @@ final class Survey {
       case Phase.Stopped stopped when stopped.reasons().isEmpty() -> null;
       case Phase.Stopped _ ->
           assignment.epoch() == 0 ? "waits for its first start" : "no node may run it";
-      case Phase.Stranded _ -> running(group, assignment);
+      case Phase.PartiallyActive _ -> running(group, assignment);
       case Phase.Settled _ -> null;
       case Phase.Releasing releasing ->
           "waits for "
@@ -172,7 +177,7 @@ final class Survey {
 
   /** What of a group runs, and what does not. */
   private static String running(GroupSpec group, Assignment assignment) {
-    List<String> stopped = assignment.stopped();
+    List<String> stopped = assignment.inactive();
     String rest =
         group.resources().stream()
             .map(Resource::name)
@@ -188,14 +193,14 @@ final class Survey {
   private static Stream<String> reasons(Assignment assignment) {
     return switch (assignment.phase()) {
       case Phase.Stopped stopped -> stopped.reasons().stream();
-      case Phase.Stranded stranded -> stranded.reasons().stream();
+      case Phase.PartiallyActive partial -> partial.reasons().stream();
       case Phase.Settled _, Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> Stream.empty();
     };
   }
 
   /** Why a service that the spec has added is not started yet. */
   private Stream<String> unasked(Assignment assignment) {
-    return assignment.unasked().stream()
+    return assignment.awaitingProbes().stream()
         .flatMap(service -> others(assignment).flatMap(node -> unasked(service, node)));
   }
 

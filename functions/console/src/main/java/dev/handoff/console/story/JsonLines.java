@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.handoff.console.scenario.Scenario;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.ClusterSpec;
@@ -47,9 +47,9 @@ public final class JsonLines implements Telling {
     }
   }
 
-  private static @Nullable JsonObject of(Happening happening) {
+  private static @Nullable JsonObject of(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.OwnerChanged h -> {
+      case ClusterEvent.OwnerChanged h -> {
         JsonObject line = event("owner-changed");
         line.addProperty("group", h.group());
         line.addProperty("from", h.from());
@@ -61,7 +61,7 @@ public final class JsonLines implements Telling {
         line.addProperty("serve-ms", h.serve().toMillis());
         yield line;
       }
-      case Happening.ResourceFailed h -> {
+      case ClusterEvent.ResourceFailed h -> {
         JsonObject line = event("resource-failed");
         line.addProperty("resource", h.resource());
         line.addProperty("node", h.node());
@@ -73,40 +73,40 @@ public final class JsonLines implements Telling {
         line.addProperty("detail", h.detail());
         yield line;
       }
-      case Happening.NodeSilent h -> {
+      case ClusterEvent.NodeSilent h -> {
         JsonObject line = event("node-silent");
         line.addProperty("node", h.node());
         line.addProperty("silent-ms", h.silentFor().toMillis());
         yield line;
       }
-      case Happening.NodeReturned h -> {
+      case ClusterEvent.NodeReturned h -> {
         JsonObject line = event("node-returned");
         line.addProperty("node", h.node());
         yield line;
       }
-      case Happening.Held h -> {
+      case ClusterEvent.Held h -> {
         JsonObject line = event("held");
         line.addProperty("group", h.group());
         line.addProperty("reason", h.hold().inWords());
         yield line;
       }
-      case Happening.ClusterDestroyed h -> {
+      case ClusterEvent.ClusterDestroyed h -> {
         JsonObject line = event("cluster-destroyed");
         line.addProperty("disposal", h.disposal().inWords());
         yield line;
       }
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.NodeLeft _,
-          Happening.HandoverBegun _,
-          Happening.GroupStopped _,
-          Happening.GroupIncomplete _,
-          Happening.StartFailed _,
-          Happening.AddressStuck _,
-          Happening.DriftFound _,
-          Happening.ResourceRecovered _,
-          Happening.WishExpires _,
-          Happening.HoldEnded _ ->
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.NodeLeft _,
+          ClusterEvent.HandoverBegun _,
+          ClusterEvent.GroupStopped _,
+          ClusterEvent.GroupPartiallyActive _,
+          ClusterEvent.StartFailed _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.DriftFound _,
+          ClusterEvent.ResourceRecovered _,
+          ClusterEvent.ConstraintExpiring _,
+          ClusterEvent.HoldEnded _ ->
           null;
     };
   }

@@ -1,7 +1,7 @@
 package dev.handoff.console.story;
 
 import dev.handoff.console.scenario.Times;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ResourceReport;
 import org.jspecify.annotations.Nullable;
 
@@ -11,30 +11,30 @@ public final class News {
   private News() {}
 
   /** One line, without its end. */
-  public static String of(Happening happening) {
+  public static String of(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.SpecApplied h ->
+      case ClusterEvent.SpecApplied h ->
           "the spec is stored"
               + (h.by() == null ? "" : " by " + h.by())
               + ": "
               + String.join(", ", h.changes());
-      case Happening.OperatorActed h ->
+      case ClusterEvent.OperatorActed h ->
           (h.by() == null ? "the operator" : h.by()) + " asked for: " + h.command().inWords();
-      case Happening.ClusterDestroyed h ->
+      case ClusterEvent.ClusterDestroyed h ->
           "the cluster is forgotten: " + h.disposal().inWords() + addresses(h);
-      case Happening.NodeReturned h -> h.node() + " is heard";
-      case Happening.NodeSilent h ->
+      case ClusterEvent.NodeReturned h -> h.node() + " is heard";
+      case ClusterEvent.NodeSilent h ->
           h.node() + " is lost: no sign of life for " + Times.inWords(h.silentFor());
-      case Happening.NodeLeft h -> h.node() + " says goodbye: it shuts down on purpose";
-      case Happening.ResourceFailed h ->
+      case ClusterEvent.NodeLeft h -> h.node() + " says goodbye: it shuts down on purpose";
+      case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
-      case Happening.ResourceRecovered h -> recovered(h);
-      case Happening.WishExpires h -> expires(h);
-      case Happening.HandoverBegun h -> begun(h);
-      case Happening.OwnerChanged h -> changed(h);
-      case Happening.GroupStopped h ->
+      case ClusterEvent.ResourceRecovered h -> recovered(h);
+      case ClusterEvent.ConstraintExpiring h -> expires(h);
+      case ClusterEvent.HandoverBegun h -> begun(h);
+      case ClusterEvent.OwnerChanged h -> changed(h);
+      case ClusterEvent.GroupStopped h ->
           h.group() + " is stopped (" + h.cause().inWords() + ")" + reasons(h);
-      case Happening.GroupIncomplete h ->
+      case ClusterEvent.GroupPartiallyActive h ->
           "%s: %s on %s, %s stopped (%s): %s"
               .formatted(
                   h.group(),
@@ -43,33 +43,34 @@ public final class News {
                   String.join(", ", h.stopped()),
                   h.cause().inWords(),
                   String.join("; ", h.reasons()));
-      case Happening.StartFailed h ->
+      case ClusterEvent.StartFailed h ->
           h.group() + " did not start on " + h.node() + ": " + h.detail();
-      case Happening.AddressStuck h ->
+      case ClusterEvent.AddressMoveRefused h ->
           h.address() + " does not move, and is tried again: " + h.detail();
-      case Happening.DriftFound h ->
+      case ClusterEvent.DriftFound h ->
           h.address()
               + " was found "
               + (h.foundAt() == null ? "nowhere" : h.foundAt())
               + " and is brought back";
-      case Happening.Held h -> about(h.group()) + "on hold: " + h.hold().inWords();
-      case Happening.HoldEnded h -> about(h.group()) + "no longer on hold: " + h.hold().inWords();
+      case ClusterEvent.Held h -> about(h.group()) + "on hold: " + h.hold().inWords();
+      case ClusterEvent.HoldEnded h ->
+          about(h.group()) + "no longer on hold: " + h.hold().inWords();
     };
   }
 
-  private static String recovered(Happening.ResourceRecovered h) {
+  private static String recovered(ClusterEvent.ResourceRecovered h) {
     String after = h.lasted().isZero() ? "" : " after " + Times.inWords(h.lasted());
     return h.resource() + " runs on " + h.node() + " again" + after;
   }
 
-  private static String expires(Happening.WishExpires h) {
+  private static String expires(ClusterEvent.ConstraintExpiring h) {
     String wish = h.ban() ? "the ban of " : "the move of ";
     String where = h.ban() ? " from " : " to ";
     String then = h.goesTo() == null ? "it stays" : "it goes to " + h.goesTo() + " then";
     return wish + h.group() + where + h.node() + " ends at " + Moments.iso(h.until()) + "; " + then;
   }
 
-  private static String begun(Happening.HandoverBegun h) {
+  private static String begun(ClusterEvent.HandoverBegun h) {
     String why = " (" + h.cause().inWords() + ")";
     if (h.to() == null) {
       return h.group() + " has to stop" + why;
@@ -79,7 +80,7 @@ public final class News {
         : h.group() + " leaves " + h.from() + " and goes to " + h.to() + why;
   }
 
-  private static String changed(Happening.OwnerChanged h) {
+  private static String changed(ClusterEvent.OwnerChanged h) {
     String addresses = h.addresses().isEmpty() ? "" : " with " + String.join(", ", h.addresses());
     return "%s runs on %s%s; noticed after %s, address moved in %s, serving in %s"
         .formatted(
@@ -95,7 +96,7 @@ public final class News {
     return detail == null ? "" : " (" + detail + ")";
   }
 
-  private static String counted(Happening.ResourceFailed h) {
+  private static String counted(ClusterEvent.ResourceFailed h) {
     if (h.onFail() != null) {
       return switch (h.onFail()) {
         case STOP -> ": it is to stay stopped until cleanup";
@@ -115,7 +116,7 @@ public final class News {
         : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is started again there";
   }
 
-  private static String reasons(Happening.GroupStopped h) {
+  private static String reasons(ClusterEvent.GroupStopped h) {
     return h.reasons().isEmpty() ? "" : ": " + String.join("; ", h.reasons());
   }
 
@@ -123,7 +124,7 @@ public final class News {
     return group == null ? "the cluster is " : group + " is ";
   }
 
-  private static String addresses(Happening.ClusterDestroyed h) {
+  private static String addresses(ClusterEvent.ClusterDestroyed h) {
     StringBuilder words = new StringBuilder();
     h.addresses()
         .forEach((shown, where) -> words.append("; ").append(shown).append(" ").append(where));

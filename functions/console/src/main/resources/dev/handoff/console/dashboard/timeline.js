@@ -109,7 +109,7 @@ function drawSpan(element, span, lane) {
 }
 
 function createMark(mark) {
-  const bad = ["resource-failed", "start-failed", "address-stuck"].includes(mark.what);
+  const bad = ["resource-failed", "start-failed", "address-move-refused"].includes(mark.what);
   return svg("g", {},
     bad ? svg("path", {class: `mark-${mark.what}`, d: "M-4 -4L4 4M4 -4L-4 4", fill: "none"}) : svg("circle", {class: "mark-other", r: 3}),
     svg("title"));

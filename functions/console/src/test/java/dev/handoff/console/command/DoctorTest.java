@@ -10,7 +10,7 @@ import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.console.ExitCode;
 import dev.handoff.console.deployment.AwsFront;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.dispatch.Checkup;
+import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Ruling;
 import dev.handoff.events.json.Json;
@@ -51,7 +51,7 @@ final class DoctorTest {
 
   /** The function is asked between the two looks at the beats. */
   private void meanwhile(Runnable beats, Permission... permissions) {
-    Checkup checkup = new Checkup("", Map.of("web", List.of(permissions)), Map.of());
+    DoctorReport checkup = new DoctorReport("", Map.of("web", List.of(permissions)), Map.of());
     world.front.function(call -> {
       beats.run();
       return call.returns(Json.write(checkup));

@@ -5,7 +5,7 @@ import dev.handoff.console.remote.Failure;
 import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.Pulse;
 import dev.handoff.console.status.Pulse.NodePulse;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;

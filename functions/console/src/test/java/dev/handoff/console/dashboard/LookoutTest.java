@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.remote.Failure;
 import dev.handoff.controller.port.Time;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,7 @@ final class LookoutTest {
     contact.newestEntry = 1;
     lookout.look();
     clock.passes(Duration.ofSeconds(1));
-    contact.journal = journal(1, new Happening.NodeReturned("a"));
+    contact.journal = journal(1, new ClusterEvent.NodeReturned("a"));
 
     Moment caughtUp = lookout.look();
     clock.passes(Duration.ofSeconds(1));

@@ -8,7 +8,7 @@ import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
@@ -100,27 +100,27 @@ public final class Sights {
     List<JournalEntry> entries = new ArrayList<>();
     for (int i = 0; i < momentsAndHappenings.length; i += 2) {
       Instant at = NOON.minusSeconds((int) momentsAndHappenings[i]);
-      Happening happening = (Happening) momentsAndHappenings[i + 1];
+      ClusterEvent happening = (ClusterEvent) momentsAndHappenings[i + 1];
       entries.add(new JournalEntry("shop", entries.size() + 1, at, happening));
     }
     return entries;
   }
 
   /** The service failed for the second time. */
-  public static Happening failed(String node) {
-    return new Happening.ResourceFailed("httpd", node, 2, 2, "exit code 1");
+  public static ClusterEvent failed(String node) {
+    return new ClusterEvent.ResourceFailed("httpd", node, 2, 2, "exit code 1");
   }
 
-  public static Happening begun(@Nullable String from, String to, long epoch) {
+  public static ClusterEvent begun(@Nullable String from, String to, long epoch) {
     Cause cause =
         from == null ? new Cause.FirstStart() : new Cause.ServiceFailed("httpd", from, 2, 2);
-    return new Happening.HandoverBegun("web", from, to, epoch, cause);
+    return new ClusterEvent.HandoverBegun("web", from, to, epoch, cause);
   }
 
-  public static Happening changed(@Nullable String from, String to, long epoch) {
+  public static ClusterEvent changed(@Nullable String from, String to, long epoch) {
     Cause cause =
         from == null ? new Cause.FirstStart() : new Cause.ServiceFailed("httpd", from, 2, 2);
-    return new Happening.OwnerChanged(
+    return new ClusterEvent.OwnerChanged(
         "web",
         from,
         to,

@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.console.dashboard.Timeline.Lane;
 import dev.handoff.console.dashboard.Timeline.Span;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -68,8 +68,8 @@ final class TimelineTest {
     Lane b =
         lanes(
                 journal(
-                    100, new Happening.NodeSilent("b", Duration.ofSeconds(8)),
-                    40, new Happening.NodeReturned("b")))
+                    100, new ClusterEvent.NodeSilent("b", Duration.ofSeconds(8)),
+                    40, new ClusterEvent.NodeReturned("b")))
             .get(2);
 
     assertEquals(List.of("present", "silent", "present"), whats(b));
@@ -84,8 +84,8 @@ final class TimelineTest {
     Lane b =
         lanes(
                 journal(
-                    yesterday + 100, new Happening.NodeReturned("b"),
-                    yesterday + 50, new Happening.NodeSilent("b", Duration.ofSeconds(8))))
+                    yesterday + 100, new ClusterEvent.NodeReturned("b"),
+                    yesterday + 50, new ClusterEvent.NodeSilent("b", Duration.ofSeconds(8))))
             .get(2);
 
     assertEquals(List.of("silent"), whats(b));
@@ -94,7 +94,7 @@ final class TimelineTest {
 
   @Test
   void afterAHoldTheGroupIsWhereItWas() {
-    Hold hold = new Hold.Parked(3, NOON);
+    Hold hold = new Hold.MoveLimitReached(3, NOON);
     Lane web =
         lanes(
                 journal(
@@ -103,9 +103,9 @@ final class TimelineTest {
                     89,
                     changed("a", "b", 4),
                     50,
-                    new Happening.Held("web", hold),
+                    new ClusterEvent.Held("web", hold),
                     20,
-                    new Happening.HoldEnded("web", hold)))
+                    new ClusterEvent.HoldEnded("web", hold)))
             .getFirst();
 
     assertEquals(List.of("on", "moving", "on", "held", "on"), whats(web));
@@ -117,8 +117,8 @@ final class TimelineTest {
     List<Lane> lanes =
         lanes(
             journal(
-                90, new Happening.OperatorActed(new OperatorCommand.Maintenance(true), "ann"),
-                30, new Happening.OperatorActed(new OperatorCommand.Maintenance(false), "ann")));
+                90, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(true), "ann"),
+                30, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), "ann")));
 
     Lane cluster = lanes.getLast();
     assertEquals("cluster", cluster.kind());
@@ -153,19 +153,20 @@ final class TimelineTest {
       // Sometimes a little backwards: another function's clock.
       ago = Math.max(0, ago - random.nextInt(5_000) + (random.nextInt(8) == 0 ? 10 : 0));
       String node = random.nextBoolean() ? "a" : "b";
-      Hold hold = new Hold.Parked(3, NOON);
-      Happening happening =
+      Hold hold = new Hold.MoveLimitReached(3, NOON);
+      ClusterEvent happening =
           switch (random.nextInt(10)) {
             case 0 -> begun("a", node, number);
             case 1 -> changed("a", node, number);
-            case 2 -> new Happening.NodeSilent(node, Duration.ofSeconds(random.nextInt(9_000)));
-            case 3 -> new Happening.NodeReturned(node);
-            case 4 -> new Happening.NodeLeft(node);
-            case 5 -> new Happening.Held(random.nextBoolean() ? "web" : null, hold);
-            case 6 -> new Happening.HoldEnded(random.nextBoolean() ? "web" : null, hold);
+            case 2 -> new ClusterEvent.NodeSilent(node, Duration.ofSeconds(random.nextInt(9_000)));
+            case 3 -> new ClusterEvent.NodeReturned(node);
+            case 4 -> new ClusterEvent.NodeLeft(node);
+            case 5 -> new ClusterEvent.Held(random.nextBoolean() ? "web" : null, hold);
+            case 6 -> new ClusterEvent.HoldEnded(random.nextBoolean() ? "web" : null, hold);
             case 7 ->
-                new Happening.OperatorActed(new OperatorCommand.Maintenance(random.nextBoolean()));
-            case 8 -> new Happening.GroupStopped("web", number, new Cause.StopAll(), List.of());
+                new ClusterEvent.OperatorActed(
+                    new OperatorCommand.Maintenance(random.nextBoolean()));
+            case 8 -> new ClusterEvent.GroupStopped("web", number, new Cause.StopAll(), List.of());
             default -> failed(node);
           };
       entries.add(new JournalEntry("shop", number, NOON.minusSeconds(ago), happening));

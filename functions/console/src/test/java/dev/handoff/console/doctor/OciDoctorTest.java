@@ -9,7 +9,7 @@ import dev.handoff.console.deployment.OciInstallation;
 import dev.handoff.console.doctor.Check.Outcome;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.dispatch.Checkup;
+import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Ruling;
 import dev.handoff.events.json.Json;
@@ -76,7 +76,7 @@ final class OciDoctorTest {
 
   private static String permitted(Ruling ruling) {
     Permission permission = new Permission("UpdatePrivateIp", ADDRESS + " and n1", ruling, "why");
-    return Json.write(new Checkup("", Map.of("web", List.of(permission)), Map.of()));
+    return Json.write(new DoctorReport("", Map.of("web", List.of(permission)), Map.of()));
   }
 
   @Test

@@ -13,14 +13,14 @@ import dev.handoff.console.status.ClusterView.BarView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.Pulse;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.controller.record.Bias;
-import dev.handoff.controller.record.Bias.Kind;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
@@ -41,7 +41,7 @@ class DrillTest {
   @Test
   void aGroupThatSomebodyElseCouldTakeIsMovedThere() throws Exception {
     Exercise exercise = drill.check("web", null);
-    Happening.OwnerChanged changed = drill.move(exercise, WITHIN);
+    ClusterEvent.OwnerChanged changed = drill.move(exercise, WITHIN);
 
     assertEquals("a", exercise.from());
     assertEquals("b", changed.to());
@@ -61,8 +61,8 @@ class DrillTest {
   @Test
   void theWayBackEndsWithTheSpecAloneInCharge() throws Exception {
     Exercise exercise = drill.check("web", null);
-    Happening.OwnerChanged there = drill.move(exercise, WITHIN);
-    Happening.OwnerChanged back = drill.moveBack(exercise, there, WITHIN);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
+    ClusterEvent.OwnerChanged back = drill.moveBack(exercise, there, WITHIN);
 
     assertEquals("a", back.to());
     assertTrue(back.epoch() > there.epoch());
@@ -74,10 +74,12 @@ class DrillTest {
 
   @Test
   void whatAnOperatorHadAskedForIsAskedForAgainWithTheTimeThatIsLeft() throws Exception {
-    cluster.biases =
-        List.of(new Bias("web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(20))));
+    cluster.constraints =
+        List.of(
+            new OperatorConstraint(
+                "web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(20))));
     Exercise exercise = drill.check("web", null);
-    Happening.OwnerChanged there = drill.move(exercise, WITHIN);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(5));
     drill.moveBack(exercise, there, WITHIN);
 
@@ -88,7 +90,7 @@ class DrillTest {
 
   @Test
   void whatAnOperatorHadAskedForWithoutAnEndHasNone() throws Exception {
-    cluster.biases = List.of(new Bias("web", "a", Kind.PREFER, null));
+    cluster.constraints = List.of(new OperatorConstraint("web", "a", Kind.PREFER, null));
     Exercise exercise = drill.check("web", null);
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
 
@@ -98,10 +100,12 @@ class DrillTest {
 
   @Test
   void whatAnOperatorHadAskedForAndIsOverMeanwhileIsNotAskedForAgain() throws Exception {
-    cluster.biases =
-        List.of(new Bias("web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(1))));
+    cluster.constraints =
+        List.of(
+            new OperatorConstraint(
+                "web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(1))));
     Exercise exercise = drill.check("web", null);
-    Happening.OwnerChanged there = drill.move(exercise, WITHIN);
+    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(1));
     drill.moveBack(exercise, there, WITHIN);
 
@@ -110,7 +114,7 @@ class DrillTest {
 
   @Test
   void nothingIsBegunAgainstAMoveToAnotherNode() {
-    cluster.biases = List.of(new Bias("web", "b", Kind.PREFER, null));
+    cluster.constraints = List.of(new OperatorConstraint("web", "b", Kind.PREFER, null));
 
     refused("somebody has moved it to b ('handoff clear web b' takes that back)");
   }
@@ -172,7 +176,7 @@ class DrillTest {
 
   @Test
   void aStartThatFailedInAnEarlierMoveIsOfNoInterest() throws Exception {
-    cluster.tell(new Happening.StartFailed("web", "b", cluster.epoch, "httpd died"));
+    cluster.tell(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
@@ -199,7 +203,7 @@ class DrillTest {
     boolean starts = true;
     List<String> reserve = List.of("b");
     List<BarView> barred = List.of();
-    List<Bias> biases = List.of();
+    List<OperatorConstraint> constraints = List.of();
 
     @Override
     public String operate(OperatorCommand command) {
@@ -208,11 +212,11 @@ class DrillTest {
         String from = owner;
         owner = to == null ? owner : to;
         if (!starts) {
-          tell(new Happening.StartFailed(group, owner, ++epoch, "httpd died"));
+          tell(new ClusterEvent.StartFailed(group, owner, ++epoch, "httpd died"));
           owner = from;
         }
         tell(
-            new Happening.OwnerChanged(
+            new ClusterEvent.OwnerChanged(
                 group,
                 from,
                 owner,
@@ -226,7 +230,7 @@ class DrillTest {
       return "done";
     }
 
-    void tell(Happening happening) {
+    void tell(ClusterEvent happening) {
       journal.add(new JournalEntry("shop", journal.size() + 1, Sights.NOON, happening));
     }
 
@@ -270,7 +274,7 @@ class DrillTest {
 
     @Override
     public ClusterRecord record() {
-      return Operations.create(Sights.SPEC, 1, Sights.NOON, null).withBiases(biases);
+      return Operations.create(Sights.SPEC, 1, Sights.NOON, null).withConstraints(constraints);
     }
 
     @Override

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.operator.OperatorVerb.BadInput;
-import dev.handoff.events.Disposal;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import java.nio.file.Path;
@@ -39,13 +39,13 @@ final class OperatorLineTest {
         Arguments.of("online node-a", new OperatorCommand.Online("node-a")),
         Arguments.of("maintenance on", new OperatorCommand.Maintenance(true)),
         Arguments.of("maintenance off", new OperatorCommand.Maintenance(false)),
-        Arguments.of("  destroy  --yes", new OperatorCommand.Destroy(new Disposal.Keep())),
+        Arguments.of("  destroy  --yes", new OperatorCommand.Destroy(new DeletionPolicy.Keep())),
         Arguments.of(
             "destroy --addresses release --yes",
-            new OperatorCommand.Destroy(new Disposal.Release())),
+            new OperatorCommand.Destroy(new DeletionPolicy.Release())),
         Arguments.of(
             "destroy --yes --addresses=node-b",
-            new OperatorCommand.Destroy(new Disposal.LeadTo("node-b"))));
+            new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
   }
 
   @ParameterizedTest

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.operator.OperatorVerb.BadInput;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ final class JournalFileTest {
                 "shop",
                 2,
                 Instant.parse("2026-03-02T08:00:04Z"),
-                new Happening.NodeReturned("node-a"))),
+                new ClusterEvent.NodeReturned("node-a"))),
         journal.entries());
     assertEquals(2, journal.lines().getFirst().number());
   }

@@ -1,7 +1,7 @@
 package dev.handoff.console.replay;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
@@ -44,40 +44,42 @@ final class Week {
   /** Killed twice, cleaned up, moved back; then a short silence, and a night without power. */
   static List<JournalEntry> entries() {
     Week week = new Week();
-    week.tell("PT0S", new Happening.SpecApplied(List.of("cluster created")));
-    week.tell("PT4S", new Happening.NodeReturned("node-a"));
-    week.tell("PT5S", new Happening.NodeReturned("node-b"));
+    week.tell("PT0S", new ClusterEvent.SpecApplied(List.of("cluster created")));
+    week.tell("PT4S", new ClusterEvent.NodeReturned("node-a"));
+    week.tell("PT5S", new ClusterEvent.NodeReturned("node-b"));
     week.moves("PT6S", null, "node-a", new Cause.FirstStart());
-    week.tell("PT26H", new Happening.ResourceFailed("httpd", "node-a", 1, 2, "no answer"));
+    week.tell("PT26H", new ClusterEvent.ResourceFailed("httpd", "node-a", 1, 2, "no answer"));
     week.tell(
-        "PT26H2S", new Happening.ResourceRecovered("httpd", "node-a", 1, 2, Duration.ofSeconds(2)));
-    week.tell("PT50H", new Happening.ResourceFailed("httpd", "node-a", 2, 2, "no answer"));
+        "PT26H2S",
+        new ClusterEvent.ResourceRecovered("httpd", "node-a", 1, 2, Duration.ofSeconds(2)));
+    week.tell("PT50H", new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "no answer"));
     week.moves("PT50H", "node-a", "node-b", new Cause.ServiceFailed("httpd", "node-a", 2, 2));
-    week.tell("PT52H", new Happening.OperatorActed(new OperatorCommand.Cleanup("httpd", "node-a")));
-    week.tell("PT53H", new Happening.OperatorActed(new OperatorCommand.Clear("web", null)));
-    week.tell("PT75H", new Happening.NodeSilent("node-b", Duration.ofMillis(9_200)));
+    week.tell(
+        "PT52H", new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("httpd", "node-a")));
+    week.tell("PT53H", new ClusterEvent.OperatorActed(new OperatorCommand.Clear("web", null)));
+    week.tell("PT75H", new ClusterEvent.NodeSilent("node-b", Duration.ofMillis(9_200)));
     week.moves("PT75H", "node-b", "node-a", new Cause.NodeSilent("node-b"));
-    week.tell("PT75H8S", new Happening.NodeReturned("node-b"));
-    week.tell("PT99H", new Happening.NodeSilent("node-a", Duration.ofMillis(8_900)));
+    week.tell("PT75H8S", new ClusterEvent.NodeReturned("node-b"));
+    week.tell("PT99H", new ClusterEvent.NodeSilent("node-a", Duration.ofMillis(8_900)));
     week.moves("PT99H", "node-a", "node-b", new Cause.NodeSilent("node-a"));
-    week.tell("PT107H", new Happening.NodeReturned("node-a"));
+    week.tell("PT107H", new ClusterEvent.NodeReturned("node-a"));
     return List.copyOf(week.entries);
   }
 
   private void moves(String at, @Nullable String from, String to, Cause cause) {
     epoch++;
-    tell(at, new Happening.HandoverBegun("web", from, to, epoch, cause));
+    tell(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
     Duration took = Duration.ofMillis(1_400);
     entries.add(
         new JournalEntry(
             "shop",
             entries.size() + 1,
             START.plus(Duration.parse(at)).plus(took),
-            new Happening.OwnerChanged(
+            new ClusterEvent.OwnerChanged(
                 "web", from, to, epoch, cause, List.of("eipalloc-1"), Duration.ZERO, took, took)));
   }
 
-  private void tell(String at, Happening happening) {
+  private void tell(String at, ClusterEvent happening) {
     entries.add(
         new JournalEntry("shop", entries.size() + 1, START.plus(Duration.parse(at)), happening));
   }

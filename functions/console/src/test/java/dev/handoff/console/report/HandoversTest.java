@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.report.Handover.Outcome;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ final class HandoversTest {
         Handovers.of(
             journal(
                 60, begun("a", "b", 4),
-                55, new Happening.StartFailed("web", "b", 4, "no such unit"),
+                55, new ClusterEvent.StartFailed("web", "b", 4, "no such unit"),
                 55, begun("b", "c", 5),
                 54, changed("b", "c", 5)));
 
@@ -84,7 +84,7 @@ final class HandoversTest {
                 90, begun("a", "b", 4),
                 89, changed("a", "b", 4),
                 30,
-                    new Happening.HandoverBegun(
+                    new ClusterEvent.HandoverBegun(
                         "web", "b", "a", 5, new Cause.Operator("move web a")),
                 29, changed("b", "a", 5)));
 

@@ -10,12 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.dashboard.Sights;
 import dev.handoff.controller.alert.Alerts;
-import dev.handoff.controller.answer.Answer;
-import dev.handoff.controller.answer.Answer.NodeLine;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Answer.NodeLine;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import java.io.ByteArrayInputStream;
@@ -33,11 +33,11 @@ final class ReportPageTest {
 
   private static final List<JournalEntry> JOURNAL =
       journal(
-          9000, new Happening.NodeReturned("b"),
+          9000, new ClusterEvent.NodeReturned("b"),
           62, failed("a"),
           60, begun("a", "b", 4),
           59, changed("a", "b", 4),
-          30, new Happening.NodeSilent("a", Duration.ofSeconds(8)),
+          30, new ClusterEvent.NodeSilent("a", Duration.ofSeconds(8)),
           20, begun("b", "a", 5),
           19, changed("b", "a", 5));
 
@@ -66,7 +66,7 @@ final class ReportPageTest {
     List<JournalEntry> journal =
         journal(
             60,
-            new Happening.HandoverBegun("web", "a", "b", 4, new Cause.Operator("move web b")),
+            new ClusterEvent.HandoverBegun("web", "a", "b", 4, new Cause.Operator("move web b")),
             59,
             changed("a", "b", 4));
 
@@ -99,8 +99,8 @@ final class ReportPageTest {
 
   @Test
   void whatANodeSaidStaysText() throws Exception {
-    Happening hostile =
-        new Happening.ResourceFailed("httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"");
+    ClusterEvent hostile =
+        new ClusterEvent.ResourceFailed("httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"");
 
     String html =
         ReportPage.html(

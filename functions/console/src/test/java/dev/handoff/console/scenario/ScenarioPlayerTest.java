@@ -52,7 +52,7 @@ final class ScenarioPlayerTest {
     assertTrue(play(group(null, State.STOPPED, 1)));
     assertFalse(play(group(null, State.ACTIVE, 1)));
 
-    stage.owned(1, "n1", new Phase.Stranded(List.of("why")), null);
+    stage.owned(1, "n1", new Phase.PartiallyActive(List.of("why")), null);
     assertTrue(play(group("n1", State.PARTIAL, 1)));
     assertFalse(play(group("n1", State.STOPPED, 1)));
 

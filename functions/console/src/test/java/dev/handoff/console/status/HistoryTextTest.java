@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.console.example.Golden;
 import dev.handoff.console.story.Paint;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.io.IOException;
@@ -23,14 +23,14 @@ final class HistoryTextTest {
 
   private static final Instant NOW = Views.NOW;
   private static final JournalEntry APPLIED =
-      entry(1, 90_000, new Happening.SpecApplied(List.of("cluster created")));
+      entry(1, 90_000, new ClusterEvent.SpecApplied(List.of("cluster created")));
   private static final JournalEntry FAILED =
-      entry(2, 300, new Happening.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed"));
+      entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed"));
   private static final JournalEntry BEGUN =
       entry(
           3,
           299,
-          new Happening.HandoverBegun(
+          new ClusterEvent.HandoverBegun(
               "front",
               "srv-lb01",
               "srv-lb02",
@@ -40,10 +40,10 @@ final class HistoryTextTest {
       entry(
           4,
           12,
-          new Happening.OperatorActed(new OperatorCommand.Cleanup("httpd", "srv-lb01"), "ada"));
+          new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("httpd", "srv-lb01"), "ada"));
   private static final List<JournalEntry> ALL = List.of(APPLIED, FAILED, BEGUN, ASKED);
 
-  private static JournalEntry entry(long number, long secondsAgo, Happening happening) {
+  private static JournalEntry entry(long number, long secondsAgo, ClusterEvent happening) {
     return new JournalEntry("web", number, NOW.minusSeconds(secondsAgo), happening);
   }
 

@@ -109,7 +109,7 @@ class SurveyTest {
                 NodeRecord.UNSEEN.present(Presence.PRESENT),
                 "node-b",
                 NodeRecord.UNSEEN.present(nodeB)),
-            Map.of("front", served.asking(List.of("worker"))),
+            Map.of("front", served.withAwaitingProbes(List.of("worker"))),
             List.of(),
             false,
             null,

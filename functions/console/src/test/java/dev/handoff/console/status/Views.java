@@ -7,7 +7,7 @@ import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.IncidentView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
-import dev.handoff.controller.answer.Answer;
+import dev.handoff.controller.explain.Answer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

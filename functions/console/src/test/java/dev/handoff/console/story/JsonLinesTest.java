@@ -8,7 +8,7 @@ import dev.handoff.console.scenario.Step;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class JsonLinesTest {
     Cause cause = new Cause.ServiceFailed("httpd", "a", 2, 2);
     return Stream.of(
         Arguments.of(
-            new Happening.OwnerChanged(
+            new ClusterEvent.OwnerChanged(
                 "front",
                 "a",
                 "b",
@@ -48,17 +48,18 @@ final class JsonLinesTest {
             "cause":"httpd failed 2 of 2","detect-ms":12,"move-ms":34,"serve-ms":56\
             """),
         Arguments.of(
-            new Happening.ResourceFailed("httpd", "a", 1, 2, "killed"),
+            new ClusterEvent.ResourceFailed("httpd", "a", 1, 2, "killed"),
             """
             "event":"resource-failed","resource":"httpd","node":"a","fail-count":1,\
             "threshold":2,"detail":"killed\"\
             """),
         Arguments.of(
-            new Happening.NodeSilent("a", Duration.ofSeconds(2)),
+            new ClusterEvent.NodeSilent("a", Duration.ofSeconds(2)),
             "\"event\":\"node-silent\",\"node\":\"a\",\"silent-ms\":2000"),
-        Arguments.of(new Happening.NodeReturned("a"), "\"event\":\"node-returned\",\"node\":\"a\""),
         Arguments.of(
-            new Happening.Held("front", new Hold.Maintenance()),
+            new ClusterEvent.NodeReturned("a"), "\"event\":\"node-returned\",\"node\":\"a\""),
+        Arguments.of(
+            new ClusterEvent.Held("front", new Hold.Maintenance()),
             """
             "event":"held","group":"front",\
             "reason":"maintenance is on, so nothing is moved\"\
@@ -67,7 +68,7 @@ final class JsonLinesTest {
 
   @ParameterizedTest
   @MethodSource("happenings")
-  void writesWhatHappensWithItsMoment(Happening happening, String members) {
+  void writesWhatHappensWithItsMoment(ClusterEvent happening, String members) {
     lines.happened(new JournalEntry("web", 7, Samples.NOON, happening));
 
     assertEquals("{\"at\":\"2026-01-01T12:00:00.123Z\"," + members + "}\n", written());
@@ -76,7 +77,7 @@ final class JsonLinesTest {
   @Test
   void keepsToTheEventsOfTheContract() {
     lines.happened(
-        new JournalEntry("web", 7, Samples.NOON, new Happening.SpecApplied(List.of("created"))));
+        new JournalEntry("web", 7, Samples.NOON, new ClusterEvent.SpecApplied(List.of("created"))));
 
     assertEquals("", written());
   }

@@ -37,8 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class GrowthBenchmark {
 
-  private static final Meta META =
-      new Meta(0, Score.of(200), Score.of(2), Duration.ofMinutes(10));
+  private static final Meta META = new Meta(0, Score.of(200), Score.of(2), Duration.ofMinutes(10));
 
   /** Nodes × groups × constraints between groups. */
   @Param({
@@ -61,9 +60,11 @@ public class GrowthBenchmark {
     String[] measures = size.split("x", -1);
     int nodes = Integer.parseInt(measures[0]);
     int groups = Integer.parseInt(measures[1]);
-    List<Wish> wishes = new ArrayList<>();
+    List<PlacementConstraint> wishes = new ArrayList<>();
     for (int i = 0; i < groups; i++) {
-      wishes.add(new Wish.OnNode("location" + i, "group" + i, "node" + i % nodes, Score.of(50)));
+      wishes.add(
+          new PlacementConstraint.OnNode(
+              "location" + i, "group" + i, "node" + i % nodes, Score.of(50)));
     }
     for (int i = 1; i <= Integer.parseInt(measures[2]); i++) {
       wishes.add(between(i));
@@ -79,13 +80,15 @@ public class GrowthBenchmark {
     return Placement.place(problem);
   }
 
-  private Wish between(int i) {
+  private PlacementConstraint between(int i) {
     String later = "group" + i;
     String earlier = "group" + (i - 1);
     return switch (constraints) {
-      case "order-chain" -> new Wish.Order("order" + i, earlier, later);
-      case "colocation-chain" -> new Wish.Colocation("with" + i, later, earlier, Score.of(10));
-      case "colocation-star" -> new Wish.Colocation("with" + i, later, "group0", Score.of(10));
+      case "order-chain" -> new PlacementConstraint.Order("order" + i, earlier, later);
+      case "colocation-chain" ->
+          new PlacementConstraint.Colocation("with" + i, later, earlier, Score.of(10));
+      case "colocation-star" ->
+          new PlacementConstraint.Colocation("with" + i, later, "group0", Score.of(10));
       default -> throw new IllegalArgumentException(constraints);
     };
   }

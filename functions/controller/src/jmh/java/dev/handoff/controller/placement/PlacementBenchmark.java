@@ -39,8 +39,7 @@ public class PlacementBenchmark {
 
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
 
-  private static final Meta META =
-      new Meta(0, Score.of(200), Score.of(2), Duration.ofMinutes(10));
+  private static final Meta META = new Meta(0, Score.of(200), Score.of(2), Duration.ofMinutes(10));
 
   /** Nodes × groups. */
   @Param({"2x1", "4x8", "16x50", "100x500"})
@@ -68,12 +67,11 @@ public class PlacementBenchmark {
           new Candidate("node" + i, Candidate.Availability.ONLINE, Map.of("ping", "1000")));
     }
     List<Unit> units = new ArrayList<>();
-    List<Wish> wishes = new ArrayList<>();
+    List<PlacementConstraint> wishes = new ArrayList<>();
     for (int i = 0; i < groups; i++) {
       String node = "node" + i % nodes;
       String group = "group" + i;
-      List<FailCount> failures =
-          i % 10 == 9 ? List.of(new FailCount(node, 2, NOW)) : List.of();
+      List<FailCount> failures = i % 10 == 9 ? List.of(new FailCount(node, 2, NOW)) : List.of();
       Observed observed = new Observed(List.of(node), failures, List.of());
       Settings settings = Settings.DEFAULT.with(META);
       units.add(
@@ -83,14 +81,15 @@ public class PlacementBenchmark {
               List.of(
                   new Member("address" + i, settings, observed),
                   new Member("service" + i, settings, observed))));
-      wishes.add(new Wish.OnNode("location" + i, group, node, Score.of(50)));
+      wishes.add(new PlacementConstraint.OnNode("location" + i, group, node, Score.of(50)));
       if (groups > 1) {
         Rule unreachable =
             new Rule.Any(
                 List.of(
                     new Rule.NotDefined("ping"),
                     new Rule.Compare("ping", Rule.Operator.LT, "1000", Rule.Type.NUMBER)));
-        wishes.add(new Wish.ByRule("ping" + i, group, unreachable, Score.MINUS_INFINITY));
+        wishes.add(
+            new PlacementConstraint.ByRule("ping" + i, group, unreachable, Score.MINUS_INFINITY));
       }
     }
     return new PlacementProblem(NOW, Policy.NORMAL, candidates, units, wishes);

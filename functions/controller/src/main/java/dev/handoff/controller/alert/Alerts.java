@@ -2,7 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
@@ -40,7 +40,7 @@ public final class Alerts {
             entry.id(),
             entry.cluster(),
             subject,
-            Letter.of(news, entry, record, subject),
+            AlertText.of(news, entry, record, subject),
             Json.write(message(entry, news, subject)),
             attributes(entry, news)));
   }
@@ -62,8 +62,8 @@ public final class Alerts {
   public static boolean isOvertaken(JournalEntry entry, List<JournalEntry> outbox) {
     Incident begun = entry.incident();
     boolean onlyBegins =
-        entry.happening() instanceof Happening.HandoverBegun
-            || entry.happening() instanceof Happening.DriftFound;
+        entry.happening() instanceof ClusterEvent.HandoverBegun
+            || entry.happening() instanceof ClusterEvent.DriftFound;
     return onlyBegins
         && begun != null
         && outbox.stream()
@@ -87,7 +87,7 @@ public final class Alerts {
       Severity severity,
       boolean resolves,
       @Nullable Incident incident,
-      Happening happening) {}
+      ClusterEvent happening) {}
 
   private static Message message(JournalEntry entry, News news, String subject) {
     return new Message(
@@ -122,22 +122,23 @@ public final class Alerts {
 
   private static @Nullable News news(JournalEntry entry) {
     return switch (entry.happening()) {
-      case Happening.HandoverBegun h -> GroupNews.begun(entry, h);
-      case Happening.OwnerChanged h -> GroupNews.moved(entry, h);
-      case Happening.GroupStopped h -> GroupNews.stopped(entry, h);
-      case Happening.GroupIncomplete h -> GroupNews.incomplete(entry, h);
-      case Happening.StartFailed h -> TroubleNews.startFailed(entry, h);
-      case Happening.AddressStuck h -> TroubleNews.stuck(entry, h);
-      case Happening.DriftFound h -> TroubleNews.drifted(entry, h);
-      case Happening.ResourceFailed h -> TroubleNews.failed(entry, h);
-      case Happening.ResourceRecovered h -> TroubleNews.recovered(entry, h);
-      case Happening.NodeSilent h -> ClusterNews.silent(entry, h);
-      case Happening.NodeReturned h -> ClusterNews.returned(entry, h);
-      case Happening.Held h -> ClusterNews.held(entry, h);
-      case Happening.HoldEnded h -> ClusterNews.holdEnded(entry, h);
-      case Happening.WishExpires h -> ClusterNews.expires(entry, h);
-      case Happening.ClusterDestroyed h -> ClusterNews.destroyed(entry, h);
-      case Happening.SpecApplied _, Happening.OperatorActed _, Happening.NodeLeft _ -> null;
+      case ClusterEvent.HandoverBegun h -> GroupNews.begun(entry, h);
+      case ClusterEvent.OwnerChanged h -> GroupNews.moved(entry, h);
+      case ClusterEvent.GroupStopped h -> GroupNews.stopped(entry, h);
+      case ClusterEvent.GroupPartiallyActive h -> GroupNews.incomplete(entry, h);
+      case ClusterEvent.StartFailed h -> TroubleNews.startFailed(entry, h);
+      case ClusterEvent.AddressMoveRefused h -> TroubleNews.stuck(entry, h);
+      case ClusterEvent.DriftFound h -> TroubleNews.drifted(entry, h);
+      case ClusterEvent.ResourceFailed h -> TroubleNews.failed(entry, h);
+      case ClusterEvent.ResourceRecovered h -> TroubleNews.recovered(entry, h);
+      case ClusterEvent.NodeSilent h -> ClusterNews.silent(entry, h);
+      case ClusterEvent.NodeReturned h -> ClusterNews.returned(entry, h);
+      case ClusterEvent.Held h -> ClusterNews.held(entry, h);
+      case ClusterEvent.HoldEnded h -> ClusterNews.holdEnded(entry, h);
+      case ClusterEvent.ConstraintExpiring h -> ClusterNews.expires(entry, h);
+      case ClusterEvent.ClusterDestroyed h -> ClusterNews.destroyed(entry, h);
+      case ClusterEvent.SpecApplied _, ClusterEvent.OperatorActed _, ClusterEvent.NodeLeft _ ->
+          null;
     };
   }
 

@@ -4,7 +4,7 @@ import static dev.handoff.controller.alert.Phrases.place;
 import static dev.handoff.controller.alert.Phrases.span;
 
 import dev.handoff.controller.alert.News.Command;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -21,7 +21,7 @@ final class ClusterNews {
   private ClusterNews() {}
 
   /** Who was told that a node is silent is not told again when a hold has ended meanwhile. */
-  static @Nullable News silent(JournalEntry entry, Happening.NodeSilent silent) {
+  static @Nullable News silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
     Incident incident = entry.incident();
     if (incident != null && !(incident.id().equals(entry.id()) && incident.isWorthTelling())) {
       return null;
@@ -40,7 +40,7 @@ final class ClusterNews {
   }
 
   /** A node that comes back is news to whoever was told that it is silent. */
-  static @Nullable News returned(JournalEntry entry, Happening.NodeReturned returned) {
+  static @Nullable News returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
     if (incident == null || !incident.isWorthTelling()) {
       return null;
@@ -54,7 +54,7 @@ final class ClusterNews {
         .about(null, returned.node());
   }
 
-  static @Nullable News held(JournalEntry entry, Happening.Held held) {
+  static @Nullable News held(JournalEntry entry, ClusterEvent.Held held) {
     if (isRepeated(entry, held.group())) {
       return null;
     }
@@ -73,7 +73,7 @@ final class ClusterNews {
         .about(held.group(), null);
   }
 
-  static @Nullable News holdEnded(JournalEntry entry, Happening.HoldEnded ended) {
+  static @Nullable News holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended) {
     if (isRepeated(entry, ended.group())) {
       return null;
     }
@@ -99,7 +99,7 @@ final class ClusterNews {
       case Hold.AllSilent _ -> "every node is silent";
       case Hold.SelfPreservation h ->
           h.losing() + " of " + h.clusters() + " clusters lost a node at once";
-      case Hold.Parked h ->
+      case Hold.MoveLimitReached h ->
           "parked after %d %s until %s"
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves", Phrases.moment(h.until()));
       case Hold.StopFailed h -> h.node() + " could not stop it";
@@ -117,7 +117,7 @@ final class ClusterNews {
             new Command("doctor", "checks whether beats can arrive at all"),
             new Command("status --watch", "shows when a node is heard again")
           };
-      case Hold.Parked _ ->
+      case Hold.MoveLimitReached _ ->
           new Command[] {
             new Command("history --group " + named, "why it moved so often"),
             new Command("cleanup " + named, "forgives its failures, and lets it move again"),
@@ -139,7 +139,7 @@ final class ClusterNews {
     };
   }
 
-  static News expires(JournalEntry entry, Happening.WishExpires wish) {
+  static News expires(JournalEntry entry, ClusterEvent.ConstraintExpiring wish) {
     String place = place(entry, wish.group());
     String left = span(Duration.between(entry.at(), wish.until()));
     String then =
@@ -165,7 +165,7 @@ final class ClusterNews {
         .about(wish.group(), wish.node());
   }
 
-  static News destroyed(JournalEntry entry, Happening.ClusterDestroyed destroyed) {
+  static News destroyed(JournalEntry entry, ClusterEvent.ClusterDestroyed destroyed) {
     List<String> addresses = new ArrayList<>();
     destroyed.addresses().forEach((shown, where) -> addresses.add("- " + shown + ": " + where));
     return News.of(

@@ -5,7 +5,7 @@ import static dev.handoff.controller.alert.Phrases.span;
 
 import dev.handoff.controller.alert.News.Command;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
@@ -24,7 +24,7 @@ final class GroupNews {
    * That a failover has begun, where nothing else tells so: a silent node, a failed start, and a
    * failure that asks for a person are alerts of their own.
    */
-  static @Nullable News begun(JournalEntry entry, Happening.HandoverBegun begun) {
+  static @Nullable News begun(JournalEntry entry, ClusterEvent.HandoverBegun begun) {
     boolean speaks =
         switch (begun.cause()) {
           case Cause.NodeLeft _, Cause.NodeRebooted _ -> true;
@@ -50,12 +50,12 @@ final class GroupNews {
         .because(List.of(cause(begun.cause())));
   }
 
-  static @Nullable News moved(JournalEntry entry, Happening.OwnerChanged changed) {
+  static @Nullable News moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
     if (changed.cause() instanceof Cause.Drift && incident != null && !incident.isWorthTelling()) {
       return null;
     }
-    boolean trouble = changed.cause().isTrouble();
+    boolean trouble = changed.cause().isUnplanned();
     String what =
         switch (changed.addresses().size()) {
           case 0 -> "";
@@ -80,7 +80,7 @@ final class GroupNews {
         .when(timeline(entry, changed));
   }
 
-  private static String way(Happening.OwnerChanged changed) {
+  private static String way(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
     return switch (changed.cause()) {
       case Cause.Drift _ -> " back at " + changed.to() + " after ";
@@ -92,25 +92,25 @@ final class GroupNews {
   }
 
   /** From the failure, as far as it is known when that was, or from the wish. */
-  private static Duration total(JournalEntry entry, Happening.OwnerChanged changed) {
+  private static Duration total(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Duration own =
-        changed.cause().isTrouble() ? changed.detect().plus(changed.serve()) : changed.serve();
+        changed.cause().isUnplanned() ? changed.detect().plus(changed.serve()) : changed.serve();
     Incident incident = entry.incident();
     Duration whole =
         incident == null ? Duration.ZERO : Duration.between(incident.since(), entry.at());
     return whole.compareTo(own) > 0 ? whole : own;
   }
 
-  private static String summary(Happening.OwnerChanged changed) {
+  private static String summary(ClusterEvent.OwnerChanged changed) {
     return "%s%s serves %s (epoch %d)."
         .formatted(
-            changed.cause().isTrouble() ? "It is over: " : "",
+            changed.cause().isUnplanned() ? "It is over: " : "",
             changed.to(),
             changed.group(),
             changed.epoch());
   }
 
-  private static List<String> because(Happening.OwnerChanged changed) {
+  private static List<String> because(ClusterEvent.OwnerChanged changed) {
     List<String> why = new ArrayList<>(List.of(cause(changed.cause())));
     if (!changed.addresses().isEmpty()) {
       why.add("addresses: " + String.join(", ", changed.addresses()));
@@ -126,7 +126,7 @@ final class GroupNews {
     return why;
   }
 
-  private static List<String> timeline(JournalEntry entry, Happening.OwnerChanged changed) {
+  private static List<String> timeline(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Instant decided = entry.at().minus(changed.serve());
     Instant failed = decided.minus(changed.detect());
     Incident incident = entry.incident();
@@ -134,7 +134,7 @@ final class GroupNews {
     if (incident != null && incident.since().isBefore(failed)) {
       timeline.add(incident.since(), "it began");
     }
-    if (changed.cause().isTrouble() && changed.detect().isPositive()) {
+    if (changed.cause().isUnplanned() && changed.detect().isPositive()) {
       timeline.add(failed, "last known to be well");
     }
     timeline.add(decided, "decided");
@@ -147,7 +147,7 @@ final class GroupNews {
     return timeline.lines();
   }
 
-  private static Command[] commands(Happening.OwnerChanged changed) {
+  private static Command[] commands(ClusterEvent.OwnerChanged changed) {
     Command explain =
         new Command("explain " + changed.group(), "why it is there, and what would move it");
     return changed.cause() instanceof Cause.ServiceFailed failed
@@ -160,7 +160,7 @@ final class GroupNews {
         : new Command[] {explain};
   }
 
-  static News stopped(JournalEntry entry, Happening.GroupStopped stopped) {
+  static News stopped(JournalEntry entry, ClusterEvent.GroupStopped stopped) {
     String group = stopped.group();
     String why = " (" + stopped.cause().inWords() + ")";
     String subject = place(entry, group) + ": stopped" + why;
@@ -190,7 +190,7 @@ final class GroupNews {
         .because(dashed(reasons));
   }
 
-  static News incomplete(JournalEntry entry, Happening.GroupIncomplete incomplete) {
+  static News incomplete(JournalEntry entry, ClusterEvent.GroupPartiallyActive incomplete) {
     String group = incomplete.group();
     boolean wanted = incomplete.cause() instanceof Cause.TargetRoleStopped;
     String parts =

@@ -4,7 +4,7 @@ import static dev.handoff.controller.alert.Phrases.place;
 import static dev.handoff.controller.alert.Phrases.span;
 
 import dev.handoff.controller.alert.News.Command;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Kebab;
@@ -20,7 +20,7 @@ final class TroubleNews {
 
   private TroubleNews() {}
 
-  static News startFailed(JournalEntry entry, Happening.StartFailed failed) {
+  static News startFailed(JournalEntry entry, ClusterEvent.StartFailed failed) {
     return News.of(
             Severity.WARNING,
             "%s: did not start on %s".formatted(place(entry, failed.group()), failed.node()),
@@ -35,7 +35,7 @@ final class TroubleNews {
         .because(List.of(failed.detail()));
   }
 
-  static News stuck(JournalEntry entry, Happening.AddressStuck stuck) {
+  static News stuck(JournalEntry entry, ClusterEvent.AddressMoveRefused stuck) {
     return News.of(
             Severity.CRITICAL,
             "%s: %s cannot be moved".formatted(place(entry, stuck.group()), stuck.address()),
@@ -49,7 +49,7 @@ final class TroubleNews {
         .because(List.of("The cloud says: " + stuck.detail()));
   }
 
-  static @Nullable News drifted(JournalEntry entry, Happening.DriftFound drift) {
+  static @Nullable News drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
     Incident incident = entry.incident();
     if (incident != null && !incident.isWorthTelling()) {
       return null;
@@ -69,7 +69,7 @@ final class TroubleNews {
   }
 
   /** A failure that is answered by a restart is no news yet; one that waits for a person is. */
-  static @Nullable News failed(JournalEntry entry, Happening.ResourceFailed failed) {
+  static @Nullable News failed(JournalEntry entry, ClusterEvent.ResourceFailed failed) {
     OnFail onFail = failed.onFail();
     if (onFail == null) {
       return null;
@@ -93,7 +93,7 @@ final class TroubleNews {
         .because(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
 
-  static @Nullable News recovered(JournalEntry entry, Happening.ResourceRecovered recovered) {
+  static @Nullable News recovered(JournalEntry entry, ClusterEvent.ResourceRecovered recovered) {
     Incident incident = entry.incident();
     if (incident != null && !incident.isWorthTelling()) {
       return null;

@@ -6,9 +6,9 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class Adoption {
         new Step.Advance(
             adopted,
             List.of(
-                new Happening.HandoverBegun(
+                new ClusterEvent.HandoverBegun(
                     group.name(), null, runner.node(), epoch, handover.cause()))));
   }
 

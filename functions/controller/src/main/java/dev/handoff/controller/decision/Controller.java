@@ -1,24 +1,24 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.handover.Choice;
+import dev.handoff.controller.handover.HandoverContext;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.Newcomers;
-import dev.handoff.controller.handover.Situation;
+import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
-import dev.handoff.controller.record.Closing;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Deletion;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.Sighting;
 import dev.handoff.events.Beat;
-import dev.handoff.events.Disposal;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
@@ -51,15 +51,15 @@ public final class Controller {
   /** Decides about one cluster. */
   public static Decision decide(Snapshot snapshot) {
     Map<String, Verdict> verdicts = Liveness.judge(snapshot.evidence());
-    Closing closing = snapshot.record().closing();
-    boolean leading = closing != null && closing.disposal() instanceof Disposal.LeadTo;
-    if (closing != null && (closing.done() || !leading)) {
-      return Farewells.say(snapshot, verdicts, closing);
+    Deletion deletion = snapshot.record().deletion();
+    boolean leading = deletion != null && deletion.policy() instanceof DeletionPolicy.MoveTo;
+    if (deletion != null && (deletion.done() || !leading)) {
+      return DeletionSteps.next(snapshot, verdicts, deletion);
     }
     if (allSilent(verdicts)) {
       return new Decision(hold(snapshot, new Hold.AllSilent()), verdicts, Map.of());
     }
-    if (snapshot.losses() != null && snapshot.losses().areOurFault()) {
+    if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {
       Hold ours =
           new Hold.SelfPreservation(snapshot.losses().losing(), snapshot.losses().clusters());
       return new Decision(hold(snapshot, ours), verdicts, Map.of());
@@ -68,16 +68,19 @@ public final class Controller {
       return new Decision(snapshot.record(), verdicts, Map.of());
     }
     ClusterRecord record = leaveHold(snapshot, verdicts);
-    record = Census.take(record, verdicts, snapshot.now());
+    record = NodeStatusUpdate.apply(record, verdicts, snapshot.now());
     record = Moves.withoutExpired(record, snapshot.now());
     if (record.maintenance() || unreadable(verdicts)) {
       return new Decision(record, verdicts, Map.of());
     }
     record = Newcomers.told(record, verdicts);
-    record = Reminders.of(record, verdicts, snapshot.now());
-    Map<String, Choice> choices = Placing.choose(record, verdicts, snapshot.now());
+    record = ExpiryWarnings.of(record, verdicts, snapshot.now());
+    Map<String, PlacementDecision> choices =
+        TargetSelection.choose(record, verdicts, snapshot.now());
     Decision decision = advance(snapshot, record, verdicts, choices);
-    return closing == null ? decision : Farewells.ifArrived(decision, closing, snapshot.now());
+    return deletion == null
+        ? decision
+        : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
   }
 
   /** Takes the next step of every group. */
@@ -85,27 +88,28 @@ public final class Controller {
       Snapshot snapshot,
       ClusterRecord record,
       Map<String, Verdict> verdicts,
-      Map<String, Choice> choices) {
+      Map<String, PlacementDecision> choices) {
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
-    List<Bias> biases = new ArrayList<>(record.biases());
+    List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
     ClusterRecord told = record;
     for (GroupSpec group : record.spec().groups()) {
-      Choice choice = choices.get(group.name());
+      PlacementDecision choice = choices.get(group.name());
       if (choice == null) {
         throw new IllegalStateException("placement left out " + group.name());
       }
       Step step = step(snapshot, record, verdicts, group, choice);
       steps.put(group.name(), step);
       groups.put(group.name(), step.next());
-      for (Happening happening : step.told()) {
-        told = told.telling(snapshot.now(), happening);
+      for (ClusterEvent happening : step.events()) {
+        told = told.withEvent(snapshot.now(), happening);
       }
       if (step instanceof Step.GiveUp giveUp) {
-        biases.add(given(group, giveUp));
+        constraints.add(given(group, giveUp));
       }
     }
-    ClusterRecord next = told.withGroups(groups).withBiases(Moves.arrived(biases, groups));
+    ClusterRecord next =
+        told.withGroups(groups).withConstraints(Moves.arrived(constraints, groups));
     return new Decision(next, verdicts, steps);
   }
 
@@ -114,16 +118,16 @@ public final class Controller {
       ClusterRecord record,
       Map<String, Verdict> verdicts,
       GroupSpec group,
-      Choice choice) {
+      PlacementDecision choice) {
     Assignment assignment = record.group(group.name());
     if (assignment.epoch() == 0) {
-      Duration wait = FirstStart.wait(record, verdicts, snapshot.now());
+      Duration wait = FirstStart.remainingWait(record, verdicts, snapshot.now());
       if (wait.isPositive()) {
-        return new Step.Await(assignment, wait);
+        return new Step.RequeueAfter(assignment, wait);
       }
       List<String> unasked = FirstStart.unasked(record, group, verdicts);
       if (group.isManaged() && !unasked.isEmpty()) {
-        return new Step.Await(
+        return new Step.RequeueAfter(
             assignment.in(new Phase.Stopped(unasked)), record.spec().beat().interval());
       }
       Optional<Step> adopted = Adoption.of(record.spec(), group, verdicts, snapshot.now());
@@ -133,7 +137,7 @@ public final class Controller {
     }
     Step next =
         Handovers.advance(
-            new Situation(
+            new HandoverContext(
                 record.spec(),
                 group,
                 assignment,
@@ -143,17 +147,18 @@ public final class Controller {
                 ordered(snapshot, group),
                 snapshot.places(),
                 snapshot.results(),
-                snapshot.mine().contains(group.name()),
+                snapshot.ownMoves().contains(group.name()),
                 snapshot.fences(),
                 snapshot.lateBound(),
                 snapshot.now()));
     // Given up once, and still there: something holds the group on that node.
-    boolean again = next instanceof Step.GiveUp up && record.biases().contains(given(group, up));
+    boolean again =
+        next instanceof Step.GiveUp up && record.constraints().contains(given(group, up));
     if (again) {
-      return new Step.Expect(next.next());
+      return new Step.WaitForNode(next.next());
     }
-    return next instanceof Step.Keep && Newcomers.isAnswerDue(assignment, verdicts)
-        ? new Step.Await(next.next(), record.spec().beat().interval())
+    return next instanceof Step.NoChange && Newcomers.isAnswerDue(assignment, verdicts)
+        ? new Step.RequeueAfter(next.next(), record.spec().beat().interval())
         : next;
   }
 
@@ -193,14 +198,15 @@ public final class Controller {
   private static @Nullable Orders orders(NodeReading reading) {
     return switch (reading) {
       case NodeReading.Heard(_, Orders orders) -> orders;
-      case NodeReading.Nonsense(_, _, Orders orders, _) -> orders;
+      case NodeReading.Malformed(_, _, Orders orders, _) -> orders;
       case NodeReading.NotHeard _, NodeReading.Unreadable _ -> null;
     };
   }
 
   /** A node that could not start the group is left alone until somebody has cleaned up there. */
-  private static Bias given(GroupSpec group, Step.GiveUp giveUp) {
-    return new Bias(group.name(), giveUp.node(), Bias.Kind.START_FAILED, null);
+  private static OperatorConstraint given(GroupSpec group, Step.GiveUp giveUp) {
+    return new OperatorConstraint(
+        group.name(), giveUp.node(), OperatorConstraint.Kind.START_FAILED, null);
   }
 
   private static boolean allSilent(Map<String, Verdict> verdicts) {
@@ -223,7 +229,7 @@ public final class Controller {
     boolean sameKind = record.hold() != null && record.hold().getClass() == hold.getClass();
     return sameKind
         ? record
-        : record.held(hold).telling(snapshot.now(), new Happening.Held(null, hold));
+        : record.held(hold).withEvent(snapshot.now(), new ClusterEvent.Held(null, hold));
   }
 
   /** On leaving a hold every node gets a fresh window: the silence so far may have been ours. */
@@ -236,9 +242,9 @@ public final class Controller {
     Instant now = snapshot.now();
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record.nodes().forEach((name, node) -> nodes.put(name, freshened(node, now)));
-    ClusterRecord fresh = record.withNodes(nodes).freshSince(now).held(null);
+    ClusterRecord fresh = record.withNodes(nodes).graceSince(now).held(null);
     verdicts.replaceAll((_, verdict) -> unproven(verdict));
-    return fresh.telling(now, new Happening.HoldEnded(null, hold));
+    return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
   private static Verdict unproven(Verdict verdict) {
@@ -249,10 +255,10 @@ public final class Controller {
   }
 
   private static NodeRecord freshened(NodeRecord node, Instant now) {
-    Sighting sighting = node.sighting();
-    Sighting fresh =
-        sighting == null ? null : new Sighting(sighting.boot(), sighting.sequence(), now);
+    LastBeat lastBeat = node.lastBeat();
+    LastBeat fresh =
+        lastBeat == null ? null : new LastBeat(lastBeat.boot(), lastBeat.sequence(), now);
     Presence presence = node.presence() == Presence.SILENT ? Presence.PRESENT : node.presence();
-    return node.sighted(fresh).present(presence);
+    return node.withLastBeat(fresh).present(presence);
   }
 }

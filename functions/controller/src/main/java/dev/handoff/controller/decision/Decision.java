@@ -16,24 +16,27 @@ import java.util.stream.Stream;
  * @param next the record to commit before anything is done
  * @param verdicts who is alive, by node
  * @param steps what is done about each group, by name; empty while the whole cluster is held
- * @param farewell what is done to forget the cluster
+ * @param deletionStep what is done to forget the cluster
  */
 public record Decision(
-    ClusterRecord next, Map<String, Verdict> verdicts, Map<String, Step> steps, Farewell farewell) {
+    ClusterRecord next,
+    Map<String, Verdict> verdicts,
+    Map<String, Step> steps,
+    DeletionStep deletionStep) {
 
   /** A decision that takes no step to forget the cluster. */
   public Decision(ClusterRecord next, Map<String, Verdict> verdicts, Map<String, Step> steps) {
-    this(next, verdicts, steps, new Farewell.Nothing());
+    this(next, verdicts, steps, new DeletionStep.Nothing());
   }
 
   /** What is done to forget the cluster. */
-  public sealed interface Farewell {
+  public sealed interface DeletionStep {
 
     /** Nobody wants that, or its groups have to be stopped or moved first. */
-    record Nothing() implements Farewell {}
+    record Nothing() implements DeletionStep {}
 
     /** The addresses are to be taken off, now, by this evaluation. */
-    record Release(List<String> groups) implements Farewell {
+    record Release(List<String> groups) implements DeletionStep {
       public Release {
         groups = List.copyOf(groups);
       }
@@ -44,13 +47,13 @@ public record Decision(
      *
      * @param lookAgain after this time
      */
-    record Await(Duration lookAgain) implements Farewell {}
+    record Await(Duration lookAgain) implements DeletionStep {}
 
     /** The cloud objects; the schedule tries again. */
-    record Stuck() implements Farewell {}
+    record Stuck() implements DeletionStep {}
 
     /** All is as it was asked for; the record is to be removed once its news are delivered. */
-    record Done() implements Farewell {}
+    record Done() implements DeletionStep {}
   }
 
   /** Groups whose addresses this evaluation has to move, once {@link #next} is committed. */
@@ -79,12 +82,13 @@ public record Decision(
 
   /** Whether another round of the same evaluation can go on at once. */
   public boolean progressed() {
-    return farewell instanceof Farewell.Release
+    return deletionStep instanceof DeletionStep.Release
         || steps.values().stream()
             .anyMatch(step ->
                 switch (step) {
                   case Step.Advance _, Step.Move _, Step.PowerOff _, Step.GiveUp _ -> true;
-                  case Step.Keep _, Step.Expect _, Step.Await _, Step.Hold _ -> false;
+                  case Step.NoChange _, Step.WaitForNode _, Step.RequeueAfter _, Step.Hold _ ->
+                      false;
                 });
   }
 
@@ -116,7 +120,9 @@ public record Decision(
         suspects().map(need -> need.compareTo(looked) > 0 ? need.minus(looked) : need);
     Stream<Duration> groups = steps.values().stream().map(Step::again).filter(d -> d != null);
     Stream<Duration> farewells =
-        farewell instanceof Farewell.Await(Duration lookAgain) ? Stream.of(lookAgain) : Stream.of();
+        deletionStep instanceof DeletionStep.Await(Duration lookAgain)
+            ? Stream.of(lookAgain)
+            : Stream.of();
     return Stream.of(suspects, groups, farewells).flatMap(each -> each).min(Duration::compareTo);
   }
 }

@@ -30,8 +30,8 @@ final class FirstStart {
   private FirstStart() {}
 
   /** How long to wait yet; zero or negative: not at all. */
-  static Duration wait(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
-    Instant begun = record.freshSince();
+  static Duration remainingWait(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    Instant begun = record.graceSince();
     if (begun == null
         || verdicts.values().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
       return Duration.ZERO;

@@ -30,7 +30,8 @@ final class Leftovers {
     Map<String, String> found = new TreeMap<>();
     String owner = assignment.owner();
     boolean inPlace =
-        assignment.phase() instanceof Phase.Settled || assignment.phase() instanceof Phase.Stranded;
+        assignment.phase() instanceof Phase.Settled
+            || assignment.phase() instanceof Phase.PartiallyActive;
     if (owner == null || !inPlace) {
       return found;
     }

@@ -4,9 +4,9 @@ import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.placement.Placement;
 import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
-import dev.handoff.controller.record.Bias.Kind;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
@@ -34,7 +34,7 @@ final class Moves {
    */
   static ClusterRecord inForce(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
     ClusterRecord candidate = withoutExpired(record, now);
-    for (Optional<Bias> vain = vain(candidate, verdicts, now);
+    for (Optional<OperatorConstraint> vain = vain(candidate, verdicts, now);
         vain.isPresent();
         vain = vain(candidate, verdicts, now)) {
       candidate = without(candidate, vain.get());
@@ -44,46 +44,48 @@ final class Moves {
 
   /** The record without wishes whose time is over. */
   static ClusterRecord withoutExpired(ClusterRecord record, Instant now) {
-    List<Bias> left = record.biases().stream().filter(bias -> !bias.isOver(now)).toList();
-    return left.size() == record.biases().size() ? record : record.withBiases(left);
+    List<OperatorConstraint> left =
+        record.constraints().stream().filter(constraint -> !constraint.isOver(now)).toList();
+    return left.size() == record.constraints().size() ? record : record.withConstraints(left);
   }
 
   /** A move that placement, if it followed all of them, would not fulfil. */
-  private static Optional<Bias> vain(
+  private static Optional<OperatorConstraint> vain(
       ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
-    List<Bias> pending =
-        record.biases().stream()
-            .filter(bias -> bias.kind() == Kind.AWAY || isUnderWay(record, bias))
+    List<OperatorConstraint> pending =
+        record.constraints().stream()
+            .filter(constraint -> constraint.kind() == Kind.AWAY || isUnderWay(record, constraint))
             .toList();
     if (pending.isEmpty()) {
       return Optional.empty();
     }
-    var placed = Placement.place(Problems.of(record, verdicts, now));
+    var placed = Placement.place(PlacementInput.of(record, verdicts, now));
     return pending.stream()
-        .filter(bias -> !placed.unit(bias.group()).map(unit -> fulfils(unit, bias)).orElse(false))
+        .filter(constraint ->
+            !placed.unit(constraint.group()).map(unit -> fulfils(unit, constraint)).orElse(false))
         .findFirst();
   }
 
-  private static boolean fulfils(UnitPlacement unit, Bias bias) {
-    boolean there = unit.node().filter(bias.node()::equals).isPresent();
-    return unit.complete() && there == (bias.kind() == Kind.MOVE);
+  private static boolean fulfils(UnitPlacement unit, OperatorConstraint constraint) {
+    boolean there = unit.node().filter(constraint.node()::equals).isPresent();
+    return unit.complete() && there == (constraint.kind() == Kind.MOVE);
   }
 
-  private static ClusterRecord without(ClusterRecord record, Bias vain) {
-    List<Bias> left = new ArrayList<>(record.biases());
+  private static ClusterRecord without(ClusterRecord record, OperatorConstraint vain) {
+    List<OperatorConstraint> left = new ArrayList<>(record.constraints());
     left.remove(vain);
     if (vain.kind() == Kind.MOVE) {
       left.add(vain.as(Kind.PREFER));
     }
-    return record.withBiases(left);
+    return record.withConstraints(left);
   }
 
   /** Groups whose stickiness does not hold them: those that are moved, and what goes along. */
   static Set<String> released(ClusterRecord record) {
     Set<String> released = new HashSet<>();
-    record.biases().stream()
-        .filter(bias -> isUnderWay(record, bias))
-        .forEach(bias -> released.add(bias.group()));
+    record.constraints().stream()
+        .filter(constraint -> isUnderWay(record, constraint))
+        .forEach(constraint -> released.add(constraint.group()));
     boolean grown = !released.isEmpty();
     while (grown) {
       grown = false;
@@ -103,35 +105,40 @@ final class Moves {
     return record.spec().groupOf(groupOrResource).map(GroupSpec::name).orElse(groupOrResource);
   }
 
-  private static boolean isUnderWay(ClusterRecord record, Bias bias) {
-    return bias.kind() == Kind.MOVE && !bias.node().equals(record.group(bias.group()).owner());
+  private static boolean isUnderWay(ClusterRecord record, OperatorConstraint constraint) {
+    return constraint.kind() == Kind.MOVE
+        && !constraint.node().equals(record.group(constraint.group()).owner());
   }
 
   /** The wishes, where those that their group has fulfilled by now are ordinary preferences. */
-  static List<Bias> arrived(List<Bias> biases, Map<String, Assignment> groups) {
-    return biases.stream()
-        .map(bias -> arrived(bias, groups.getOrDefault(bias.group(), Assignment.NONE)))
+  static List<OperatorConstraint> arrived(
+      List<OperatorConstraint> constraints, Map<String, Assignment> groups) {
+    return constraints.stream()
+        .map(constraint ->
+            arrived(constraint, groups.getOrDefault(constraint.group(), Assignment.NONE)))
         .toList();
   }
 
-  private static Bias arrived(Bias bias, Assignment assignment) {
+  private static OperatorConstraint arrived(OperatorConstraint constraint, Assignment assignment) {
     String owner = assignment.owner();
     if (owner == null || !(assignment.phase() instanceof Phase.Settled)) {
-      return bias;
+      return constraint;
     }
-    return switch (bias.kind()) {
-      case MOVE -> bias.isOn(owner) ? bias.as(Kind.PREFER) : bias;
+    return switch (constraint.kind()) {
+      case MOVE -> constraint.isOn(owner) ? constraint.as(Kind.PREFER) : constraint;
       case AWAY ->
-          bias.isOn(owner) ? bias : new Bias(bias.group(), owner, Kind.PREFER, bias.until());
-      case PREFER, BAN, START_FAILED -> bias;
+          constraint.isOn(owner)
+              ? constraint
+              : new OperatorConstraint(constraint.group(), owner, Kind.PREFER, constraint.until());
+      case PREFER, BAN, START_FAILED -> constraint;
     };
   }
 
   /** The operator's wish that brings a group to a node, if one does. */
-  static @Nullable Bias towards(ClusterRecord record, String group, String node) {
-    return record.biases().stream()
-        .filter(bias -> bias.group().equals(group) && bias.isOn(node))
-        .filter(bias -> bias.kind() == Kind.PREFER || bias.kind() == Kind.MOVE)
+  static @Nullable OperatorConstraint towards(ClusterRecord record, String group, String node) {
+    return record.constraints().stream()
+        .filter(constraint -> constraint.group().equals(group) && constraint.isOn(node))
+        .filter(constraint -> constraint.kind() == Kind.PREFER || constraint.kind() == Kind.MOVE)
         .findFirst()
         .orElse(null);
   }

@@ -93,12 +93,13 @@ public final class NodeOrders {
         assignment.epoch(),
         active ? Role.ACTIVE : Role.STANDBY,
         forgiven(record.node(node), group),
-        active ? assignment.stopped() : List.of());
+        active ? assignment.inactive() : List.of());
   }
 
   /** The spec as a node is to see it: an owner knows nothing of what others have yet to tell of. */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
-    boolean allAsked = record.groups().values().stream().allMatch(a -> a.unasked().isEmpty());
+    boolean allAsked =
+        record.groups().values().stream().allMatch(a -> a.awaitingProbes().isEmpty());
     return allAsked
         ? record.spec()
         : record
@@ -106,7 +107,7 @@ public final class NodeOrders {
             .with(group -> {
               Assignment assignment = record.group(group.name());
               return isActive(assignment, node, boot, group)
-                  ? group.without(assignment.unasked())
+                  ? group.without(assignment.awaitingProbes())
                   : group;
             });
   }
@@ -124,7 +125,7 @@ public final class NodeOrders {
       // When a stray address is brought back the owner has been serving all along.
       case Phase.Moving moving ->
           group.overlap() || moving.handover().cause() instanceof Cause.Drift;
-      case Phase.Starting _, Phase.Settled _, Phase.Stranded _ -> true;
+      case Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ -> true;
     };
   }
 

@@ -2,8 +2,8 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
@@ -33,7 +33,7 @@ final class Reasons {
     if (best == null) {
       return new Cause.NoEligibleNode();
     }
-    Bias asked = Moves.towards(record, group.name(), best);
+    OperatorConstraint asked = Moves.towards(record, group.name(), best);
     return asked == null
         ? new Cause.BetterNode(best)
         : new Cause.Operator("move " + group.name() + " " + best, asked.until(), asked.lift());
@@ -42,7 +42,7 @@ final class Reasons {
   /** A failure somewhere on the node that keeps everything away from it. */
   static Optional<Cause.FailureDemands> standby(ClusterRecord record, String node) {
     return record.node(node).failures().entrySet().stream()
-        .filter(failures -> failures.getValue().demand() == OnFail.STANDBY)
+        .filter(failures -> failures.getValue().onFail() == OnFail.STANDBY)
         .findFirst()
         .map(failures -> new Cause.FailureDemands(failures.getKey(), node, OnFail.STANDBY));
   }
@@ -83,15 +83,15 @@ final class Reasons {
     return demanded(record, group, node)
         .or(() -> failed(record, group, node))
         .or(() ->
-            record.biases().stream()
-                .filter(bias -> isFor(bias, group, node))
-                .flatMap(bias -> banned(bias).stream())
+            record.constraints().stream()
+                .filter(constraint -> isFor(constraint, group, node))
+                .flatMap(constraint -> banned(constraint).stream())
                 .findFirst());
   }
 
   private static Optional<Cause> demanded(ClusterRecord record, GroupSpec group, String node) {
     for (Resource resource : group.resources()) {
-      OnFail demand = record.node(node).failures(resource.name()).demand();
+      OnFail demand = record.node(node).failures(resource.name()).onFail();
       if (demand != null) {
         return Optional.of(new Cause.FailureDemands(resource.name(), node, demand));
       }
@@ -110,23 +110,27 @@ final class Reasons {
     return Optional.empty();
   }
 
-  private static Optional<Cause> banned(Bias bias) {
-    return switch (bias.kind()) {
+  private static Optional<Cause> banned(OperatorConstraint constraint) {
+    return switch (constraint.kind()) {
       case PREFER, MOVE -> Optional.empty();
       case BAN ->
           Optional.of(
               new Cause.Operator(
-                  "ban " + bias.group() + " " + bias.node(), bias.until(), bias.lift()));
+                  "ban " + constraint.group() + " " + constraint.node(),
+                  constraint.until(),
+                  constraint.lift()));
       // Once it has arrived it becomes a preference of the new owner, which this command lifts too.
       case AWAY ->
           Optional.of(
               new Cause.Operator(
-                  "move " + bias.group(), bias.until(), "handoff clear " + bias.group()));
-      case START_FAILED -> Optional.of(new Cause.StartFailed(bias.node()));
+                  "move " + constraint.group(),
+                  constraint.until(),
+                  "handoff clear " + constraint.group()));
+      case START_FAILED -> Optional.of(new Cause.StartFailed(constraint.node()));
     };
   }
 
-  private static boolean isFor(Bias bias, GroupSpec group, String node) {
-    return bias.group().equals(group.name()) && bias.node().equals(node);
+  private static boolean isFor(OperatorConstraint constraint, GroupSpec group, String node) {
+    return constraint.group().equals(group.name()) && constraint.node().equals(node);
   }
 }

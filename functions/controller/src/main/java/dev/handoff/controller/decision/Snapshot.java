@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param places where the cloud leads addresses, by the address's name; those that were not asked
  *     for are absent
  * @param results what this evaluation's own calls came to, by the address's name
- * @param mine groups whose move under way is this evaluation's own
+ * @param ownMoves groups whose move under way is this evaluation's own
  * @param fences what powering off came to, by node
  * @param losses how many clusters are losing nodes; null: this one is not
  * @param releases what this evaluation's own calls to take addresses off came to, by the address's
@@ -30,7 +30,7 @@ public record Snapshot(
     Evidence evidence,
     Map<String, Place> places,
     Map<String, Moved> results,
-    Set<String> mine,
+    Set<String> ownMoves,
     Map<String, Fenced> fences,
     @Nullable Losses losses,
     Map<String, Moved> releases,
@@ -46,6 +46,6 @@ public record Snapshot(
 
   /** The same, with what happens to other clusters. */
   public Snapshot with(Losses all) {
-    return new Snapshot(evidence, places, results, mine, fences, all, releases, lateBound);
+    return new Snapshot(evidence, places, results, ownMoves, fences, all, releases, lateBound);
   }
 }

@@ -5,7 +5,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.spec.Fencing;
@@ -29,22 +29,22 @@ final class Beginning {
    *
    * @param to the new owner; null: the group is to be stopped
    */
-  static Step of(Situation s, @Nullable String to, Cause cause) {
+  static Step of(HandoverContext s, @Nullable String to, Cause cause) {
     if (to == null && s.assignment().owner() == null && !s.epochs().areOutdated()) {
-      return new Step.Keep(s.assignment());
+      return new Step.NoChange(s.assignment());
     }
-    if (to != null && !s.verdict(to).maybeGiven()) {
+    if (to != null && !s.verdict(to).canTakeGroups()) {
       return s.verdict(to) instanceof Verdict.Suspect suspect
-          ? new Step.Await(s.assignment(), suspect.lookAgain())
-          : new Step.Keep(s.assignment());
+          ? new Step.RequeueAfter(s.assignment(), suspect.lookAgain())
+          : new Step.NoChange(s.assignment());
     }
     if (s.epochs().areOutdatedAndUnreadable()) {
-      return new Step.Keep(s.assignment()); // Who runs it at present must be known first.
+      return new Step.NoChange(s.assignment()); // Who runs it at present must be known first.
     }
     List<Instant> recent = recentMoves(s);
     if (countsAsMove(to, s, cause) && recent.size() >= s.cluster().limits().maxMoves()) {
       Instant until = recent.getFirst().plus(s.cluster().limits().window());
-      return Handovers.hold(s, new Hold.Parked(recent.size(), until));
+      return Handovers.hold(s, new Hold.MoveLimitReached(recent.size(), until));
     }
     String from = runner(s, to);
     if (countsAsMove(to, s, cause)) {
@@ -56,11 +56,11 @@ final class Beginning {
             to,
             to == null ? null : s.beat(to).orElseThrow().boot(),
             s.assignment().phase(),
-            s.assignment().lateUntil(),
+            s.assignment().callsMayLandUntil(),
             recent,
             null,
-            to == null ? List.of() : s.choice().stopped(),
-            s.assignment().unasked());
+            to == null ? List.of() : s.choice().inactive(),
+            s.assignment().awaitingProbes());
     Handover handover =
         new Handover(
             Objects.equals(from, to) ? null : from,
@@ -71,9 +71,9 @@ final class Beginning {
     return begun(s, next, handover);
   }
 
-  private static Step begun(Situation s, Assignment next, Handover handover) {
-    Happening told =
-        new Happening.HandoverBegun(
+  private static Step begun(HandoverContext s, Assignment next, Handover handover) {
+    ClusterEvent told =
+        new ClusterEvent.HandoverBegun(
             s.group().name(), handover.from(), next.owner(), next.epoch(), handover.cause());
     if (mustRelease(s, handover)) {
       return new Step.Advance(next.in(releasing(s, handover)), told);
@@ -82,16 +82,16 @@ final class Beginning {
       return new Step.Advance(
           next.in(new Phase.Stopped(s.choice().reasons())),
           told,
-          new Happening.GroupStopped(
+          new ClusterEvent.GroupStopped(
               s.group().name(), next.epoch(), handover.cause(), s.choice().reasons()));
     }
     return switch (Handovers.move(s, next, handover, null)) {
       case Step.Move move -> new Step.Move(move.next(), List.of(told));
-      case Step.Await later -> new Step.Advance(later.next(), told);
-      case Step.Expect later -> new Step.Advance(later.next(), told);
+      case Step.RequeueAfter later -> new Step.Advance(later.next(), told);
+      case Step.WaitForNode later -> new Step.Advance(later.next(), told);
       case Step.Advance advance -> {
-        List<Happening> all = new ArrayList<>(List.of(told));
-        all.addAll(advance.told());
+        List<ClusterEvent> all = new ArrayList<>(List.of(told));
+        all.addAll(advance.events());
         yield new Step.Advance(advance.next(), all);
       }
       case Step other -> throw new IllegalStateException("a move cannot begin with " + other);
@@ -99,13 +99,13 @@ final class Beginning {
   }
 
   /** The old owner has the time that its stops may take, and two beats to say so. */
-  static Phase.Releasing releasing(Situation s, Handover handover) {
+  static Phase.Releasing releasing(HandoverContext s, Handover handover) {
     Duration patience =
         s.group().stopTime().plus(s.cluster().beat().interval().multipliedBy(2)).plus(GRACE);
     return new Phase.Releasing(handover, s.now().plus(patience));
   }
 
-  private static boolean mustRelease(Situation s, Handover handover) {
+  private static boolean mustRelease(HandoverContext s, Handover handover) {
     String from = handover.from();
     if (from == null || (s.hasStopped(from) && !s.epochs().areForgottenBy(from))) {
       return false;
@@ -114,13 +114,14 @@ final class Beginning {
   }
 
   /** The node that may still run the group. */
-  private static @Nullable String runner(Situation s, @Nullable String to) {
+  private static @Nullable String runner(HandoverContext s, @Nullable String to) {
     Assignment now = s.assignment();
     String known =
         switch (now.phase()) {
           case Phase.Stopped _ -> null;
           case Phase.Releasing releasing -> releasing.handover().from();
-          case Phase.Moving _, Phase.Starting _, Phase.Settled _, Phase.Stranded _ -> now.owner();
+          case Phase.Moving _, Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ ->
+              now.owner();
         };
     if (known == null) {
       return s.runnerBeside(to);
@@ -135,7 +136,7 @@ final class Beginning {
   }
 
   /** Moves that a person has asked for, and starts of what ran nowhere, are no flapping. */
-  private static boolean countsAsMove(@Nullable String to, Situation s, Cause cause) {
+  private static boolean countsAsMove(@Nullable String to, HandoverContext s, Cause cause) {
     return to != null
         && s.assignment().owner() != null
         && !to.equals(s.assignment().owner())
@@ -145,19 +146,19 @@ final class Beginning {
   }
 
   /** Parked there, a group that has been asked to stop and has not moved would run nowhere. */
-  private static boolean staysAfterAll(String to, Situation s) {
+  private static boolean staysAfterAll(String to, HandoverContext s) {
     return s.assignment().phase() instanceof Phase.Releasing releasing
         && to.equals(releasing.handover().from());
   }
 
-  private static List<Instant> recentMoves(Situation s) {
+  private static List<Instant> recentMoves(HandoverContext s) {
     Instant since = s.now().minus(s.cluster().limits().window());
     return new ArrayList<>(
         s.assignment().moves().stream().filter(move -> move.isAfter(since)).toList());
   }
 
   /** How long the trouble had lasted, as far as it can be known. */
-  private static Duration detect(Situation s) {
+  private static Duration detect(HandoverContext s) {
     return switch (s.verdict(s.assignment().owner())) {
       case Verdict.Silent silent -> silent.silentFor();
       case Verdict.Alive alive -> sensible(Duration.between(alive.beat().sent(), s.now()));

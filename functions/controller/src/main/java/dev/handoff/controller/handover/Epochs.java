@@ -16,7 +16,7 @@ import java.util.Optional;
  * the orders that lie ready for them, and until a handover has ended it trusts no node that has not
  * heard of the newest epoch.
  *
- * <p>The parameters are those of {@link Situation}.
+ * <p>The parameters are those of {@link HandoverContext}.
  */
 record Epochs(
     GroupSpec group,

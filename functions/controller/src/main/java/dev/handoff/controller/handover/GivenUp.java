@@ -1,7 +1,7 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.Beat;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
@@ -33,7 +33,7 @@ final class GivenUp {
   }
 
   private static boolean lasts(ResourceReport service, ResourceOptions options, long forgiven) {
-    Aftermath aftermath = service.aftermath();
+    OnFailAction aftermath = service.aftermath();
     if (aftermath != null && aftermath.holds(forgiven)) {
       return true;
     }

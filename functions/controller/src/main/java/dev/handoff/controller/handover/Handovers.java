@@ -7,8 +7,8 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Fencing;
@@ -36,14 +36,14 @@ public final class Handovers {
   private Handovers() {}
 
   /** The next step of a group. */
-  public static Step advance(Situation read) {
+  public static Step advance(HandoverContext read) {
     if (!read.group().isManaged()) {
-      return new Step.Keep(read.assignment());
+      return new Step.NoChange(read.assignment());
     }
     boolean underWay = read.assignment().phase() instanceof Phase.Moving;
     // While it moves the mark also keeps others from doubling the calls.
-    Situation calm = underWay ? read : read.with(settledCalls(read, read.assignment()));
-    Situation s = calm.with(asChosen(calm));
+    HandoverContext calm = underWay ? read : read.with(settledCalls(read, read.assignment()));
+    HandoverContext s = calm.with(asChosen(calm));
     if (s.epochs().areOutdated() && !(s.assignment().phase() instanceof Phase.Stopped)) {
       return renewed(s); // No node obeys a lower epoch than one that it knows.
     }
@@ -53,55 +53,55 @@ public final class Handovers {
       case Phase.Moving moving -> moving(s, moving);
       case Phase.Starting starting -> starting(s, starting);
       case Phase.Settled _ -> settled(s);
-      case Phase.Stranded _ -> stranded(s);
+      case Phase.PartiallyActive _ -> stranded(s);
     };
   }
 
   /** The record was restored from a backup: it goes on under an epoch that is the highest. */
-  private static Step renewed(Situation read) {
-    Situation s = read.with(Newcomers.unknown(read));
+  private static Step renewed(HandoverContext read) {
+    HandoverContext s = read.with(Newcomers.unknown(read));
     String best = s.choice().node();
     return Beginning.of(s, best, best == null ? s.choice().cause() : eligible(best));
   }
 
   /** What is stopped of a group may change while it is handed over, too. */
-  private static Assignment asChosen(Situation s) {
+  private static Assignment asChosen(HandoverContext s) {
     Assignment now = s.assignment();
     boolean underWay = now.phase().handoverUnderWay() != null;
     String owner = now.owner();
     return underWay && owner != null && owner.equals(s.choice().node())
-        ? now.stopping(s.choice().stopped())
+        ? now.withInactive(s.choice().inactive())
         : now;
   }
 
-  private static Step stopped(Situation s) {
+  private static Step stopped(HandoverContext s) {
     String best = s.choice().node();
     if (best == null) {
       boolean concerned = s.assignment().epoch() > 0 || s.isAnyoneConcerned();
-      return s.epochs().areOutdated() && concerned ? renewed(s) : new Step.Keep(s.assignment());
+      return s.epochs().areOutdated() && concerned ? renewed(s) : new Step.NoChange(s.assignment());
     }
     Cause cause =
         s.assignment().epoch() == 0 ? new Cause.FirstStart() : new Cause.NodeEligible(best);
     return Beginning.of(s, best, cause);
   }
 
-  private static Step stranded(Situation s) {
+  private static Step stranded(HandoverContext s) {
     String owner = s.assignment().owner();
     String best = s.choice().node();
     if (best == null || !best.equals(owner) || rebooted(s)) {
       Cause cause = best != null && s.choice().whole() ? eligible(best) : s.choice().cause();
       return Beginning.of(s, best, cause);
     }
-    List<String> stopped = s.assignment().stopped();
-    if (s.choice().whole() || !s.choice().stopped().containsAll(stopped)) {
+    List<String> stopped = s.assignment().inactive();
+    if (s.choice().whole() || !s.choice().inactive().containsAll(stopped)) {
       // Under a new epoch it is known when that which starts has started.
       return Beginning.of(s, best, eligible(best));
     }
-    if (!stopped.containsAll(s.choice().stopped())) {
+    if (!stopped.containsAll(s.choice().inactive())) {
       return incomplete(s, s.assignment());
     }
-    Assignment same = s.assignment().in(new Phase.Stranded(s.choice().reasons()));
-    return Drift.found(s, best).orElseGet(() -> new Step.Keep(same));
+    Assignment same = s.assignment().in(new Phase.PartiallyActive(s.choice().reasons()));
+    return Drift.found(s, best).orElseGet(() -> new Step.NoChange(same));
   }
 
   private static Cause eligible(String node) {
@@ -109,18 +109,18 @@ public final class Handovers {
   }
 
   /** The owner goes on with a part of the group, and people are told. */
-  private static Step incomplete(Situation s, Assignment now) {
+  private static Step incomplete(HandoverContext s, Assignment now) {
     Assignment next =
-        now.stopping(s.choice().stopped()).in(new Phase.Stranded(s.choice().reasons()));
+        now.withInactive(s.choice().inactive()).in(new Phase.PartiallyActive(s.choice().reasons()));
     return new Step.Advance(next, told(s, next));
   }
 
-  private static Happening told(Situation s, Assignment incomplete) {
+  private static ClusterEvent told(HandoverContext s, Assignment incomplete) {
     GroupSpec group = s.group();
-    List<String> stopped = incomplete.stopped();
+    List<String> stopped = incomplete.inactive();
     boolean wanted =
         stopped.stream().anyMatch(r -> group.options(r).targetRole() == TargetRole.STOPPED);
-    return new Happening.GroupIncomplete(
+    return new ClusterEvent.GroupPartiallyActive(
         group.name(),
         Objects.requireNonNull(incomplete.owner()),
         incomplete.epoch(),
@@ -130,7 +130,7 @@ public final class Handovers {
         s.choice().reasons());
   }
 
-  private static Step settled(Situation s) {
+  private static Step settled(HandoverContext s) {
     Assignment now = s.assignment();
     String best = s.choice().node();
     if (best == null || !best.equals(now.owner()) || rebooted(s)) {
@@ -146,7 +146,7 @@ public final class Handovers {
     return Drift.found(s, best).orElseGet(() -> unparkedInTime(s));
   }
 
-  private static Step releasing(Situation s, Phase.Releasing phase) {
+  private static Step releasing(HandoverContext s, Phase.Releasing phase) {
     Assignment now = s.assignment();
     String to = now.owner();
     String from = phase.handover().from();
@@ -166,7 +166,7 @@ public final class Handovers {
     boolean late = !s.now().isBefore(phase.deadline());
     boolean stopFailed = acknowledges(s, from, Progress.STOP_FAILED);
     if (!gone && !late && !stopFailed) {
-      return new Step.Expect(now);
+      return new Step.WaitForNode(now);
     }
     boolean leftInOrder = gone && s.verdict(from) instanceof Verdict.Left;
     if (s.cluster().fence() == Fencing.STOP && !leftInOrder) {
@@ -178,16 +178,16 @@ public final class Handovers {
     return released(s, phase.handover());
   }
 
-  private static Step fence(Situation s, Handover handover, String from) {
+  private static Step fence(HandoverContext s, Handover handover, String from) {
     return switch (s.fences().get(from)) {
       case null -> new Step.PowerOff(s.assignment(), from);
       case Fenced.Off _ -> released(s, handover);
-      case Fenced.NotYet _ -> new Step.Await(s.assignment(), LOOK_AGAIN);
+      case Fenced.NotYet _ -> new Step.RequeueAfter(s.assignment(), LOOK_AGAIN);
       case Fenced.Refused refused -> hold(s, new Hold.FenceRefused(from, refused.detail()));
     };
   }
 
-  private static Step released(Situation s, Handover handover) {
+  private static Step released(HandoverContext s, Handover handover) {
     Assignment now = s.assignment().held(null);
     String owner = now.owner();
     String stray = s.strayBeside(owner);
@@ -199,7 +199,7 @@ public final class Handovers {
     if (owner == null) {
       return new Step.Advance(
           now.in(new Phase.Stopped(s.choice().reasons())),
-          new Happening.GroupStopped(
+          new ClusterEvent.GroupStopped(
               s.group().name(), now.epoch(), handover.cause(), s.choice().reasons()));
     }
     String running = s.holdoutBeside(owner, handover.from());
@@ -214,28 +214,28 @@ public final class Handovers {
   }
 
   /** Moves, or waits until no call of an earlier attempt can come between. */
-  static Step move(Situation s, Assignment now, Handover handover, @Nullable String stuck) {
+  static Step move(HandoverContext s, Assignment now, Handover handover, @Nullable String stuck) {
     Assignment moving = now.in(new Phase.Moving(handover, stuck));
     if (now.addresses(s.group()).isEmpty()) {
       return moved(s, moving, handover);
     }
-    if (!s.verdict(now.owner()).maybeGiven()) {
+    if (!s.verdict(now.owner()).canTakeGroups()) {
       return s.verdict(now.owner()) instanceof Verdict.Suspect suspect
-          ? new Step.Await(moving, suspect.lookAgain())
-          : new Step.Expect(moving);
+          ? new Step.RequeueAfter(moving, suspect.lookAgain())
+          : new Step.WaitForNode(moving);
     }
-    Instant late = now.lateUntil();
+    Instant late = now.callsMayLandUntil();
     if (late != null && s.now().isBefore(late)) {
       Duration left = Duration.between(s.now(), late);
       return left.compareTo(s.lateBound()) <= 0
-          ? new Step.Await(moving, left)
+          ? new Step.RequeueAfter(moving, left)
           // Written by a clock that was wrong: from now on, no call can be later than that.
-          : new Step.Await(moving.late(s.now().plus(s.lateBound())), s.lateBound());
+          : new Step.RequeueAfter(moving.late(s.now().plus(s.lateBound())), s.lateBound());
     }
     return new Step.Move(moving.late(s.now().plus(s.lateBound())), List.of());
   }
 
-  private static Step moving(Situation s, Phase.Moving phase) {
+  private static Step moving(HandoverContext s, Phase.Moving phase) {
     Assignment now = s.assignment();
     String owner = now.owner();
     if (owner == null || lost(s)) {
@@ -250,16 +250,16 @@ public final class Handovers {
     if (!s.mine()) {
       return move(s, now, phase.handover(), phase.stuck());
     }
-    List<Happening> objections = objections(s);
+    List<ClusterEvent> objections = objections(s);
     if (!objections.isEmpty()) {
       Assignment told =
           settledCalls(s, now).in(new Phase.Moving(phase.handover(), objections.toString()));
-      return phase.stuck() == null ? new Step.Hold(told, objections) : new Step.Keep(told);
+      return phase.stuck() == null ? new Step.Hold(told, objections) : new Step.NoChange(told);
     }
-    Instant late = now.lateUntil();
+    Instant late = now.callsMayLandUntil();
     return late == null || !s.now().isBefore(late)
         ? move(s, now, phase.handover(), phase.stuck())
-        : new Step.Await(now, LOOK_AGAIN);
+        : new Step.RequeueAfter(now, LOOK_AGAIN);
   }
 
   /**
@@ -267,7 +267,7 @@ public final class Handovers {
    * passed over: a node that was silent, and is back. Where silent nodes are powered off none can
    * come back so.
    */
-  private static boolean mustWaitFirst(Situation s, String owner, @Nullable String from) {
+  private static boolean mustWaitFirst(HandoverContext s, String owner, @Nullable String from) {
     return s.cluster().fence() == Fencing.NONE
         && s.cluster().isolation().action() != Isolation.Action.IGNORE
         && s.isDown(owner)
@@ -275,30 +275,32 @@ public final class Handovers {
   }
 
   /** Once every call of this evaluation has had a definite answer, none can land late. */
-  private static Assignment settledCalls(Situation s, Assignment now) {
+  private static Assignment settledCalls(HandoverContext s, Assignment now) {
     boolean definite =
         s.mine() && s.results().values().stream().noneMatch(Moved.Unknown.class::isInstance);
     return definite ? now.late(null) : now;
   }
 
-  private static List<Happening> objections(Situation s) {
-    List<Happening> told = new ArrayList<>();
+  private static List<ClusterEvent> objections(HandoverContext s) {
+    List<ClusterEvent> events = new ArrayList<>();
     for (Address address : s.addresses()) {
       if (s.results().get(address.name()) instanceof Moved.Refused refused) {
-        told.add(new Happening.AddressStuck(s.group().name(), address.shown(), refused.detail()));
+        events.add(
+            new ClusterEvent.AddressMoveRefused(
+                s.group().name(), address.shown(), refused.detail()));
       }
     }
-    return told;
+    return events;
   }
 
-  private static Step moved(Situation s, Assignment now, Handover handover) {
+  private static Step moved(HandoverContext s, Assignment now, Handover handover) {
     Assignment starting = now.in(Patience.begins(s, handover));
     return isServing(s, starting)
         ? settle(s, starting, handover, s.now())
         : new Step.Advance(starting);
   }
 
-  private static Step starting(Situation s, Phase.Starting phase) {
+  private static Step starting(HandoverContext s, Phase.Starting phase) {
     Assignment now = s.assignment();
     String owner = now.owner();
     if (owner == null) {
@@ -318,7 +320,7 @@ public final class Handovers {
       return new Step.GiveUp(
           now,
           owner,
-          List.of(new Happening.StartFailed(s.group().name(), owner, now.epoch(), detail)));
+          List.of(new ClusterEvent.StartFailed(s.group().name(), owner, now.epoch(), detail)));
     }
     if (isServing(s, now)) {
       return settle(s, now, phase.handover(), phase.moved());
@@ -326,13 +328,13 @@ public final class Handovers {
     return Drift.found(s, owner).orElseGet(() -> Patience.goesOn(s, phase));
   }
 
-  private static Step settle(Situation s, Assignment now, Handover handover, Instant moved) {
+  private static Step settle(HandoverContext s, Assignment now, Handover handover, Instant moved) {
     String owner = Objects.requireNonNull(now.owner());
-    boolean whole = now.stopped().isEmpty();
-    Phase rest = whole ? new Phase.Settled() : new Phase.Stranded(s.choice().reasons());
+    boolean whole = now.inactive().isEmpty();
+    Phase rest = whole ? new Phase.Settled() : new Phase.PartiallyActive(s.choice().reasons());
     Assignment next = now.in(rest).held(null);
-    Happening changed =
-        new Happening.OwnerChanged(
+    ClusterEvent changed =
+        new ClusterEvent.OwnerChanged(
             s.group().name(),
             handover.from(),
             owner,
@@ -345,11 +347,11 @@ public final class Handovers {
     return whole ? new Step.Advance(next, changed) : new Step.Advance(next, changed, told(s, next));
   }
 
-  private static boolean isServing(Situation s, Assignment now) {
+  private static boolean isServing(HandoverContext s, Assignment now) {
     return s.group().exclusiveServices().isEmpty() || acknowledges(s, now.owner(), Progress.ACTIVE);
   }
 
-  private static boolean acknowledges(Situation s, @Nullable String node, Progress progress) {
+  private static boolean acknowledges(HandoverContext s, @Nullable String node, Progress progress) {
     return s.progress(node).filter(progress::equals).isPresent();
   }
 
@@ -357,28 +359,28 @@ public final class Handovers {
    * Whether the new owner cannot have the group after all: one that is gone may not have it either.
    * A better node alone is no reason.
    */
-  private static boolean lost(Situation s) {
+  private static boolean lost(HandoverContext s) {
     return rebooted(s) || !s.choice().ownerAllowed();
   }
 
-  private static boolean rebooted(Situation s) {
+  private static boolean rebooted(HandoverContext s) {
     String boot = s.assignment().ownerBoot();
     return boot != null
         && s.beat(s.assignment().owner()).filter(beat -> !beat.boot().equals(boot)).isPresent();
   }
 
-  private static Step unparkedInTime(Situation s) {
+  private static Step unparkedInTime(HandoverContext s) {
     Hold hold = s.assignment().hold();
-    return hold instanceof Hold.Parked parked && !s.now().isBefore(parked.until())
+    return hold instanceof Hold.MoveLimitReached parked && !s.now().isBefore(parked.until())
         ? new Step.Advance(
-            s.assignment().held(null), new Happening.HoldEnded(s.group().name(), hold))
-        : new Step.Keep(s.assignment());
+            s.assignment().held(null), new ClusterEvent.HoldEnded(s.group().name(), hold))
+        : new Step.NoChange(s.assignment());
   }
 
-  static Step hold(Situation s, Hold hold) {
+  static Step hold(HandoverContext s, Hold hold) {
     return hold.equals(s.assignment().hold())
-        ? new Step.Keep(s.assignment())
+        ? new Step.NoChange(s.assignment())
         : new Step.Hold(
-            s.assignment().held(hold), List.of(new Happening.Held(s.group().name(), hold)));
+            s.assignment().held(hold), List.of(new ClusterEvent.Held(s.group().name(), hold)));
   }
 }

@@ -37,10 +37,10 @@ public final class Newcomers {
       if (assignment != null && assignment.epoch() > 0) {
         List<String> asked =
             names(group)
-                .filter(
-                    service -> assignment.unasked().contains(service) || !isNamed(former, service))
+                .filter(service ->
+                    assignment.awaitingProbes().contains(service) || !isNamed(former, service))
                 .toList();
-        next.put(group.name(), assignment.asking(asked));
+        next.put(group.name(), assignment.withAwaitingProbes(asked));
       }
     }
     return next;
@@ -58,12 +58,12 @@ public final class Newcomers {
     Map<String, Assignment> next = new TreeMap<>(record.groups());
     for (GroupSpec group : record.spec().groups()) {
       Assignment now = record.group(group.name());
-      if (!now.unasked().isEmpty()) {
+      if (!now.awaitingProbes().isEmpty()) {
         List<String> left =
-            now.unasked().stream()
+            now.awaitingProbes().stream()
                 .filter(service -> !isDownBeside(now.owner(), service, group, record, verdicts))
                 .toList();
-        next.put(group.name(), now.asking(left));
+        next.put(group.name(), now.withAwaitingProbes(left));
       }
     }
     return next.equals(record.groups()) ? record : record.withGroups(next);
@@ -98,23 +98,24 @@ public final class Newcomers {
   public static boolean isAnswerDue(Assignment assignment, Map<String, Verdict> verdicts) {
     return heardBeside(assignment.owner(), verdicts)
         .anyMatch(beat ->
-            assignment.unasked().stream().anyMatch(service -> beat.resource(service).isEmpty()));
+            assignment.awaitingProbes().stream()
+                .anyMatch(service -> beat.resource(service).isEmpty()));
   }
 
   /**
    * A record that was restored from a backup is as new to its nodes as a spec: what one of them
    * does not tell of is asked for, unless it runs where the group is to be.
    */
-  static Assignment unknown(Situation s) {
+  static Assignment unknown(HandoverContext s) {
     List<String> asked =
         names(s.group())
             .filter(service ->
-                s.assignment().unasked().contains(service)
+                s.assignment().awaitingProbes().contains(service)
                     || heardBeside(s.choice().node(), s.verdicts())
                         .anyMatch(beat -> beat.resource(service).isEmpty()))
             .filter(service -> !runs(s.beat(s.choice().node()), service))
             .toList();
-    return s.assignment().asking(asked);
+    return s.assignment().withAwaitingProbes(asked);
   }
 
   private static boolean runs(Optional<Beat> beat, String service) {

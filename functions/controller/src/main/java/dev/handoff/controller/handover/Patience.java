@@ -14,11 +14,11 @@ final class Patience {
 
   private Patience() {}
 
-  static Phase.Starting begins(Situation s, Handover handover) {
+  static Phase.Starting begins(HandoverContext s, Handover handover) {
     return new Phase.Starting(handover, s.now(), s.now().plus(patience(s)));
   }
 
-  static boolean isOver(Situation s, Phase.Starting phase) {
+  static boolean isOver(HandoverContext s, Phase.Starting phase) {
     return !s.now().isBefore(phase.deadline()) && isTold(s);
   }
 
@@ -26,11 +26,11 @@ final class Patience {
    * The step of an owner that is waited for. As long as it has not been told, all of its time is
    * left, and as much again, so that not every look has to write that down.
    */
-  static Step goesOn(Situation s, Phase.Starting phase) {
+  static Step goesOn(HandoverContext s, Phase.Starting phase) {
     boolean justMoved = s.now().isBefore(phase.moved().plus(s.cluster().beat().interval()));
     boolean enough = !s.now().plus(patience(s)).isAfter(phase.deadline());
     if (isTold(s) || justMoved || enough) {
-      return new Step.Expect(s.assignment());
+      return new Step.WaitForNode(s.assignment());
     }
     Phase.Starting longer =
         new Phase.Starting(
@@ -38,12 +38,12 @@ final class Patience {
     return new Step.Advance(s.assignment().in(longer));
   }
 
-  private static boolean isTold(Situation s) {
+  private static boolean isTold(HandoverContext s) {
     return s.isToldToStart(Objects.requireNonNull(s.assignment().owner()));
   }
 
   /** The time that its starts may take, and two beats to say so. */
-  private static Duration patience(Situation s) {
+  private static Duration patience(HandoverContext s) {
     return s.group()
         .startTime()
         .plus(s.cluster().beat().interval().multipliedBy(2))

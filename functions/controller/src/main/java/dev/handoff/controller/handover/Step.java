@@ -1,7 +1,7 @@
 package dev.handoff.controller.handover;
 
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,45 +13,45 @@ public sealed interface Step {
   Assignment next();
 
   /** What the journal is told, in order. */
-  default List<Happening> told() {
+  default List<ClusterEvent> events() {
     return List.of();
   }
 
   /** Nothing to do. */
-  record Keep(Assignment next) implements Step {}
+  record NoChange(Assignment next) implements Step {}
 
   /** A node has to do its part first; its urgent beat will bring the next evaluation. */
-  record Expect(Assignment next) implements Step {}
+  record WaitForNode(Assignment next) implements Step {}
 
   /**
    * Time has to pass first, and no event will tell when it has.
    *
    * @param lookAgain after this time
    */
-  record Await(Assignment next, Duration lookAgain) implements Step {}
+  record RequeueAfter(Assignment next, Duration lookAgain) implements Step {}
 
   /** Nothing may be done, and people know why. */
-  record Hold(Assignment next, List<Happening> told) implements Step {
+  record Hold(Assignment next, List<ClusterEvent> events) implements Step {
     public Hold {
-      told = List.copyOf(told);
+      events = List.copyOf(events);
     }
   }
 
   /** A phase is over, or a new handover begins. */
-  record Advance(Assignment next, List<Happening> told) implements Step {
+  record Advance(Assignment next, List<ClusterEvent> events) implements Step {
     public Advance {
-      told = List.copyOf(told);
+      events = List.copyOf(events);
     }
 
-    Advance(Assignment next, Happening... told) {
-      this(next, List.of(told));
+    Advance(Assignment next, ClusterEvent... events) {
+      this(next, List.of(events));
     }
   }
 
   /** The addresses are to be moved to the owner, now, by this evaluation. */
-  record Move(Assignment next, List<Happening> told) implements Step {
+  record Move(Assignment next, List<ClusterEvent> events) implements Step {
     public Move {
-      told = List.copyOf(told);
+      events = List.copyOf(events);
     }
   }
 
@@ -63,14 +63,14 @@ public sealed interface Step {
    *
    * @param node which node
    */
-  record GiveUp(Assignment next, String node, List<Happening> told) implements Step {
+  record GiveUp(Assignment next, String node, List<ClusterEvent> events) implements Step {
     public GiveUp {
-      told = List.copyOf(told);
+      events = List.copyOf(events);
     }
   }
 
   /** When the evaluation should look at the group again by itself; null: an event will come. */
   default @Nullable Duration again() {
-    return this instanceof Await await ? await.lookAgain() : null;
+    return this instanceof RequeueAfter await ? await.lookAgain() : null;
   }
 }

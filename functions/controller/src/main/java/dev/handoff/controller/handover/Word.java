@@ -1,9 +1,9 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -159,12 +159,12 @@ record Word(Beat beat, GroupSpec group, ClusterSpec cluster, @Nullable Order ord
   }
 
   private static boolean isLeftAsItIs(ResourceReport service) {
-    Aftermath aftermath = service.aftermath();
+    OnFailAction aftermath = service.aftermath();
     return aftermath != null && aftermath.onFail() == OnFail.BLOCK;
   }
 
   private boolean staysAsItIs(ResourceReport service) {
-    Aftermath aftermath = service.aftermath();
+    OnFailAction aftermath = service.aftermath();
     return aftermath != null
         && aftermath.onFail() == OnFail.BLOCK
         && aftermath.holds(forgiven(service.resource()));

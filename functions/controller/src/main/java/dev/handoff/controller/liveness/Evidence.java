@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * All that can be said about who is alive. A beat of a boot that is known to have ended says
- * nothing about that: see {@link LateBeats}.
+ * nothing about that: see {@link StaleBeats}.
  *
  * @param readings of every node of the spec, by name
  * @param firstLook what this same evaluation has read before, if it has; by node
@@ -25,8 +25,8 @@ public record Evidence(
     Instant now) {
 
   public Evidence {
-    readings = LateBeats.asNonsense(record, readings);
-    firstLook = LateBeats.asNonsense(record, firstLook);
+    readings = StaleBeats.asMalformed(record, readings);
+    firstLook = StaleBeats.asMalformed(record, firstLook);
   }
 
   @Nullable Beat beat(String node) {

@@ -1,9 +1,9 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Sighting;
 import dev.handoff.events.Beat;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.spec.BeatSpec;
@@ -30,8 +30,8 @@ public final class Liveness {
   private static final Duration LONGEST_LOOK = Duration.ofMinutes(10);
 
   /** A node that was there and has nothing there any more: somebody else has deleted its beat. */
-  private static final NodeReading.Nonsense GONE =
-      new NodeReading.Nonsense("", "its beat is gone", null);
+  private static final NodeReading.Malformed GONE =
+      new NodeReading.Malformed("", "its beat is gone", null);
 
   private Liveness() {}
 
@@ -48,9 +48,9 @@ public final class Liveness {
     return switch (evidence.readings().get(node)) {
       case null -> new Verdict.Unreadable("not read");
       case NodeReading.Unreadable unreadable -> new Verdict.Unreadable(unreadable.detail());
-      case NodeReading.Nonsense nonsense -> judgeNonsense(evidence, node, nonsense);
+      case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
       case NodeReading.NotHeard _ when hasBeenThere(evidence.record().node(node)) ->
-          judgeNonsense(evidence, node, GONE);
+          judgeMalformed(evidence, node, GONE);
       case NodeReading.NotHeard _ -> new Verdict.NeverHeard();
       case NodeReading.Heard heard when heard.beat().leaving() -> new Verdict.Left(heard.beat());
       case NodeReading.Heard heard -> judgeBeat(evidence, heard.beat());
@@ -64,28 +64,28 @@ public final class Liveness {
    * accepted meanwhile the node itself must know, too, if it is. And late beats that go on coming
    * for a whole timeout are not late.
    */
-  private static Verdict judgeNonsense(
-      Evidence evidence, String node, NodeReading.Nonsense nonsense) {
+  private static Verdict judgeMalformed(
+      Evidence evidence, String node, NodeReading.Malformed malformed) {
     BeatSpec spec = evidence.record().spec().beat();
     NodeRecord known = evidence.record().node(node);
-    Sighting last = known.sighting();
-    if (known.presence() == Presence.SILENT && last != null && last.isOfNonsense(nonsense.text())) {
-      return new Verdict.Silent(null, nonsense.text(), since(last.since(), evidence.now()));
+    LastBeat last = known.lastBeat();
+    if (known.presence() == Presence.SILENT && last != null && last.isMalformed(malformed.text())) {
+      return new Verdict.Silent(null, malformed.text(), since(last.since(), evidence.now()));
     }
-    if (inFreshWindow(evidence, spec)) {
-      return new Verdict.Unreadable(nonsense.detail());
+    if (inGraceWindow(evidence, spec)) {
+      return new Verdict.Unreadable(malformed.detail());
     }
-    Duration lookAgain = provenWithin(spec);
-    if (asNonsense(evidence.firstLook().get(node)) instanceof NodeReading.Nonsense before
+    Duration lookAgain = confirmationTime(spec);
+    if (asMalformed(evidence.firstLook().get(node)) instanceof NodeReading.Malformed before
         && evidence.sinceFirstLook().compareTo(lookAgain) >= 0) {
-      if (before.text().equals(nonsense.text())) {
-        return new Verdict.Silent(null, nonsense.text(), spec.timeout());
+      if (before.text().equals(malformed.text())) {
+        return new Verdict.Silent(null, malformed.text(), spec.timeout());
       }
-      if (nonsense.late() != null && LateBeats.goesOn(before, nonsense.late())) {
-        return new Verdict.Alive(nonsense.late());
+      if (malformed.late() != null && StaleBeats.goesOn(before, malformed.late())) {
+        return new Verdict.Alive(malformed.late());
       }
     }
-    return new Verdict.Unreadable(nonsense.detail(), lookAgain);
+    return new Verdict.Unreadable(malformed.detail(), lookAgain);
   }
 
   /** And has not said good-bye since. */
@@ -96,7 +96,7 @@ public final class Liveness {
     };
   }
 
-  private static @Nullable NodeReading asNonsense(@Nullable NodeReading reading) {
+  private static @Nullable NodeReading asMalformed(@Nullable NodeReading reading) {
     return reading instanceof NodeReading.NotHeard ? GONE : reading;
   }
 
@@ -105,22 +105,22 @@ public final class Liveness {
     NodeRecord known = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
-    Duration unmoved = unmovedFor(known.sighting(), beat, now);
+    Duration unmoved = unmovedFor(known.lastBeat(), beat, now);
     if (known.presence() == Presence.SILENT && !unmoved.isNegative()) {
       return new Verdict.Silent(beat, unmoved);
     }
-    Optional<Duration> testimony = testimony(evidence, beat);
+    Optional<Duration> peerReport = peerReport(evidence, beat);
     boolean stale = unmoved.compareTo(spec.timeout()) >= 0;
-    if ((testimony.isEmpty() && !stale) || inFreshWindow(evidence, spec)) {
+    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
       return new Verdict.Alive(beat);
     }
-    Duration lookAgain = testimony.isPresent() ? spec.interval() : provenWithin(spec);
+    Duration lookAgain = peerReport.isPresent() ? spec.interval() : confirmationTime(spec);
     if (unmovedBetweenLooks(evidence, beat, lookAgain)) {
-      return new Verdict.Silent(beat, testimony.orElse(spec.timeout()));
+      return new Verdict.Silent(beat, peerReport.orElse(spec.timeout()));
     }
     boolean looksOld = since(beat.sent(), now).compareTo(spec.timeout()) >= 0;
-    return testimony.isPresent() && looksOld
-        ? new Verdict.Silent(beat, testimony.get())
+    return peerReport.isPresent() && looksOld
+        ? new Verdict.Silent(beat, peerReport.get())
         : new Verdict.Suspect(beat, lookAgain);
   }
 
@@ -128,7 +128,7 @@ public final class Liveness {
    * The longest silence that a peer has measured at the very beat that is still the newest. Whoever
    * the peer is and however old its word: the beat has not moved since.
    */
-  private static Optional<Duration> testimony(Evidence evidence, Beat accused) {
+  private static Optional<Duration> peerReport(Evidence evidence, Beat accused) {
     Duration timeout = evidence.record().spec().beat().timeout();
     return evidence.readings().keySet().stream()
         .filter(peer -> !peer.equals(accused.node()))
@@ -152,7 +152,7 @@ public final class Liveness {
    * because the sighting's age is wall clocks' word only, and a node that isolates itself counts on
    * it.
    */
-  private static Duration provenWithin(BeatSpec spec) {
+  private static Duration confirmationTime(BeatSpec spec) {
     return spec.timeout().compareTo(LONGEST_LOOK) < 0 ? spec.timeout() : LONGEST_LOOK;
   }
 
@@ -167,16 +167,16 @@ public final class Liveness {
    * After a hold every node gets a whole timeout to be heard again. A start of the window that lies
    * further ahead than that was written by a clock that was wrong, and opens none.
    */
-  private static boolean inFreshWindow(Evidence evidence, BeatSpec spec) {
-    Instant fresh = evidence.record().freshSince();
+  private static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
+    Instant fresh = evidence.record().graceSince();
     return fresh != null
         && Duration.between(fresh, evidence.now()).abs().compareTo(spec.timeout()) < 0;
   }
 
   /** How long this very beat has been the newest; negative if the record knows another one. */
-  private static Duration unmovedFor(@Nullable Sighting sighting, Beat beat, Instant now) {
-    return sighting != null && sighting.isOf(beat.boot(), beat.sequence())
-        ? since(sighting.since(), now)
+  private static Duration unmovedFor(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
+    return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence())
+        ? since(lastBeat.since(), now)
         : Duration.ofNanos(-1);
   }
 

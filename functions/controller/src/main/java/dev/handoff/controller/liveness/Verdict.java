@@ -62,12 +62,12 @@ public sealed interface Verdict {
   }
 
   /** Whether a group may be given to this node. */
-  default boolean maybeGiven() {
+  default boolean canTakeGroups() {
     return this instanceof Alive;
   }
 
   /** Whether whatever ran on this node may be taken from it without asking. */
-  default boolean isGone() {
+  default boolean isOffline() {
     return this instanceof Silent || this instanceof Left;
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.decision.Outlook;
+import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.decision.Plans;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -71,10 +71,10 @@ public final class Admission {
       Evidence evidence =
           new Evidence(
               Operations.create(spec, 1, now, null), readings, Map.of(), Duration.ZERO, now);
-      Optional<String> obstacle = Outlook.obstacle(evidence);
+      Optional<String> obstacle = PlacementPreview.obstacle(evidence);
       if (obstacle.isEmpty()) {
-        Outlook outlook = Outlook.of(evidence);
-        spec.groups().stream().map(GroupSpec::name).forEach(outlook::reasons);
+        PlacementPreview preview = PlacementPreview.of(evidence);
+        spec.groups().stream().map(GroupSpec::name).forEach(preview::reasons);
       }
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {

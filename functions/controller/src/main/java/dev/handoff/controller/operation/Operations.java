@@ -2,16 +2,16 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.handover.Newcomers;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.operation.Ruling.AlreadySo;
 import dev.handoff.controller.operation.Ruling.Granted;
 import dev.handoff.controller.operation.Ruling.Refused;
+import dev.handoff.controller.operation.Ruling.Unchanged;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -59,26 +59,26 @@ public final class Operations {
     ClusterRecord empty =
         new ClusterRecord(
             spec, Map.of(), Map.of(), List.of(), false, null, now, nextEntry, List.of());
-    return empty.telling(now, new Happening.SpecApplied(List.of("cluster created"), by));
+    return empty.withEvent(now, new ClusterEvent.SpecApplied(List.of("cluster created"), by));
   }
 
   private Ruling rule() {
     OperatorCommand command = request.command();
-    if (record.closing() != null && !Destruction.allows(command)) {
+    if (record.deletion() != null && !DeleteCluster.allows(command)) {
       return new Refused(
           "cluster %s is being destroyed; 'handoff apply' takes that back"
               .formatted(record.spec().cluster()));
     }
     return switch (command) {
       case OperatorCommand.Apply apply -> apply(apply.spec());
-      case OperatorCommand.Move move -> new Relocations(request).move(move);
-      case OperatorCommand.Ban ban -> new Relocations(request).ban(ban);
-      case OperatorCommand.Clear clear -> new Relocations(request).clear(clear);
+      case OperatorCommand.Move move -> new MoveAndBan(request).move(move);
+      case OperatorCommand.Ban ban -> new MoveAndBan(request).ban(ban);
+      case OperatorCommand.Clear clear -> new MoveAndBan(request).clear(clear);
       case OperatorCommand.Cleanup cleanup -> cleanup(cleanup);
       case OperatorCommand.Standby standby -> standby(standby.node(), true);
       case OperatorCommand.Online online -> standby(online.node(), false);
       case OperatorCommand.Maintenance maintenance -> maintenance(maintenance.on());
-      case OperatorCommand.Destroy destroy -> new Destruction(request).destroy(destroy);
+      case OperatorCommand.Destroy destroy -> new DeleteCluster(request).destroy(destroy);
     };
   }
 
@@ -87,9 +87,9 @@ public final class Operations {
       return new Refused(
           "the spec is of cluster " + spec.cluster() + ", not of " + record.spec().cluster());
     }
-    boolean takenBack = record.closing() != null;
+    boolean takenBack = record.deletion() != null;
     if (spec.equals(record.spec()) && !takenBack) {
-      return new AlreadySo("the spec is in force already");
+      return new Unchanged("the spec is in force already");
     }
     for (Map.Entry<String, Assignment> group : record.groups().entrySet()) {
       String owner = group.getValue().owner();
@@ -106,14 +106,15 @@ public final class Operations {
     }
     Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
     Set<String> nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
-    ClusterRecord wanted = Destruction.takenBack(record);
+    ClusterRecord wanted = DeleteCluster.takenBack(record);
     ClusterRecord next =
         wanted
             .withGroups(Newcomers.under(spec, record.spec(), kept(wanted.groups(), groups)))
             .withNodes(kept(wanted.nodes(), nodes))
-            .withBiases(
-                wanted.biases().stream()
-                    .filter(bias -> groups.contains(bias.group()) && nodes.contains(bias.node()))
+            .withConstraints(
+                wanted.constraints().stream()
+                    .filter(constraint ->
+                        groups.contains(constraint.group()) && nodes.contains(constraint.node()))
                     .toList());
     List<String> changes = new ArrayList<>();
     if (takenBack) {
@@ -124,7 +125,7 @@ public final class Operations {
     }
     return new Granted(
         next.withSpec(spec)
-            .telling(request.now(), new Happening.SpecApplied(changes, request.by())),
+            .withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by())),
         "applied: " + String.join(", ", changes));
   }
 
@@ -163,14 +164,16 @@ public final class Operations {
         node == null || node.equals(name)
             ? known.withFailures(forgiven(known.failures(), resources))
             : known);
-    List<Bias> left =
+    List<OperatorConstraint> left =
         request.without(
             group.name(),
-            bias -> bias.kind() == Bias.Kind.START_FAILED && (node == null || bias.isOn(node)));
-    ClusterRecord next = request.touch(group.name()).withNodes(nodes).withBiases(left);
+            constraint ->
+                constraint.kind() == OperatorConstraint.Kind.START_FAILED
+                    && (node == null || constraint.isOn(node)));
+    ClusterRecord next = request.touch(group.name()).withNodes(nodes).withConstraints(left);
     String where = node == null ? "all nodes" : node;
     return next.equals(record)
-        ? new AlreadySo("no failure of %s counts on %s".formatted(target, where))
+        ? new Unchanged("no failure of %s counts on %s".formatted(target, where))
         : request.granted(next, "failures of %s forgiven on %s".formatted(target, where));
   }
 
@@ -186,7 +189,7 @@ public final class Operations {
       return request.unknownNode(node);
     }
     if (record.node(node).standby() == wanted) {
-      return new AlreadySo(node + (wanted ? " is on standby already" : " is online already"));
+      return new Unchanged(node + (wanted ? " is on standby already" : " is online already"));
     }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.put(node, record.node(node).withStandby(wanted));
@@ -197,7 +200,7 @@ public final class Operations {
 
   private Ruling maintenance(boolean on) {
     return record.maintenance() == on
-        ? new AlreadySo("maintenance is " + (on ? "on" : "off") + " already")
+        ? new Unchanged("maintenance is " + (on ? "on" : "off") + " already")
         : request.granted(
             record.withMaintenance(on),
             on

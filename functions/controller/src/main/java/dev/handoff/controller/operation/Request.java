@@ -1,13 +1,13 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.decision.Outlook;
+import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Ruling.Granted;
 import dev.handoff.controller.operation.Ruling.Refused;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Happening;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
@@ -30,7 +30,7 @@ final class Request {
   private final Evidence evidence;
   private final OperatorCommand command;
   private final @Nullable String by;
-  private @Nullable Outlook outlook;
+  private @Nullable PlacementPreview preview;
 
   Request(Evidence evidence, OperatorCommand command, @Nullable String by) {
     this.evidence = evidence;
@@ -55,11 +55,11 @@ final class Request {
   }
 
   /** Where groups belong, before the command. */
-  Outlook outlook() {
-    if (outlook == null) {
-      outlook = Outlook.of(evidence);
+  PlacementPreview preview() {
+    if (preview == null) {
+      preview = PlacementPreview.of(evidence);
     }
-    return outlook;
+    return preview;
   }
 
   Optional<GroupSpec> group(String groupOrResource) {
@@ -73,23 +73,23 @@ final class Request {
   /** Grants the command, and says what comes of it for the groups. */
   Granted granted(ClusterRecord next, String message) {
     return new Granted(
-        next.telling(now(), new Happening.OperatorActed(command, by)),
+        next.withEvent(now(), new ClusterEvent.OperatorActed(command, by)),
         message + consequences(next));
   }
 
   /** What the command changes for each group, as far as that can be foreseen. */
   private String consequences(ClusterRecord next) {
-    if (next.maintenance() || !outlook().isKnown()) {
+    if (next.maintenance() || !preview().isKnown()) {
       return "";
     }
-    Outlook after = outlook().with(next);
+    PlacementPreview after = preview().with(next);
     StringBuilder words = new StringBuilder();
     for (GroupSpec group : next.spec().groups()) {
       String name = group.name();
       Optional<String> before =
           record().maintenance()
               ? Optional.ofNullable(record().group(name).owner())
-              : outlook().node(name);
+              : preview().node(name);
       Optional<String> node = after.node(name);
       if (group.managed() && !node.equals(before)) {
         words.append("; ").append(consequence(next, after, name));
@@ -98,7 +98,7 @@ final class Request {
     return words.toString();
   }
 
-  private static String consequence(ClusterRecord next, Outlook after, String group) {
+  private static String consequence(ClusterRecord next, PlacementPreview after, String group) {
     String owner = next.group(group).owner();
     return after
         .node(group)
@@ -115,15 +115,15 @@ final class Request {
     Map<String, Assignment> groups = new TreeMap<>(record().groups());
     groups.computeIfPresent(group, (name, assignment) -> assignment.unparked());
     ClusterRecord touched = record().withGroups(groups);
-    return record().group(group).hold() instanceof Hold.Parked parked
-        ? touched.telling(now(), new Happening.HoldEnded(group, parked))
+    return record().group(group).hold() instanceof Hold.MoveLimitReached parked
+        ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, parked))
         : touched;
   }
 
-  List<Bias> without(String group, Predicate<Bias> dropped) {
+  List<OperatorConstraint> without(String group, Predicate<OperatorConstraint> dropped) {
     return new ArrayList<>(
-        record().biases().stream()
-            .filter(bias -> !(bias.group().equals(group) && dropped.test(bias)))
+        record().constraints().stream()
+            .filter(constraint -> !(constraint.group().equals(group) && dropped.test(constraint)))
             .toList());
   }
 

@@ -14,7 +14,7 @@ public sealed interface Ruling {
   record Granted(ClusterRecord next, String message) implements Ruling {}
 
   /** Everything is already as the command asks. */
-  record AlreadySo(String message) implements Ruling {}
+  record Unchanged(String message) implements Ruling {}
 
   /** It cannot be done; says why, and what would help. */
   record Refused(String why) implements Ruling {}

@@ -13,9 +13,9 @@ import java.util.List;
  */
 final class Allocation {
 
-  private final Board board;
+  private final ScoreTable table;
   private final Links links;
-  private final Pull pull;
+  private final DependentScores pull;
 
   /** The chosen node, or -1. */
   private final int[] node;
@@ -28,35 +28,35 @@ final class Allocation {
   /** How many resources this pass has given to each node. */
   private final int[] load;
 
-  private Allocation(Board board, Links links) {
-    this.board = board;
+  private Allocation(ScoreTable table, Links links) {
+    this.table = table;
     this.links = links;
-    this.pull = new Pull(board, links);
-    int ends = board.memberCount + board.unitCount();
-    node = new int[board.memberCount];
+    this.pull = new DependentScores(table, links);
+    int ends = table.memberCount + table.unitCount();
+    node = new int[table.memberCount];
     open = new boolean[ends];
     underWay = new boolean[ends];
-    load = new int[board.nodeCount];
+    load = new int[table.nodeCount];
     Arrays.fill(open, true);
     Arrays.fill(node, -1);
   }
 
   /** The chosen node of each member, or -1. */
-  static int[] of(Board board, Links links) {
-    Allocation allocation = new Allocation(board, links);
+  static int[] of(ScoreTable table, Links links) {
+    Allocation allocation = new Allocation(table, links);
     for (int unit : allocation.inOrder()) {
-      allocation.assign(board.unit(unit).group() ? board.memberCount + unit : board.firstOf[unit]);
+      allocation.assign(table.unit(unit).group() ? table.memberCount + unit : table.firstOf[unit]);
     }
     return allocation.node;
   }
 
   private int[] inOrder() {
-    int count = board.unitCount();
+    int count = table.unitCount();
     int[] order = new int[count];
     boolean sorted = true;
     for (int unit = 0; unit < count; unit++) {
       order[unit] = unit;
-      sorted &= unit == 0 || board.unit(unit - 1).priority() >= board.unit(unit).priority();
+      sorted &= unit == 0 || table.unit(unit - 1).priority() >= table.unit(unit).priority();
     }
     if (sorted) {
       return order;
@@ -65,12 +65,12 @@ final class Allocation {
     for (int unit : order) {
       units.add(unit);
     }
-    units.sort(Comparator.comparingInt((Integer unit) -> -board.unit(unit).priority()));
+    units.sort(Comparator.comparingInt((Integer unit) -> -table.unit(unit).priority()));
     return units.stream().mapToInt(Integer::intValue).toArray();
   }
 
   private void assign(int end) {
-    if (board.isGroup(end)) {
+    if (table.isGroup(end)) {
       assignGroup(end);
     } else {
       assignMember(end);
@@ -83,7 +83,7 @@ final class Allocation {
     }
     underWay[group] = true;
     links.expand(group);
-    for (int member = board.firstMember(group); member <= board.lastMember(group); member++) {
+    for (int member = table.firstMember(group); member <= table.lastMember(group); member++) {
       assignMember(member);
     }
     underWay[group] = false;
@@ -91,9 +91,9 @@ final class Allocation {
   }
 
   private void assignMember(int member) {
-    int unit = board.unitOf[member];
-    if (board.unit(unit).group() && !underWay[board.memberCount + unit]) {
-      assignGroup(board.memberCount + unit);
+    int unit = table.unitOf[member];
+    if (table.unit(unit).group() && !underWay[table.memberCount + unit]) {
+      assignGroup(table.memberCount + unit);
     }
     if (!open[member] || underWay[member]) {
       return;
@@ -115,7 +115,7 @@ final class Allocation {
       return;
     }
     int primary =
-        link.mandatory() ? board.lastMember(link.primary()) : board.firstMember(link.primary());
+        link.mandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
     if (open[primary]) {
       return;
     }
@@ -123,19 +123,19 @@ final class Allocation {
     if (at < 0 && link.score() < 0) {
       return;
     }
-    int[] row = board.row(dependent);
-    int mark = board.recorder.mark();
-    for (int n = 0; n < board.nodeCount; n++) {
+    int[] row = table.row(dependent);
+    int mark = table.recorder.mark();
+    for (int n = 0; n < table.nodeCount; n++) {
       int change = change(link.score(), n, at);
       if (row[n] != Sum.ABSENT && change != 0) {
         row[n] = Sum.of(change, row[n]);
-        board.recorder.add(dependent, n, change, Source.FOLLOWS, link);
+        table.recorder.add(dependent, n, change, Source.FOLLOWS, link);
       }
     }
-    if (link.absolute() || board.anyAllowed(row)) {
-      board.setRow(dependent, row);
+    if (link.absolute() || table.anyAllowed(row)) {
+      table.setRow(dependent, row);
     } else {
-      board.recorder.forget(mark);
+      table.recorder.forget(mark);
     }
   }
 
@@ -152,18 +152,18 @@ final class Allocation {
   private void finish(int member) {
     open[member] = false;
     if (isToStop(member)) {
-      board.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, board.members[member]);
+      table.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
     }
-    board.recorder.decided(member, load);
-    if (!board.managed[member]) {
-      give(member, board.current[member]);
-    } else if (!board.problem.policy().stopAll()) {
-      give(member, Choice.of(board, load, member));
+    table.recorder.decided(member, load);
+    if (!table.managed[member]) {
+      give(member, table.current[member]);
+    } else if (!table.problem.policy().stopAll()) {
+      give(member, BestNode.of(table, load, member));
     }
   }
 
   private boolean isToStop(int member) {
-    return board.members[member].settings().targetRole() == TargetRole.STOPPED;
+    return table.members[member].settings().targetRole() == TargetRole.STOPPED;
   }
 
   private void give(int member, int chosen) {

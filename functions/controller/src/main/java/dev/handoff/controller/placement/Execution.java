@@ -10,19 +10,19 @@ import java.util.List;
  */
 final class Execution {
 
-  private final Board board;
+  private final ScoreTable table;
   private final Steps steps;
   private final int[] chosen;
 
-  private Execution(Board board, Steps steps, int[] chosen) {
-    this.board = board;
+  private Execution(ScoreTable table, Steps steps, int[] chosen) {
+    this.table = table;
     this.steps = steps;
     this.chosen = chosen;
   }
 
   /** Which steps happen. */
-  static boolean[] of(Board board, Steps steps, List<Ordering> orderings, int[] chosen) {
-    return new Execution(board, steps, chosen).play(orderings);
+  static boolean[] of(ScoreTable table, Steps steps, List<Ordering> orderings, int[] chosen) {
+    return new Execution(table, steps, chosen).play(orderings);
   }
 
   private boolean[] play(List<Ordering> orderings) {
@@ -61,7 +61,7 @@ final class Execution {
     return steps.exists[step]
         && steps.isRunnable(step)
         && (steps.isRequired(step) || steps.isShown(step))
-        && (steps.isOfGroup(step) || board.managed[steps.member(step)]);
+        && (steps.isOfGroup(step) || table.managed[steps.member(step)]);
   }
 
   private boolean isWaitedFor(Ordering ordering) {
@@ -85,6 +85,6 @@ final class Execution {
 
   private int nodeOf(int step) {
     int member = steps.member(step);
-    return steps.isStart(step) ? chosen[member] : board.current[member];
+    return steps.isStart(step) ? chosen[member] : table.current[member];
   }
 }

@@ -2,10 +2,10 @@ package dev.handoff.controller.placement;
 
 import dev.handoff.controller.placement.Explanation.MemberExplanation;
 import dev.handoff.controller.placement.Explanation.NodeScore;
-import dev.handoff.controller.placement.Ledger.Line;
 import dev.handoff.controller.placement.Member.FailCount;
 import dev.handoff.controller.placement.Member.Failure;
 import dev.handoff.controller.placement.Policy.Quorum;
+import dev.handoff.controller.placement.ScoreTrace.Line;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
@@ -17,15 +17,19 @@ import org.jspecify.annotations.Nullable;
 /** Turns what was written down during a placement into reasons for people. */
 final class Explainer {
 
-  private final Board board;
-  private final Ledger ledger;
+  private final ScoreTable table;
+  private final ScoreTrace ledger;
   private final int[] chosen;
   private final int[] settled;
   private final @Nullable Transition transition;
 
   Explainer(
-      Board board, Ledger ledger, int[] chosen, int[] settled, @Nullable Transition transition) {
-    this.board = board;
+      ScoreTable table,
+      ScoreTrace ledger,
+      int[] chosen,
+      int[] settled,
+      @Nullable Transition transition) {
+    this.table = table;
     this.ledger = ledger;
     this.chosen = chosen;
     this.settled = settled;
@@ -34,12 +38,12 @@ final class Explainer {
 
   List<Explanation> explanations() {
     List<Explanation> explanations = new ArrayList<>();
-    for (int unit = 0; unit < board.unitCount(); unit++) {
+    for (int unit = 0; unit < table.unitCount(); unit++) {
       List<MemberExplanation> members = new ArrayList<>();
-      for (int member = board.firstOf[unit]; member < board.firstOf[unit + 1]; member++) {
+      for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
         members.add(explain(member));
       }
-      explanations.add(new Explanation(board.unit(unit).name(), whole(unit, members), members));
+      explanations.add(new Explanation(table.unit(unit).name(), whole(unit, members), members));
     }
     return explanations;
   }
@@ -57,16 +61,16 @@ final class Explainer {
   /** What the nodes are worth to all members of a group together. */
   private List<NodeScore> together(int unit, MemberExplanation first) {
     List<NodeScore> nodes = new ArrayList<>();
-    for (int node = 0; node < board.nodeCount; node++) {
+    for (int node = 0; node < table.nodeCount; node++) {
       List<Line> lines = new ArrayList<>();
-      for (int member = board.firstOf[unit]; member < board.firstOf[unit + 1]; member++) {
+      for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
         for (Line line : ledger.lines(member, node)) {
           if (line.member() == member && !isWithin(unit, line)) {
             lines.add(line);
           }
         }
       }
-      List<Term> terms = terms(board.firstOf[unit], node, lines);
+      List<Term> terms = terms(table.firstOf[unit], node, lines);
       Score total = Score.ZERO;
       for (Term term : terms) {
         total = total.plus(term.score());
@@ -75,7 +79,7 @@ final class Explainer {
           total.value() < 0
               ? new Verdict.NotEligible(Judge.decisive(terms))
               : first.nodes().get(node).verdict();
-      nodes.add(new NodeScore(board.nodes.get(node), total, terms, verdict));
+      nodes.add(new NodeScore(table.nodes.get(node), total, terms, verdict));
     }
     return nodes;
   }
@@ -86,40 +90,40 @@ final class Explainer {
       return true;
     }
     return line.source() == Recorder.Source.FOLLOWS
-        && board.unitOf[board.firstMember(((Link) line.detail()).primary())] == unit;
+        && table.unitOf[table.firstMember(((Link) line.detail()).primary())] == unit;
   }
 
   private MemberExplanation explain(int member) {
     List<NodeScore> nodes = new ArrayList<>();
-    Judge judge = new Judge(board, ledger, chosen[member], member);
-    for (int node = 0; node < board.nodeCount; node++) {
+    Judge judge = new Judge(table, ledger, chosen[member], member);
+    for (int node = 0; node < table.nodeCount; node++) {
       List<Term> terms = terms(member, node, ledger.lines(member, node));
-      int score = board.worth(member, node);
-      boolean eligible = board.available[node] && score != Sum.ABSENT;
+      int score = table.worth(member, node);
+      boolean eligible = table.available[node] && score != Sum.ABSENT;
       nodes.add(
           new NodeScore(
-              board.nodes.get(node),
+              table.nodes.get(node),
               eligible ? new Score(score) : Score.MINUS_INFINITY,
               terms,
               judge.verdict(node, terms)));
     }
     return new MemberExplanation(
-        board.members[member].name(), nameOf(settled[member]), outcome(member), nodes);
+        table.members[member].name(), nameOf(settled[member]), outcome(member), nodes);
   }
 
   private @Nullable String nameOf(int node) {
-    return node < 0 ? null : board.nodes.get(node);
+    return node < 0 ? null : table.nodes.get(node);
   }
 
   private Outcome outcome(int member) {
-    Policy policy = board.problem.policy();
-    if (board.blocked[member]) {
+    Policy policy = table.problem.policy();
+    if (table.blocked[member]) {
       return new Outcome.Blocked();
     }
-    if (!board.managed[member]) {
+    if (!table.managed[member]) {
       return new Outcome.NotManaged();
     }
-    boolean unwanted = board.members[member].settings().targetRole() == TargetRole.STOPPED;
+    boolean unwanted = table.members[member].settings().targetRole() == TargetRole.STOPPED;
     if (policy.stopAll() || unwanted) {
       return new Outcome.WantedStopped();
     }
@@ -128,17 +132,17 @@ final class Explainer {
     }
     int first = transition == null ? -1 : transition.obstacle(member);
     if (first >= 0 && first != member) {
-      return new Outcome.Waits(board.members[first].name());
+      return new Outcome.Waits(table.members[first].name());
     }
     return policy.quorum() == Quorum.HELD ? new Outcome.Stalled() : new Outcome.NoQuorum();
   }
 
   private List<Term> terms(int member, int node, List<Line> lines) {
     List<Term> terms = new ArrayList<>();
-    if (!board.available[node]) {
-      terms.add(new Term.Unavailable(board.availability[node]));
+    if (!table.available[node]) {
+      terms.add(new Term.Unavailable(table.availability[node]));
     }
-    if (board.score(member, node) == Sum.ABSENT) {
+    if (table.score(member, node) == Sum.ABSENT) {
       terms.add(new Term.NotNamed());
     }
     Map<Integer, Integer> sticky = new LinkedHashMap<>();
@@ -150,17 +154,17 @@ final class Explainer {
       }
     }
     sticky.forEach((each, count) -> terms.add(new Term.Stickiness(count, new Score(each))));
-    if (board.holds(member, node)) {
-      terms.add(new Term.Stays(board.members[member].settings().stay()));
+    if (table.holds(member, node)) {
+      terms.add(new Term.Stays(table.members[member].settings().stay()));
     }
     return terms;
   }
 
   private Term term(Line line) {
-    Member member = board.members[line.member()];
+    Member member = table.members[line.member()];
     return switch (line.source()) {
-      case LOCATION -> new Term.Location((Wish.OnNode) line.detail());
-      case RULE -> new Term.RuleHolds((Wish.ByRule) line.detail());
+      case LOCATION -> new Term.Location((PlacementConstraint.OnNode) line.detail());
+      case RULE -> new Term.RuleHolds((PlacementConstraint.ByRule) line.detail());
       case STICKINESS -> new Term.Stickiness(1, new Score(line.score()));
       case FAILURES -> Term.Failed.of(member, (FailCount) line.detail());
       case FAILURE -> cannotRun(member, (Failure) line.detail());
@@ -177,8 +181,8 @@ final class Explainer {
 
   private Term follows(Link link, int score) {
     int primary =
-        link.mandatory() ? board.lastMember(link.primary()) : board.firstMember(link.primary());
+        link.mandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
     return new Term.Follows(
-        link.id(), board.ends.get(link.primary()), nameOf(chosen[primary]), new Score(score));
+        link.id(), table.ends.get(link.primary()), nameOf(chosen[primary]), new Score(score));
   }
 }

@@ -6,23 +6,23 @@ import java.util.List;
 /** Says of each node why it was chosen, or why not. */
 final class Judge {
 
-  private final Board board;
-  private final Ledger ledger;
+  private final ScoreTable table;
+  private final ScoreTrace ledger;
   private final int winner;
   private final int member;
 
   /**
    * @param winner -1 when no node was chosen
    */
-  Judge(Board board, Ledger ledger, int winner, int member) {
-    this.board = board;
+  Judge(ScoreTable table, ScoreTrace ledger, int winner, int member) {
+    this.table = table;
     this.ledger = ledger;
     this.winner = winner;
     this.member = member;
   }
 
   Verdict verdict(int node, List<Term> terms) {
-    if (!board.managed[member] || (winner < 0 && isEligible(node))) {
+    if (!table.managed[member] || (winner < 0 && isEligible(node))) {
       return new Verdict.NotAsked();
     }
     if (!isEligible(node)) {
@@ -32,7 +32,7 @@ final class Judge {
   }
 
   private boolean isEligible(int node) {
-    return board.available[node] && board.worth(member, node) >= 0;
+    return table.available[node] && table.worth(member, node) >= 0;
   }
 
   /** The reason that alone would do; else the one that weighs most. */
@@ -53,10 +53,10 @@ final class Judge {
     boolean alone = true;
     boolean tie = false;
     boolean lessLoaded = true;
-    for (int node = 0; node < board.nodeCount; node++) {
+    for (int node = 0; node < table.nodeCount; node++) {
       if (node != winner && isEligible(node)) {
         alone = false;
-        if (board.worth(member, node) == board.worth(member, winner)) {
+        if (table.worth(member, node) == table.worth(member, winner)) {
           tie = true;
           lessLoaded &= ledger.load(member, winner) < ledger.load(member, node);
         }
@@ -68,20 +68,20 @@ final class Judge {
     if (!tie) {
       return new Verdict.HighestScore();
     }
-    if (winner == board.current[member] && (board.worth(member, winner) > 0 || !lessLoaded)) {
+    if (winner == table.current[member] && (table.worth(member, winner) > 0 || !lessLoaded)) {
       return new Verdict.StaysPut();
     }
     return lessLoaded ? new Verdict.LeastLoaded() : new Verdict.FirstByName();
   }
 
   private Verdict lost(int node) {
-    String name = board.nodes.get(winner);
-    int by = board.worth(member, winner) - board.worth(member, node);
+    String name = table.nodes.get(winner);
+    int by = table.worth(member, winner) - table.worth(member, node);
     if (by > 0) {
       return new Verdict.LowerScore(name, Score.of(by));
     }
-    boolean current = winner == board.current[member];
-    if (current && board.worth(member, winner) > 0) {
+    boolean current = winner == table.current[member];
+    if (current && table.worth(member, winner) > 0) {
       return new Verdict.NotWhereItRuns(name);
     }
     int load = ledger.load(member, node);

@@ -13,33 +13,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class Links {
 
-  private final Board board;
+  private final ScoreTable table;
   private final @Nullable List<Link>[] thisWith;
   private final @Nullable List<Link>[] withThis;
   private final List<Link> apart = new ArrayList<>(0);
 
   @SuppressWarnings({"unchecked", "rawtypes"})
-  Links(Board board) {
-    this.board = board;
-    int ends = board.memberCount + board.unitCount();
+  Links(ScoreTable table) {
+    this.table = table;
+    int ends = table.memberCount + table.unitCount();
     thisWith = new List[ends];
     withThis = new List[ends];
-    for (Wish wish : board.problem.wishes()) {
-      if (wish instanceof Wish.Colocation colocation) {
+    for (PlacementConstraint wish : table.problem.constraints()) {
+      if (wish instanceof PlacementConstraint.Colocation colocation) {
         add(colocation);
       }
     }
-    for (int member = 1; member < board.memberCount; member++) {
-      if (board.unitOf[member] == board.unitOf[member - 1]) {
-        Member m = board.members[member];
+    for (int member = 1; member < table.memberCount; member++) {
+      if (table.unitOf[member] == table.unitOf[member - 1]) {
+        Member m = table.members[member];
         add(new Link(m.name(), member, member - 1, Sum.INFINITY, m.settings().critical()));
       }
     }
   }
 
-  private void add(Wish.Colocation wish) {
-    int dependent = board.ends.indexOf(wish.dependent());
-    int primary = board.ends.indexOf(wish.primary());
+  private void add(PlacementConstraint.Colocation wish) {
+    int dependent = table.ends.indexOf(wish.dependent());
+    int primary = table.ends.indexOf(wish.primary());
     int score = wish.score().value();
     if (dependent >= 0 && primary >= 0 && score != 0) {
       add(new Link(wish.id(), dependent, primary, score, wish.influence()));
@@ -79,12 +79,12 @@ final class Links {
   }
 
   private int order(int partner, int other) {
-    int byPriority = Integer.compare(board.priority(other), board.priority(partner));
+    int byPriority = Integer.compare(table.priority(other), table.priority(partner));
     if (byPriority != 0) {
       return byPriority;
     }
-    int byKind = Boolean.compare(board.isGroup(other), board.isGroup(partner));
-    return byKind != 0 ? byKind : board.ends.get(partner).compareTo(board.ends.get(other));
+    int byKind = Boolean.compare(table.isGroup(other), table.isGroup(partner));
+    return byKind != 0 ? byKind : table.ends.get(partner).compareTo(table.ends.get(other));
   }
 
   /** The colocations in which the end is the dependent. */
@@ -110,25 +110,25 @@ final class Links {
    * member the chain inside the group does not hold, so the mandatory ones go to all later members.
    */
   void expand(int group) {
-    int first = board.firstMember(group);
+    int first = table.firstMember(group);
     List<Link> own = thisWith(group);
     if (!own.isEmpty()) {
       for (Link link : own) {
         addThisWith(first, link);
       }
-      boolean unmanaged = !board.managed[first];
-      for (int member = first + 1; member <= board.lastMember(group); member++) {
+      boolean unmanaged = !table.managed[first];
+      for (int member = first + 1; member <= table.lastMember(group); member++) {
         if (unmanaged) {
           addMandatory(member, own);
         }
-        unmanaged |= !board.managed[member];
+        unmanaged |= !table.managed[member];
       }
       thisWith[group] = null;
     }
     List<Link> followers = withThis(group);
     if (!followers.isEmpty()) {
       for (Link link : followers) {
-        addWithThis(board.lastMember(group), link);
+        addWithThis(table.lastMember(group), link);
       }
       withThis[group] = null;
     }

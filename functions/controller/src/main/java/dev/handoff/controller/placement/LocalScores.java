@@ -15,106 +15,106 @@ import java.util.List;
  */
 final class LocalScores {
 
-  private final Board board;
+  private final ScoreTable table;
 
-  private LocalScores(Board board) {
-    this.board = board;
+  private LocalScores(ScoreTable table) {
+    this.table = table;
   }
 
-  static void fill(Board board) {
-    LocalScores scores = new LocalScores(board);
-    for (int member = 0; member < board.memberCount; member++) {
+  static void fill(ScoreTable table) {
+    LocalScores scores = new LocalScores(table);
+    for (int member = 0; member < table.memberCount; member++) {
       scores.history(member);
     }
     scores.locations();
-    for (int member = 0; member < board.memberCount; member++) {
+    for (int member = 0; member < table.memberCount; member++) {
       scores.stickiness(member);
       scores.failCounts(member);
     }
   }
 
   private void history(int member) {
-    for (Failure failure : board.members[member].observed().failures()) {
-      int node = board.nodes.indexOf(failure.node());
-      if (!board.isOnline(node)) {
+    for (Failure failure : table.members[member].observed().failures()) {
+      int node = table.nodes.indexOf(failure.node());
+      if (!table.isOnline(node)) {
         continue;
       }
       switch (failure.reaction()) {
-        case STOP -> board.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
-        case BAN, STUCK -> board.add(member, node, -Sum.INFINITY, Source.FAILURE, failure);
+        case STOP -> table.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
+        case BAN, STUCK -> table.add(member, node, -Sum.INFINITY, Source.FAILURE, failure);
         case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> {}
       }
     }
-    if (!board.managed[member] && board.current[member] >= 0) {
-      board.add(
-          member, board.current[member], Sum.INFINITY, Source.UNMANAGED, board.members[member]);
+    if (!table.managed[member] && table.current[member] >= 0) {
+      table.add(
+          member, table.current[member], Sum.INFINITY, Source.UNMANAGED, table.members[member]);
     }
   }
 
   private void locations() {
-    List<Wish> wishes = board.problem.wishes();
+    List<PlacementConstraint> wishes = table.problem.constraints();
     for (int i = wishes.size() - 1; i >= 0; i--) {
       switch (wishes.get(i)) {
-        case Wish.OnNode wish -> onNode(wish);
-        case Wish.ByRule wish -> byRule(wish);
-        case Wish.Colocation wish -> {}
-        case Wish.Order wish -> {}
+        case PlacementConstraint.OnNode wish -> onNode(wish);
+        case PlacementConstraint.ByRule wish -> byRule(wish);
+        case PlacementConstraint.Colocation wish -> {}
+        case PlacementConstraint.Order wish -> {}
       }
     }
   }
 
-  private void onNode(Wish.OnNode wish) {
-    int end = board.ends.indexOf(wish.subject());
-    int node = board.nodes.indexOf(wish.node());
-    if (end >= 0 && node >= 0 && !wish.isOver(board.problem.now())) {
+  private void onNode(PlacementConstraint.OnNode wish) {
+    int end = table.ends.indexOf(wish.subject());
+    int node = table.nodes.indexOf(wish.node());
+    if (end >= 0 && node >= 0 && !wish.isOver(table.problem.now())) {
       locate(end, node, wish.score().value(), Source.LOCATION, wish);
     }
   }
 
-  private void byRule(Wish.ByRule wish) {
-    int end = board.ends.indexOf(wish.subject());
+  private void byRule(PlacementConstraint.ByRule wish) {
+    int end = table.ends.indexOf(wish.subject());
     if (end < 0) {
       return;
     }
-    for (int node = 0; node < board.nodeCount; node++) {
-      Candidate candidate = board.problem.nodes().get(node);
-      if (RuleTest.holds(wish.rule(), candidate, board.problem.now())) {
+    for (int node = 0; node < table.nodeCount; node++) {
+      Candidate candidate = table.problem.nodes().get(node);
+      if (RuleTest.holds(wish.rule(), candidate, table.problem.now())) {
         locate(end, node, wish.score().value(), Source.RULE, wish);
       }
     }
   }
 
   /** A group's location counts once, through its first member; the others only get to know it. */
-  private void locate(int end, int node, int score, Source source, Wish wish) {
-    int first = board.firstMember(end);
-    board.add(first, node, score, source, wish);
-    for (int member = first + 1; member <= board.lastMember(end); member++) {
-      if (board.score(member, node) == Sum.ABSENT) {
-        board.scores[member * board.nodeCount + node] = 0;
+  private void locate(int end, int node, int score, Source source, PlacementConstraint wish) {
+    int first = table.firstMember(end);
+    table.add(first, node, score, source, wish);
+    for (int member = first + 1; member <= table.lastMember(end); member++) {
+      if (table.score(member, node) == Sum.ABSENT) {
+        table.scores[member * table.nodeCount + node] = 0;
       }
     }
   }
 
   private void stickiness(int member) {
-    int stickiness = board.members[member].settings().meta().resourceStickiness().value();
-    int node = board.current[member];
-    if (board.managed[member]
+    int stickiness = table.members[member].settings().meta().resourceStickiness().value();
+    int node = table.current[member];
+    if (table.managed[member]
         && stickiness >= 1
-        && board.activeOn[member] == 1
-        && board.score(member, node) != Sum.ABSENT) {
-      board.add(member, node, stickiness, Source.STICKINESS, board.members[member]);
+        && table.activeOn[member] == 1
+        && table.score(member, node) != Sum.ABSENT) {
+      table.add(member, node, stickiness, Source.STICKINESS, table.members[member]);
     }
   }
 
   private void failCounts(int member) {
-    Member m = board.members[member];
+    Member m = table.members[member];
     if (m.observed().failCounts().isEmpty() || ignoresFailures(m)) {
       return;
     }
     for (FailCount failCount : m.observed().failCounts()) {
-      int node = board.nodes.indexOf(failCount.node());
-      if (node >= 0 && bans(m, failCount, board.problem.now())) {
-        board.add(member, node, -Sum.INFINITY, Source.FAILURES, failCount);
+      int node = table.nodes.indexOf(failCount.node());
+      if (node >= 0 && bans(m, failCount, table.problem.now())) {
+        table.add(member, node, -Sum.INFINITY, Source.FAILURES, failCount);
       }
     }
   }
@@ -122,7 +122,7 @@ final class LocalScores {
   private boolean ignoresFailures(Member member) {
     for (Failure failure : member.observed().failures()) {
       if (failure.reaction() == Reaction.IGNORE
-          && board.isOnline(board.nodes.indexOf(failure.node()))) {
+          && table.isOnline(table.nodes.indexOf(failure.node()))) {
         return true;
       }
     }

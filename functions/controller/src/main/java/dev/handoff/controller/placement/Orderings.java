@@ -8,36 +8,36 @@ import java.util.Map;
 /** All orderings of a transition: those wished for, and those within resources and groups. */
 final class Orderings {
 
-  private final Board board;
+  private final ScoreTable table;
   private final Links links;
   private final Steps steps;
   private final List<Ordering> all = new ArrayList<>();
   private final Map<Long, Integer> kinds = new HashMap<>();
 
-  private Orderings(Board board, Links links, Steps steps) {
-    this.board = board;
+  private Orderings(ScoreTable table, Links links, Steps steps) {
+    this.table = table;
     this.links = links;
     this.steps = steps;
   }
 
-  static List<Ordering> of(Board board, Links links, Steps steps) {
-    Orderings orderings = new Orderings(board, links, steps);
+  static List<Ordering> of(ScoreTable table, Links links, Steps steps) {
+    Orderings orderings = new Orderings(table, links, steps);
     orderings.wishes();
-    for (int unit = 0; unit < board.unitCount(); unit++) {
-      if (board.unit(unit).group()) {
+    for (int unit = 0; unit < table.unitCount(); unit++) {
+      if (table.unit(unit).group()) {
         orderings.withinGroup(unit);
       } else {
-        orderings.withinMember(board.firstOf[unit]);
+        orderings.withinMember(table.firstOf[unit]);
       }
     }
     return orderings.all;
   }
 
   private void wishes() {
-    for (Wish wish : board.problem.wishes()) {
-      if (wish instanceof Wish.Order order) {
-        int first = board.ends.indexOf(order.first());
-        int then = board.ends.indexOf(order.then());
+    for (PlacementConstraint wish : table.problem.constraints()) {
+      if (wish instanceof PlacementConstraint.Order order) {
+        int first = table.ends.indexOf(order.first());
+        int then = table.ends.indexOf(order.then());
         if (first >= 0 && then >= 0) {
           order(first, then, order);
         }
@@ -49,7 +49,7 @@ final class Orderings {
     }
   }
 
-  private void order(int first, int then, Wish.Order order) {
+  private void order(int first, int then, PlacementConstraint.Order order) {
     int forth = Ordering.IN_TURN;
     int back = Ordering.IN_TURN;
     if (order.mandatory()) {
@@ -66,23 +66,23 @@ final class Orderings {
   }
 
   private int start(int end) {
-    return board.isGroup(end) ? steps.groupStart(end - board.memberCount) : Steps.start(end);
+    return table.isGroup(end) ? steps.groupStart(end - table.memberCount) : Steps.start(end);
   }
 
   private int started(int end) {
-    return board.isGroup(end) ? steps.groupStarted(end - board.memberCount) : Steps.start(end);
+    return table.isGroup(end) ? steps.groupStarted(end - table.memberCount) : Steps.start(end);
   }
 
   private int stop(int end) {
-    return board.isGroup(end) ? steps.groupStop(end - board.memberCount) : Steps.stop(end);
+    return table.isGroup(end) ? steps.groupStop(end - table.memberCount) : Steps.stop(end);
   }
 
   private int stopped(int end) {
-    return board.isGroup(end) ? steps.groupStopped(end - board.memberCount) : Steps.stop(end);
+    return table.isGroup(end) ? steps.groupStopped(end - table.memberCount) : Steps.stop(end);
   }
 
   private void withinMember(int member) {
-    if (board.managed[member]) {
+    if (table.managed[member]) {
       add(
           Steps.stop(member),
           Steps.start(member),
@@ -98,9 +98,9 @@ final class Orderings {
     add(stop, stopped, Ordering.RUNNABLE_LEFT);
     add(stopped, start, Ordering.IN_TURN);
     add(start, started, Ordering.RUNNABLE_LEFT);
-    int first = board.firstOf[unit];
+    int first = table.firstOf[unit];
     int lastActive = -1;
-    for (int member = first; member < board.firstOf[unit + 1]; member++) {
+    for (int member = first; member < table.firstOf[unit + 1]; member++) {
       withinMember(member);
       add(
           stop,
@@ -122,7 +122,7 @@ final class Orderings {
             Ordering.IMPLIES_THEN | Ordering.RUNNABLE_LEFT);
         add(Steps.stop(member), Steps.stop(member - 1), Ordering.IN_TURN | Ordering.RESTART);
       }
-      if (board.current[member] >= 0) {
+      if (table.current[member] >= 0) {
         if (lastActive >= 0 && lastActive < member - 1) {
           add(Steps.stop(member), Steps.stop(lastActive), Ordering.IN_TURN);
         }

@@ -19,19 +19,19 @@ public final class Placement {
    * Whoever takes a configuration in asks this once, and refuses it then.
    */
   public static Optional<String> obstacle(PlacementProblem problem) {
-    return Entanglement.of(problem);
+    return ColocationComplexity.of(problem);
   }
 
   /** Places every unit of the problem. */
   public static PlacementResult place(PlacementProblem problem) {
-    Board board = new Board(problem, Recorder.NONE);
-    LocalScores.fill(board);
-    Links links = new Links(board);
-    int[] chosen = Allocation.of(board, links);
-    if (Transition.matters(board, chosen)) {
-      return result(board, new Transition(board, links, chosen).outcome());
+    ScoreTable table = new ScoreTable(problem, Recorder.NONE);
+    LocalScores.fill(table);
+    Links links = new Links(table);
+    int[] chosen = Allocation.of(table, links);
+    if (Transition.matters(table, chosen)) {
+      return result(table, new Transition(table, links, chosen).outcome());
     }
-    return result(board, chosen);
+    return result(table, chosen);
   }
 
   /**
@@ -41,15 +41,15 @@ public final class Placement {
    * @return in the order of the problem's units
    */
   public static List<Explanation> explain(PlacementProblem problem) {
-    Ledger ledger = new Ledger(problem);
-    Board board = new Board(problem, ledger);
-    LocalScores.fill(board);
-    Links links = new Links(board);
-    int[] chosen = Allocation.of(board, links);
+    ScoreTrace ledger = new ScoreTrace(problem);
+    ScoreTable table = new ScoreTable(problem, ledger);
+    LocalScores.fill(table);
+    Links links = new Links(table);
+    int[] chosen = Allocation.of(table, links);
     Transition transition =
-        Transition.matters(board, chosen) ? new Transition(board, links, chosen) : null;
+        Transition.matters(table, chosen) ? new Transition(table, links, chosen) : null;
     int[] settled = transition == null ? chosen : transition.outcome();
-    return new Explainer(board, ledger, chosen, settled, transition).explanations();
+    return new Explainer(table, ledger, chosen, settled, transition).explanations();
   }
 
   /** Explains the unit of that name, or the one that has a member of that name. */
@@ -62,18 +62,18 @@ public final class Placement {
         .findFirst();
   }
 
-  private static PlacementResult result(Board board, int[] chosen) {
-    UnitPlacement[] units = new UnitPlacement[board.unitCount()];
+  private static PlacementResult result(ScoreTable table, int[] chosen) {
+    UnitPlacement[] units = new UnitPlacement[table.unitCount()];
     for (int unit = 0; unit < units.length; unit++) {
-      int first = board.firstOf[unit];
-      MemberPlacement[] members = new MemberPlacement[board.firstOf[unit + 1] - first];
+      int first = table.firstOf[unit];
+      MemberPlacement[] members = new MemberPlacement[table.firstOf[unit + 1] - first];
       for (int i = 0; i < members.length; i++) {
         int node = chosen[first + i];
         members[i] =
             new MemberPlacement(
-                board.members[first + i].name(), node < 0 ? null : board.nodes.get(node));
+                table.members[first + i].name(), node < 0 ? null : table.nodes.get(node));
       }
-      units[unit] = new UnitPlacement(board.unit(unit).name(), List.of(members));
+      units[unit] = new UnitPlacement(table.unit(unit).name(), List.of(members));
     }
     return new PlacementResult(Arrays.asList(units));
   }

@@ -11,15 +11,19 @@ import java.util.List;
  * @param nodes every node of the cluster, names unique
  * @param units groups and lone resources in the order of definition, which is the order of
  *     placement among units of equal priority; names of units and members are unique
- * @param wishes in the order of definition; a wish that names an unknown unit, member or node has
- *     no effect
+ * @param constraints in the order of definition; a wish that names an unknown unit, member or node
+ *     has no effect
  */
 public record PlacementProblem(
-    Instant now, Policy policy, List<Candidate> nodes, List<Unit> units, List<Wish> wishes) {
+    Instant now,
+    Policy policy,
+    List<Candidate> nodes,
+    List<Unit> units,
+    List<PlacementConstraint> constraints) {
 
   public PlacementProblem {
     nodes = List.copyOf(nodes);
     units = List.copyOf(units);
-    wishes = List.copyOf(wishes);
+    constraints = List.copyOf(constraints);
   }
 }

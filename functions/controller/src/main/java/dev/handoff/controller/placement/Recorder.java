@@ -28,9 +28,9 @@ interface Recorder {
 
   /** What a change comes from; each names the detail that goes with it. */
   enum Source {
-    /** Detail: the {@link Wish.OnNode}. */
+    /** Detail: the {@link PlacementConstraint.OnNode}. */
     LOCATION,
-    /** Detail: the {@link Wish.ByRule}. */
+    /** Detail: the {@link PlacementConstraint.ByRule}. */
     RULE,
     /** Detail: the {@link Member}. */
     STICKINESS,

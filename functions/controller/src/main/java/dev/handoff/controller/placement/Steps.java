@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 final class Steps {
 
-  private final Board board;
+  private final ScoreTable table;
 
   /** There is such a step at all. */
   final boolean[] exists;
@@ -19,15 +19,15 @@ final class Steps {
   private final boolean[] runnable;
   private final boolean[] shown;
 
-  Steps(Board board) {
-    this.board = board;
-    int count = 2 * board.memberCount + 4 * board.unitCount();
+  Steps(ScoreTable table) {
+    this.table = table;
+    int count = 2 * table.memberCount + 4 * table.unitCount();
     exists = new boolean[count];
     required = new boolean[count];
     runnable = new boolean[count];
     shown = new boolean[count];
     Arrays.fill(runnable, true);
-    Arrays.fill(exists, 2 * board.memberCount, count, true);
+    Arrays.fill(exists, 2 * table.memberCount, count, true);
   }
 
   int count() {
@@ -43,7 +43,7 @@ final class Steps {
   }
 
   int groupStart(int unit) {
-    return 2 * board.memberCount + 4 * unit;
+    return 2 * table.memberCount + 4 * unit;
   }
 
   int groupStarted(int unit) {
@@ -59,7 +59,7 @@ final class Steps {
   }
 
   boolean isOfGroup(int step) {
-    return step >= 2 * board.memberCount;
+    return step >= 2 * table.memberCount;
   }
 
   /** The member of a step that is not a group's. */
@@ -68,16 +68,16 @@ final class Steps {
   }
 
   int unit(int step) {
-    return isOfGroup(step) ? (step - 2 * board.memberCount) / 4 : board.unitOf[member(step)];
+    return isOfGroup(step) ? (step - 2 * table.memberCount) / 4 : table.unitOf[member(step)];
   }
 
   boolean isStart(int step) {
-    return isOfGroup(step) ? (step - 2 * board.memberCount) % 4 < 2 : step % 2 == 1;
+    return isOfGroup(step) ? (step - 2 * table.memberCount) % 4 < 2 : step % 2 == 1;
   }
 
   /** Whether the step is one that a group's members have as well, and not a moment after it. */
   boolean isShared(int step) {
-    return (step - 2 * board.memberCount) % 2 == 0;
+    return (step - 2 * table.memberCount) % 2 == 0;
   }
 
   /** The member's step that makes up the group's. */
@@ -128,7 +128,7 @@ final class Steps {
       return required[step];
     }
     int unit = unit(step);
-    for (int member = board.firstOf[unit]; member < board.firstOf[unit + 1]; member++) {
+    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
       int part = part(step, member);
       if (exists[part] && required[part]) {
         required[step] = true;
@@ -144,7 +144,7 @@ final class Steps {
       return runnable[step];
     }
     int unit = unit(step);
-    for (int member = board.firstOf[unit]; member < board.firstOf[unit + 1]; member++) {
+    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
       int part = part(step, member);
       if (exists[part] ? !isShared(step) && !runnable[part] : isStart(step)) {
         runnable[step] = false;

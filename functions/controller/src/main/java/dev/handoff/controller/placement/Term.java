@@ -19,7 +19,7 @@ public sealed interface Term {
   String words();
 
   /** A location wish that names the node: configured, a move, or a ban. */
-  record Location(Wish.OnNode wish) implements Term {
+  record Location(PlacementConstraint.OnNode wish) implements Term {
     @Override
     public Score score() {
       return wish.score();
@@ -40,7 +40,7 @@ public sealed interface Term {
   }
 
   /** A location wish whose rule holds on the node. */
-  record RuleHolds(Wish.ByRule wish) implements Term {
+  record RuleHolds(PlacementConstraint.ByRule wish) implements Term {
     @Override
     public Score score() {
       return wish.score();

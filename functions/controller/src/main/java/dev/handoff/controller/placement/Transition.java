@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class Transition {
 
-  private final Board board;
+  private final ScoreTable table;
   private final Links links;
   private final int[] chosen;
   private final Steps steps;
@@ -28,15 +28,15 @@ final class Transition {
   /** For each step that cannot be taken, the step whose fault it is. */
   private final int[] obstacle;
 
-  Transition(Board board, Links links, int[] chosen) {
-    this.board = board;
+  Transition(ScoreTable table, Links links, int[] chosen) {
+    this.table = table;
     this.links = links;
     this.chosen = chosen;
-    this.steps = new Steps(board);
-    for (int member = 0; member < board.memberCount; member++) {
+    this.steps = new Steps(table);
+    for (int member = 0; member < table.memberCount; member++) {
       plan(member);
     }
-    this.orderings = Orderings.of(board, links, steps);
+    this.orderings = Orderings.of(table, links, steps);
     for (int step = 0; step < steps.count(); step++) {
       touching.add(new ArrayList<>(4));
     }
@@ -50,22 +50,22 @@ final class Transition {
   }
 
   /** Whether anything could come out differently from what was chosen. */
-  static boolean matters(Board board, int[] chosen) {
-    if (board.problem.policy().quorum() != Quorum.HELD) {
+  static boolean matters(ScoreTable table, int[] chosen) {
+    if (table.problem.policy().quorum() != Quorum.HELD) {
       return true;
     }
-    for (int member = 0; member < board.memberCount; member++) {
+    for (int member = 0; member < table.memberCount; member++) {
       boolean gap =
           member > 0
-              && board.unitOf[member] == board.unitOf[member - 1]
+              && table.unitOf[member] == table.unitOf[member - 1]
               && chosen[member] >= 0
               && chosen[member - 1] < 0;
-      if (gap || !board.managed[member]) {
+      if (gap || !table.managed[member]) {
         return true;
       }
     }
-    for (Wish wish : board.problem.wishes()) {
-      if (wish instanceof Wish.Order) {
+    for (PlacementConstraint wish : table.problem.constraints()) {
+      if (wish instanceof PlacementConstraint.Order) {
         return true;
       }
     }
@@ -74,13 +74,13 @@ final class Transition {
 
   /** The node of each member when all is done, -1 for none. */
   int[] outcome() {
-    boolean[] happens = Execution.of(board, steps, orderings, chosen);
-    int[] result = new int[board.memberCount];
-    for (int member = 0; member < board.memberCount; member++) {
+    boolean[] happens = Execution.of(table, steps, orderings, chosen);
+    int[] result = new int[table.memberCount];
+    for (int member = 0; member < table.memberCount; member++) {
       result[member] =
           happens[Steps.start(member)]
               ? chosen[member]
-              : happens[Steps.stop(member)] ? -1 : board.current[member];
+              : happens[Steps.stop(member)] ? -1 : table.current[member];
     }
     return result;
   }
@@ -90,7 +90,7 @@ final class Transition {
     int step = obstacle[Steps.start(member)];
     if (step >= 0 && steps.isOfGroup(step)) {
       int unit = steps.unit(step);
-      for (int i = board.firstOf[unit]; i < board.firstOf[unit + 1]; i++) {
+      for (int i = table.firstOf[unit]; i < table.firstOf[unit + 1]; i++) {
         int part = Steps.start(i);
         if (!steps.exists[part] || !steps.isRunnable(part)) {
           return i;
@@ -101,16 +101,16 @@ final class Transition {
   }
 
   private void plan(int member) {
-    int current = board.current[member];
+    int current = table.current[member];
     boolean active = current >= 0;
-    boolean managed = board.managed[member];
+    boolean managed = table.managed[member];
     boolean runs = managed ? chosen[member] >= 0 : active;
     boolean anew = active && runs && (chosen[member] != current || isToRecover(member));
     if (active) {
       steps.create(Steps.stop(member), managed && (!runs || anew), managed);
     }
-    if (runs && !(active && board.blocked[member])) {
-      Quorum quorum = board.problem.policy().quorum();
+    if (runs && !(active && table.blocked[member])) {
+      Quorum quorum = table.problem.policy().quorum();
       boolean runnable =
           quorum == Quorum.HELD || (quorum == Quorum.LOST_FREEZE && active && !isToRestart(member));
       steps.create(Steps.start(member), runnable && (!active || anew), runnable);
@@ -118,8 +118,8 @@ final class Transition {
   }
 
   private boolean isToRecover(int member) {
-    for (Failure failure : board.members[member].observed().failures()) {
-      if (board.nodes.indexOf(failure.node()) == board.current[member]
+    for (Failure failure : table.members[member].observed().failures()) {
+      if (table.nodes.indexOf(failure.node()) == table.current[member]
           && isRecovered(failure.reaction(), member)) {
         return true;
       }
@@ -129,11 +129,11 @@ final class Transition {
 
   /** Its configuration has changed, and its node is one where that is looked at. */
   private boolean isToRestart(int member) {
-    Availability there = board.availability[board.current[member]];
+    Availability there = table.availability[table.current[member]];
     if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {
       return false;
     }
-    for (Failure failure : board.members[member].observed().failures()) {
+    for (Failure failure : table.members[member].observed().failures()) {
       if (failure.reaction() == Reaction.RESTART) {
         return true;
       }
@@ -144,14 +144,14 @@ final class Transition {
   private boolean isRecovered(Reaction reaction, int member) {
     return switch (reaction) {
       case RECOVER -> true;
-      case RESTART -> board.managed[member] && isToRestart(member);
-      case STOP, STANDBY, BAN -> board.managed[member];
+      case RESTART -> table.managed[member] && isToRestart(member);
+      case STOP, STANDBY, BAN -> table.managed[member];
       case IGNORE, BLOCK, STUCK -> false;
     };
   }
 
   private void settle() {
-    for (int member = 0; member < board.memberCount; member++) {
+    for (int member = 0; member < table.memberCount; member++) {
       int start = Steps.start(member);
       if (steps.exists[start] && !steps.isRunnable(start)) {
         blockFollowers(member);
@@ -200,7 +200,7 @@ final class Transition {
   private boolean isStuck(int step) {
     return !steps.isOfGroup(step)
         && !steps.isStart(step)
-        && board.blocked[steps.member(step)]
+        && table.blocked[steps.member(step)]
         && !steps.isRunnable(step);
   }
 
@@ -211,7 +211,7 @@ final class Transition {
   private void restart(int stop, int then) {
     boolean sameResource = steps.member(stop) == steps.member(then);
     boolean cannotStart =
-        sameResource && !steps.isRunnable(then) && board.managed[steps.member(then)];
+        sameResource && !steps.isRunnable(then) && table.managed[steps.member(then)];
     if (!steps.isRequired(then) && !cannotStart) {
       return;
     }
@@ -228,10 +228,10 @@ final class Transition {
     for (int step : parts(then)) {
       int member = steps.member(step);
       boolean inPlace =
-          board.current[member] >= 0
+          table.current[member] >= 0
               && !steps.isRequired(step)
-              && board.activeOn[member] == 1
-              && chosen[member] == board.current[member];
+              && table.activeOn[member] == 1
+              && chosen[member] == table.current[member];
       if (!inPlace) {
         require(step);
         forbid(step, first);
@@ -244,9 +244,9 @@ final class Transition {
       return new int[] {step};
     }
     int unit = steps.unit(step);
-    int[] parts = new int[board.firstOf[unit + 1] - board.firstOf[unit]];
+    int[] parts = new int[table.firstOf[unit + 1] - table.firstOf[unit]];
     int count = 0;
-    for (int member = board.firstOf[unit]; member < board.firstOf[unit + 1]; member++) {
+    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
       int part = steps.part(step, member);
       if (steps.exists[part]) {
         parts[count++] = part;
@@ -288,7 +288,7 @@ final class Transition {
 
   private void note(int step) {
     changed.add(step);
-    if (!steps.isOfGroup(step) && board.unit(steps.unit(step)).group()) {
+    if (!steps.isOfGroup(step) && table.unit(steps.unit(step)).group()) {
       int unit = steps.unit(step);
       changed.add(steps.isStart(step) ? steps.groupStart(unit) : steps.groupStop(unit));
       changed.add(steps.isStart(step) ? steps.groupStarted(unit) : steps.groupStopped(unit));
@@ -297,13 +297,13 @@ final class Transition {
 
   /** What must run with a lone resource that cannot start, cannot start either. */
   private void blockFollowers(int member) {
-    if (board.unit(board.unitOf[member]).group()) {
+    if (table.unit(table.unitOf[member]).group()) {
       return;
     }
     for (Link link : links.withThis(member)) {
       if (link.mandatory()) {
         int end = link.dependent();
-        for (int i = board.firstMember(end); i <= board.lastMember(end); i++) {
+        for (int i = table.firstMember(end); i <= table.lastMember(end); i++) {
           if (steps.exists[Steps.start(i)]) {
             forbid(Steps.start(i), Steps.start(member));
           }

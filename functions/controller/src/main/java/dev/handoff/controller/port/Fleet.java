@@ -30,7 +30,7 @@ public interface Fleet {
      * Whether it is more likely that our own view is broken than that so many nodes died at once:
      * more than a third of all clusters, and at least four.
      */
-    public boolean areOurFault() {
+    public boolean exceedSelfPreservation() {
       return losing >= FEW && losing * 3 > clusters;
     }
   }

@@ -47,14 +47,14 @@ public interface NodeChannel {
       try {
         Beat read = Json.read(beat, Beat.class);
         if (!read.cluster().equals(spec.cluster()) || !read.node().equals(node.name())) {
-          return new Nonsense(
+          return new Malformed(
               beat,
               where + ": its beat speaks for " + read.node() + " of " + read.cluster(),
               orders(orders));
         }
         return new Heard(read, orders(orders));
       } catch (MalformedEvent e) {
-        return new Nonsense(beat, where + ": " + e.getMessage(), orders(orders));
+        return new Malformed(beat, where + ": " + e.getMessage(), orders(orders));
       }
     }
 
@@ -87,11 +87,11 @@ public interface NodeChannel {
      * @param late the beat that lies there, if it is one of a boot that another one has followed;
      *     null: it is none
      */
-    record Nonsense(String text, String detail, @Nullable Orders orders, @Nullable Beat late)
+    record Malformed(String text, String detail, @Nullable Orders orders, @Nullable Beat late)
         implements NodeReading {
 
       /** What is no beat at all. */
-      public Nonsense(String text, String detail, @Nullable Orders orders) {
+      public Malformed(String text, String detail, @Nullable Orders orders) {
         this(text, detail, orders, null);
       }
     }

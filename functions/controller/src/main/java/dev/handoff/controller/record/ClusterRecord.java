@@ -1,6 +1,6 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -23,28 +23,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes what is known of each node of the spec, by name
  * @param groups who owns each group of the spec, by name
- * @param biases operators' preferences and bans that have not run out
+ * @param constraints operators' preferences and bans that have not run out
  * @param maintenance while true nothing is moved
  * @param hold why the whole cluster is on hold, if it is
- * @param freshSince when the last hold ended: no node counts as silent before a whole timeout has
+ * @param graceSince when the last hold ended: no node counts as silent before a whole timeout has
  *     passed since
  * @param nextEntry number of the next journal entry
  * @param outbox journal entries that may not have reached the journal and the notifier yet. They
  *     are committed with the change that they tell of, and removed once both have them
- * @param closing the intent to forget the cluster; null: nobody wants that
+ * @param deletion the intent to forget the cluster; null: nobody wants that
  * @param incidents what is in trouble, and what was until shortly: what people have been told of
  */
 public record ClusterRecord(
     ClusterSpec spec,
     Map<String, NodeRecord> nodes,
     Map<String, Assignment> groups,
-    List<Bias> biases,
+    List<OperatorConstraint> constraints,
     boolean maintenance,
     @Nullable Hold hold,
-    @Nullable Instant freshSince,
+    @Nullable Instant graceSince,
     long nextEntry,
     List<JournalEntry> outbox,
-    @Nullable Closing closing,
+    @Nullable Deletion deletion,
     List<Incident> incidents) {
 
   /** A cluster that nobody has asked to forget. */
@@ -52,20 +52,20 @@ public record ClusterRecord(
       ClusterSpec spec,
       Map<String, NodeRecord> nodes,
       Map<String, Assignment> groups,
-      List<Bias> biases,
+      List<OperatorConstraint> constraints,
       boolean maintenance,
       @Nullable Hold hold,
-      @Nullable Instant freshSince,
+      @Nullable Instant graceSince,
       long nextEntry,
       List<JournalEntry> outbox) {
     this(
         spec,
         nodes,
         groups,
-        biases,
+        constraints,
         maintenance,
         hold,
-        freshSince,
+        graceSince,
         nextEntry,
         outbox,
         null,
@@ -75,7 +75,7 @@ public record ClusterRecord(
   public ClusterRecord {
     nodes = SortedCopy.of(nodes);
     groups = SortedCopy.of(groups);
-    biases = List.copyOf(biases);
+    constraints = List.copyOf(constraints);
     outbox = List.copyOf(outbox);
     incidents = List.copyOf(incidents);
   }
@@ -96,8 +96,8 @@ public record ClusterRecord(
     return but(draft -> draft.groups = next);
   }
 
-  public ClusterRecord withBiases(List<Bias> next) {
-    return but(draft -> draft.biases = next);
+  public ClusterRecord withConstraints(List<OperatorConstraint> next) {
+    return but(draft -> draft.constraints = next);
   }
 
   public ClusterRecord withSpec(ClusterSpec next) {
@@ -112,16 +112,16 @@ public record ClusterRecord(
     return but(draft -> draft.hold = reason);
   }
 
-  public ClusterRecord freshSince(Instant since) {
-    return but(draft -> draft.freshSince = since);
+  public ClusterRecord graceSince(Instant since) {
+    return but(draft -> draft.graceSince = since);
   }
 
-  public ClusterRecord closing(@Nullable Closing intent) {
-    return but(draft -> draft.closing = intent);
+  public ClusterRecord deletion(@Nullable Deletion intent) {
+    return but(draft -> draft.deletion = intent);
   }
 
   /** With one more line of history, which is committed together with what it tells of. */
-  public ClusterRecord telling(Instant now, Happening happening) {
+  public ClusterRecord withEvent(Instant now, ClusterEvent happening) {
     JournalEntry entry = new JournalEntry(spec.cluster(), nextEntry, now, happening);
     Incidents.Told told = Incidents.tell(this, entry);
     List<JournalEntry> longer = new ArrayList<>(outbox);
@@ -145,8 +145,8 @@ public record ClusterRecord(
   }
 
   /** Whether nothing has happened since: newer beats and deliveries are no happenings. */
-  public boolean saysTheSameAs(ClusterRecord earlier) {
-    return withoutOutbox().sameButForSightings(earlier.withoutOutbox());
+  public boolean hasSameDecisionsAs(ClusterRecord earlier) {
+    return withoutOutbox().equalsIgnoringBeats(earlier.withoutOutbox());
   }
 
   private ClusterRecord withoutOutbox() {
@@ -154,9 +154,9 @@ public record ClusterRecord(
   }
 
   /** Whether nothing but the newest beats differs: no reason to write between two schedules. */
-  public boolean sameButForSightings(ClusterRecord other) {
+  public boolean equalsIgnoringBeats(ClusterRecord other) {
     Map<String, NodeRecord> alike = new TreeMap<>();
-    nodes.forEach((name, node) -> alike.put(name, node.sighted(other.node(name).sighting())));
+    nodes.forEach((name, node) -> alike.put(name, node.withLastBeat(other.node(name).lastBeat())));
     return withNodes(alike).equals(other);
   }
 
@@ -171,26 +171,26 @@ public record ClusterRecord(
     private ClusterSpec spec;
     private Map<String, NodeRecord> nodes;
     private Map<String, Assignment> groups;
-    private List<Bias> biases;
+    private List<OperatorConstraint> constraints;
     private boolean maintenance;
     private @Nullable Hold hold;
-    private @Nullable Instant freshSince;
+    private @Nullable Instant graceSince;
     private long nextEntry;
     private List<JournalEntry> outbox;
-    private @Nullable Closing closing;
+    private @Nullable Deletion deletion;
     private List<Incident> incidents;
 
     Draft(ClusterRecord from) {
       spec = from.spec;
       nodes = from.nodes;
       groups = from.groups;
-      biases = from.biases;
+      constraints = from.constraints;
       maintenance = from.maintenance;
       hold = from.hold;
-      freshSince = from.freshSince;
+      graceSince = from.graceSince;
       nextEntry = from.nextEntry;
       outbox = from.outbox;
-      closing = from.closing;
+      deletion = from.deletion;
       incidents = from.incidents;
     }
 
@@ -199,13 +199,13 @@ public record ClusterRecord(
           spec,
           nodes,
           groups,
-          biases,
+          constraints,
           maintenance,
           hold,
-          freshSince,
+          graceSince,
           nextEntry,
           outbox,
-          closing,
+          deletion,
           incidents);
     }
   }

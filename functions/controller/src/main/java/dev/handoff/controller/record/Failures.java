@@ -1,6 +1,6 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.events.Aftermath;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public record Failures(
     long forgiven,
     @Nullable Instant last,
     @Nullable String detail,
-    @Nullable Aftermath aftermath) {
+    @Nullable OnFailAction aftermath) {
 
   public static final Failures NONE = new Failures(0, 0, null);
 
@@ -37,7 +37,7 @@ public record Failures(
   }
 
   /** What a failure that still counts has asked for beyond a restart; null: nothing. */
-  public @Nullable OnFail demand() {
+  public @Nullable OnFail onFail() {
     return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
   }
 
@@ -71,13 +71,13 @@ public record Failures(
 
   /** When they are forgiven by themselves; null: only by a cleanup, as always if they block. */
   public @Nullable Instant expiry(Duration failureTimeout) {
-    return last == null || !failureTimeout.isPositive() || demand() == OnFail.BLOCK
+    return last == null || !failureTimeout.isPositive() || onFail() == OnFail.BLOCK
         ? null
         : last.plus(failureTimeout);
   }
 
   /** Takes over what a beat says that failures have asked for. */
-  public Failures asking(@Nullable Aftermath newest) {
+  public Failures asking(@Nullable OnFailAction newest) {
     return new Failures(reported, forgiven, last, detail, newest);
   }
 

@@ -1,7 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -60,7 +60,7 @@ public final class Incidents {
   }
 
   /** What the warning that a wish ends is called; a wish that is prolonged is another one. */
-  public static String ofWish(String group, String node, @Nullable Instant until) {
+  public static String ofConstraint(String group, String node, @Nullable Instant until) {
     return "wish " + group + " on " + node + " until " + until;
   }
 
@@ -77,7 +77,7 @@ public final class Incidents {
       }
     }
     dropWhatMovedAway(record, entry.happening(), left);
-    addShortWishes(record, entry, left);
+    addShortConstraints(record, entry, left);
     Incident incident =
         part(entry.happening()).flatMap(part -> take(part, entry, left)).orElse(null);
     while (left.size() > MOST) {
@@ -110,35 +110,36 @@ public final class Incidents {
     return Optional.of(begun);
   }
 
-  private static boolean isTrouble(Happening happening) {
-    return !(happening instanceof Happening.HandoverBegun begun) || begun.cause().isTrouble();
+  private static boolean isTrouble(ClusterEvent happening) {
+    return !(happening instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isUnplanned();
   }
 
-  private static Optional<Part> part(Happening happening) {
+  private static Optional<Part> part(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.HandoverBegun h -> part(ofGroup(h.group()), Role.BEGINS);
-      case Happening.OwnerChanged h -> part(ofGroup(h.group()), Role.ENDS);
-      case Happening.GroupStopped h ->
+      case ClusterEvent.HandoverBegun h -> part(ofGroup(h.group()), Role.BEGINS);
+      case ClusterEvent.OwnerChanged h -> part(ofGroup(h.group()), Role.ENDS);
+      case ClusterEvent.GroupStopped h ->
           part(ofGroup(h.group()), h.cause().isWantedStop() ? Role.ENDS : Role.BEGINS);
-      case Happening.GroupIncomplete h ->
+      case ClusterEvent.GroupPartiallyActive h ->
           part(
               ofGroup(h.group()),
               h.cause() instanceof Cause.TargetRoleStopped ? Role.ENDS : Role.BEGINS);
-      case Happening.StartFailed h -> part(ofGroup(h.group()), Role.BEGINS);
-      case Happening.AddressStuck h -> part(ofGroup(h.group()), Role.BEGINS);
-      case Happening.DriftFound h -> part(ofGroup(h.group()), Role.BEGINS);
-      case Happening.Held h -> part(about(h.group()), Role.BEGINS);
-      case Happening.HoldEnded h -> part(about(h.group()), Role.ENDS);
-      case Happening.NodeSilent h -> part(ofNode(h.node()), Role.BEGINS);
-      case Happening.NodeReturned h -> part(ofNode(h.node()), Role.ENDS);
-      case Happening.ResourceFailed h ->
+      case ClusterEvent.StartFailed h -> part(ofGroup(h.group()), Role.BEGINS);
+      case ClusterEvent.AddressMoveRefused h -> part(ofGroup(h.group()), Role.BEGINS);
+      case ClusterEvent.DriftFound h -> part(ofGroup(h.group()), Role.BEGINS);
+      case ClusterEvent.Held h -> part(about(h.group()), Role.BEGINS);
+      case ClusterEvent.HoldEnded h -> part(about(h.group()), Role.ENDS);
+      case ClusterEvent.NodeSilent h -> part(ofNode(h.node()), Role.BEGINS);
+      case ClusterEvent.NodeReturned h -> part(ofNode(h.node()), Role.ENDS);
+      case ClusterEvent.ResourceFailed h ->
           part(ofResource(h.resource(), h.node()), waits(h) ? Role.BEGINS : Role.GOES_ON);
-      case Happening.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
-      case Happening.WishExpires h -> part(ofWish(h.group(), h.node(), h.until()), Role.BEGINS);
-      case Happening.SpecApplied _,
-          Happening.OperatorActed _,
-          Happening.ClusterDestroyed _,
-          Happening.NodeLeft _ ->
+      case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
+      case ClusterEvent.ConstraintExpiring h ->
+          part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.NodeLeft _ ->
           Optional.empty();
     };
   }
@@ -155,7 +156,7 @@ public final class Incidents {
    * Whether the service stays where it is, and is to run again there. At its threshold the group
    * leaves, which is another story.
    */
-  public static boolean waits(Happening.ResourceFailed failed) {
+  public static boolean waits(ClusterEvent.ResourceFailed failed) {
     boolean leaves = failed.threshold() > 0 && failed.failCount() >= failed.threshold();
     boolean given = failed.failCount() >= ResourceReport.FATAL;
     return failed.onFail() != null || (!leaves && !given);
@@ -163,20 +164,20 @@ public final class Incidents {
 
   /** Where a service is stopped because its group left, nobody waits for it to run again. */
   private static void dropWhatMovedAway(
-      ClusterRecord record, Happening happening, List<Incident> left) {
+      ClusterRecord record, ClusterEvent happening, List<Incident> left) {
     String to =
         switch (happening) {
-          case Happening.OwnerChanged changed -> changed.to();
-          case Happening.GroupStopped _ -> "";
+          case ClusterEvent.OwnerChanged changed -> changed.to();
+          case ClusterEvent.GroupStopped _ -> "";
           default -> null;
         };
     if (to == null) {
       return;
     }
     String name =
-        happening instanceof Happening.OwnerChanged changed
+        happening instanceof ClusterEvent.OwnerChanged changed
             ? changed.group()
-            : ((Happening.GroupStopped) happening).group();
+            : ((ClusterEvent.GroupStopped) happening).group();
     for (GroupSpec group : record.spec().groups()) {
       if (group.name().equals(name)) {
         left.removeIf(incident -> isOfServiceElsewhere(record, group, to, incident));
@@ -190,17 +191,17 @@ public final class Incidents {
       String start = ofResource(resource.name(), "");
       if (incident.isOpen() && incident.about().startsWith(start)) {
         String node = incident.about().substring(start.length());
-        return !node.equals(owner) && record.node(node).failures(resource.name()).demand() == null;
+        return !node.equals(owner) && record.node(node).failures(resource.name()).onFail() == null;
       }
     }
     return false;
   }
 
   /** A wish for a few minutes needs no warning that it ends: whoever said it knows. */
-  private static void addShortWishes(
+  private static void addShortConstraints(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {
     String group =
-        entry.happening() instanceof Happening.OperatorActed acted
+        entry.happening() instanceof ClusterEvent.OperatorActed acted
             ? switch (acted.command()) {
               case OperatorCommand.Ban ban -> ban.group();
               case OperatorCommand.Move move -> move.group();
@@ -209,12 +210,12 @@ public final class Incidents {
             : null;
     String known =
         group == null ? null : record.spec().groupOf(group).map(GroupSpec::name).orElse(null);
-    for (Bias bias : record.biases()) {
-      Instant until = bias.until();
+    for (OperatorConstraint constraint : record.constraints()) {
+      Instant until = constraint.until();
       boolean isShort = until != null && !until.isAfter(entry.at().plus(AHEAD));
-      String about = ofWish(bias.group(), bias.node(), until);
+      String about = ofConstraint(constraint.group(), constraint.node(), until);
       if (isShort
-          && bias.group().equals(known)
+          && constraint.group().equals(known)
           && left.stream().noneMatch(i -> i.about().equals(about))) {
         left.add(new Incident(about, entry.id(), entry.at(), 1, null));
       }
@@ -230,8 +231,10 @@ public final class Incidents {
       case "node" -> spec.node(words[1]).isPresent();
       case "resource" -> spec.groupOf(words[1]).isPresent() && spec.node(words[3]).isPresent();
       case "wish" ->
-          record.biases().stream()
-              .anyMatch(bias -> about.equals(ofWish(bias.group(), bias.node(), bias.until())));
+          record.constraints().stream()
+              .anyMatch(constraint ->
+                  about.equals(
+                      ofConstraint(constraint.group(), constraint.node(), constraint.until())));
       default -> true;
     };
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * What the controller knows of a node.
  *
  * @param standby the operator wants nothing to run there
- * @param sighting the newest beat that was seen; null before the first
+ * @param lastBeat the newest beat that was seen; null before the first
  * @param failures by resource
  * @param endedBoots the boots before that of the sighting, the last one first, at most {@value
  *     #MOST_ENDED}: a boot that has been followed by another one does not come back
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeRecord(
     Presence presence,
     boolean standby,
-    @Nullable Sighting sighting,
+    @Nullable LastBeat lastBeat,
     Map<String, Failures> failures,
     List<String> endedBoots) {
 
@@ -36,9 +36,9 @@ public record NodeRecord(
   public NodeRecord(
       Presence presence,
       boolean standby,
-      @Nullable Sighting sighting,
+      @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, sighting, failures, List.of());
+    this(presence, standby, lastBeat, failures, List.of());
   }
 
   public Failures failures(String resource) {
@@ -46,23 +46,23 @@ public record NodeRecord(
   }
 
   public NodeRecord present(Presence now) {
-    return new NodeRecord(now, standby, sighting, failures, endedBoots);
+    return new NodeRecord(now, standby, lastBeat, failures, endedBoots);
   }
 
   /**
    * With a newer sighting; if it is of another boot, the one before has ended. A boot that is
    * sighted after all has not.
    */
-  public NodeRecord sighted(@Nullable Sighting newest) {
+  public NodeRecord withLastBeat(@Nullable LastBeat newest) {
     return new NodeRecord(presence, standby, newest, failures, endedBy(newest));
   }
 
-  private List<String> endedBy(@Nullable Sighting newest) {
-    if (newest == null || newest.isOfNonsense()) {
+  private List<String> endedBy(@Nullable LastBeat newest) {
+    if (newest == null || newest.isMalformed()) {
       return endedBoots;
     }
     Stream<String> last =
-        sighting == null || sighting.isOfNonsense() ? Stream.empty() : Stream.of(sighting.boot());
+        lastBeat == null || lastBeat.isMalformed() ? Stream.empty() : Stream.of(lastBeat.boot());
     return Stream.concat(last, endedBoots.stream())
         .filter(boot -> !boot.equals(newest.boot()))
         .limit(MOST_ENDED)
@@ -70,11 +70,11 @@ public record NodeRecord(
   }
 
   public NodeRecord withStandby(boolean wanted) {
-    return new NodeRecord(presence, wanted, sighting, failures, endedBoots);
+    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots);
   }
 
   public NodeRecord withFailures(Map<String, Failures> newer) {
-    return new NodeRecord(presence, standby, sighting, newer, endedBoots);
+    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots);
   }
 
   /**

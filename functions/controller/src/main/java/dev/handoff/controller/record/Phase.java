@@ -54,8 +54,8 @@ public sealed interface Phase {
    *
    * @param reasons why, one for each node, for people
    */
-  record Stranded(List<String> reasons) implements Phase {
-    public Stranded {
+  record PartiallyActive(List<String> reasons) implements Phase {
+    public PartiallyActive {
       reasons = List.copyOf(reasons);
     }
   }
@@ -78,7 +78,7 @@ public sealed interface Phase {
     return switch (this) {
       case Stopped s -> null;
       case Settled s -> null;
-      case Stranded s -> null;
+      case PartiallyActive s -> null;
       case Releasing r -> r.handover();
       case Moving m -> m.handover();
       case Starting s -> s.handover();

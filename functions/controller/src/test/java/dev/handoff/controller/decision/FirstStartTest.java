@@ -29,7 +29,7 @@ class FirstStartTest {
     Map<String, Verdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", new Verdict.NeverHeard());
 
-    assertEquals(TIMEOUT, FirstStart.wait(RECORD, verdicts, Samples.NOON));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }
 
   @Test
@@ -38,7 +38,8 @@ class FirstStartTest {
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", alive("b", Map.of()));
 
     assertEquals(
-        TIMEOUT.minusSeconds(3), FirstStart.wait(RECORD, verdicts, Samples.NOON.plusSeconds(3)));
+        TIMEOUT.minusSeconds(3),
+        FirstStart.remainingWait(RECORD, verdicts, Samples.NOON.plusSeconds(3)));
   }
 
   @Test
@@ -46,7 +47,8 @@ class FirstStartTest {
     Map<String, Verdict> verdicts =
         Map.of("a", alive("a", Map.of()), "b", new Verdict.NeverHeard());
 
-    assertEquals(Duration.ZERO, FirstStart.wait(RECORD, verdicts, Samples.NOON.plus(TIMEOUT)));
+    assertEquals(
+        Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON.plus(TIMEOUT)));
   }
 
   @Test
@@ -55,12 +57,13 @@ class FirstStartTest {
         Map.of("a", alive("a", Map.of("ping", "0")), "b", new Verdict.NeverHeard());
     Instant installed = Samples.NOON.plus(Duration.ofHours(1));
 
-    ClusterRecord heard = Census.take(RECORD, verdicts, installed);
-    ClusterRecord again = Census.take(heard, verdicts, installed.plusSeconds(3));
+    ClusterRecord heard = NodeStatusUpdate.apply(RECORD, verdicts, installed);
+    ClusterRecord again = NodeStatusUpdate.apply(heard, verdicts, installed.plusSeconds(3));
 
-    assertEquals(TIMEOUT, FirstStart.wait(heard, verdicts, installed));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(heard, verdicts, installed));
     assertEquals(
-        TIMEOUT.minusSeconds(3), FirstStart.wait(again, verdicts, installed.plusSeconds(3)));
+        TIMEOUT.minusSeconds(3),
+        FirstStart.remainingWait(again, verdicts, installed.plusSeconds(3)));
   }
 
   @Test
@@ -68,7 +71,7 @@ class FirstStartTest {
     Map<String, String> measured = Map.of("ping", "0");
     Map<String, Verdict> verdicts = Map.of("a", alive("a", measured), "b", alive("b", measured));
 
-    assertEquals(Duration.ZERO, FirstStart.wait(RECORD, verdicts, Samples.NOON));
+    assertEquals(Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }
 
   @Test
@@ -96,7 +99,8 @@ class FirstStartTest {
   @Test
   void aNodeThatIsNotThereIsNotAsked() {
     ClusterRecord gone =
-        Census.take(RECORD, Map.of("b", new Verdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
+        NodeStatusUpdate.apply(
+            RECORD, Map.of("b", new Verdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
 
     assertEquals(List.of(), unasked(new Verdict.NeverHeard()));
     assertEquals(List.of(), unasked(new Verdict.Silent(null, "{", TIMEOUT)));
@@ -105,7 +109,8 @@ class FirstStartTest {
 
   @Test
   void aNodeThatCannotBeReadAtPresentIsWaitedFor() {
-    ClusterRecord seen = Census.take(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
+    ClusterRecord seen =
+        NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
     assertEquals(1, unasked(seen, new Verdict.Unreadable("throttled")).size());
   }
@@ -116,7 +121,7 @@ class FirstStartTest {
     Verdict unread = new Verdict.Unreadable("throttled");
     Map<String, Verdict> verdicts = Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 
-    assertEquals(TIMEOUT, FirstStart.wait(RECORD, verdicts, Samples.NOON));
+    assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
     assertEquals(1, unasked(unread).size());
   }
 
@@ -136,7 +141,7 @@ class FirstStartTest {
   }
 
   private static Duration waitFor(ClusterRecord record, State... httpd) {
-    return FirstStart.wait(
+    return FirstStart.remainingWait(
         record, Map.of("a", alive("a", Map.of("ping", "0"), reports(httpd))), Samples.NOON);
   }
 

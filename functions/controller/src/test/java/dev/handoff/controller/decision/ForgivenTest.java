@@ -3,7 +3,7 @@ package dev.handoff.controller.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.controller.handover.Choice;
+import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -94,7 +94,7 @@ class ForgivenTest {
             Map.of(),
             Duration.ofMinutes(1));
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);
-    Choice other = new Choice("n2", List.of(), false, cause, List.of());
+    PlacementDecision other = new PlacementDecision("n2", List.of(), false, cause, List.of());
     Decision decision =
         Controller.advance(
             snapshot,

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.handover.Choice;
+import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -25,13 +25,14 @@ import org.junit.jupiter.api.Test;
 /** A group whose start has failed at n1, where something holds it all the same. */
 class GivenUpTest {
 
-  private static final Bias GIVEN_UP = new Bias("front", "n1", Bias.Kind.START_FAILED, null);
+  private static final OperatorConstraint GIVEN_UP =
+      new OperatorConstraint("front", "n1", OperatorConstraint.Kind.START_FAILED, null);
 
   @Test
   void aNodeIsGivenUp() {
     Decision decision = decide(List.of());
 
-    assertEquals(List.of(GIVEN_UP), decision.next().biases());
+    assertEquals(List.of(GIVEN_UP), decision.next().constraints());
     assertTrue(decision.progressed());
   }
 
@@ -39,12 +40,12 @@ class GivenUpTest {
   void aNodeThatWasGivenUpIsNotGivenUpAgain() {
     Decision decision = decide(List.of(GIVEN_UP));
 
-    assertEquals(List.of(GIVEN_UP), decision.next().biases());
+    assertEquals(List.of(GIVEN_UP), decision.next().constraints());
     assertEquals(List.of(), decision.next().outbox());
     assertFalse(decision.progressed());
   }
 
-  private static Decision decide(List<Bias> biases) {
+  private static Decision decide(List<OperatorConstraint> constraints) {
     Phase.Handover handover =
         new Phase.Handover("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO, 0);
     Phase starting =
@@ -54,7 +55,7 @@ class GivenUpTest {
             Samples.spec("c", 2),
             Map.of(),
             Map.of("front", new Assignment(3, "n1", "boot-1", starting, null, List.of(), null)),
-            biases,
+            constraints,
             false,
             null,
             null,
@@ -72,7 +73,8 @@ class GivenUpTest {
             null,
             Map.of(),
             Duration.ofMinutes(1));
-    Choice held = new Choice("n1", List.of(), true, new Cause.FirstStart(), List.of());
+    PlacementDecision held =
+        new PlacementDecision("n1", List.of(), true, new Cause.FirstStart(), List.of());
     return Controller.advance(snapshot, record, verdicts, Map.of("front", held));
   }
 

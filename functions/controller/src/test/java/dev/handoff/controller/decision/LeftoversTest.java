@@ -3,7 +3,7 @@ package dev.handoff.controller.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.controller.handover.Choice;
+import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
@@ -28,33 +28,33 @@ class LeftoversTest {
 
   @Test
   void aServiceThatStillRunsElsewhereIsNotStartedBesideItsGroup() {
-    Choice choice = choice(SETTLED, "", State.STOPPED, State.RUNNING);
+    PlacementDecision choice = choice(SETTLED, "", State.STOPPED, State.RUNNING);
 
     assertEquals("a", choice.node());
-    assertEquals(List.of("worker"), choice.stopped());
+    assertEquals(List.of("worker"), choice.inactive());
     assertEquals(List.of("worker still runs on b"), choice.reasons());
   }
 
   @Test
   void whatIsOnItsWayUpOrDownElsewhereIsWaitedForToo() {
-    assertEquals(List.of("worker"), choice(SETTLED, "", State.STOPPED, State.STARTING).stopped());
-    assertEquals(List.of("worker"), choice(SETTLED, "", State.STOPPED, State.STOPPING).stopped());
+    assertEquals(List.of("worker"), choice(SETTLED, "", State.STOPPED, State.STARTING).inactive());
+    assertEquals(List.of("worker"), choice(SETTLED, "", State.STOPPED, State.STOPPING).inactive());
   }
 
   @Test
   void onceItHasStoppedThereItStarts() {
-    assertEquals(List.of(), choice(SETTLED, "", State.STOPPED, State.STOPPED).stopped());
+    assertEquals(List.of(), choice(SETTLED, "", State.STOPPED, State.STOPPED).inactive());
   }
 
   @Test
   void whatRunsWhereItBelongsIsNotStoppedForALeftover() {
-    assertEquals(List.of(), choice(SETTLED, "", State.RUNNING, State.RUNNING).stopped());
+    assertEquals(List.of(), choice(SETTLED, "", State.RUNNING, State.RUNNING).inactive());
   }
 
   @Test
   void whatIsNotManagedIsNobodysLeftover() {
     assertEquals(
-        List.of(), choice(SETTLED, ", managed: false", State.STOPPED, State.RUNNING).stopped());
+        List.of(), choice(SETTLED, ", managed: false", State.STOPPED, State.RUNNING).inactive());
   }
 
   @Test
@@ -64,10 +64,10 @@ class LeftoversTest {
 
     Phase moving = new Phase.Moving(handover, null);
 
-    assertEquals(List.of(), choice(moving, "", State.STOPPED, State.RUNNING).stopped());
+    assertEquals(List.of(), choice(moving, "", State.STOPPED, State.RUNNING).inactive());
   }
 
-  private static Choice choice(Phase phase, String options, State onA, State onB) {
+  private static PlacementDecision choice(Phase phase, String options, State onA, State onB) {
     SpecResult read =
         SpecReader.read(
             "spec",
@@ -100,7 +100,8 @@ class LeftoversTest {
         Map.of(
             "a", alive("a", State.RUNNING, onA),
             "b", alive("b", State.STOPPED, onB));
-    return Objects.requireNonNull(Placing.choose(record, verdicts, Samples.NOON).get("front"));
+    return Objects.requireNonNull(
+        TargetSelection.choose(record, verdicts, Samples.NOON).get("front"));
   }
 
   private static Verdict alive(String node, State httpd, State worker) {

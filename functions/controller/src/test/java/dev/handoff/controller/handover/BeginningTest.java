@@ -36,14 +36,14 @@ class BeginningTest {
         "node-b",
         new Verdict.Suspect(Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
 
-    assertEquals(new Step.Await(scene.assignment, Duration.ofSeconds(2)), scene.advance());
+    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(2)), scene.advance());
   }
 
   @Test
   void aNodeThatCannotBeReadIsGivenNothing() {
     scene.verdicts.put("node-b", new Verdict.Unreadable("no answer"));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -51,7 +51,7 @@ class BeginningTest {
     scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
     scene.verdicts.put("node-c", new Verdict.Unreadable("no answer"));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -60,7 +60,7 @@ class BeginningTest {
     scene.verdicts.put("node-c", new Verdict.Unreadable("no answer"));
     scene.ordered = 9;
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
 
     scene.ordered = 5;
     assertEquals(6, scene.advance().next().epoch());
@@ -71,7 +71,7 @@ class BeginningTest {
     scene.ownedBy(null).in(new Phase.Starting(AWAY, NOON, NOON.plusSeconds(5)));
     scene.chosen(null, BETTER);
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -173,8 +173,8 @@ class BeginningTest {
             null,
             List.of(moves),
             null,
-            now.stopped(),
-            now.unasked()));
+            now.inactive(),
+            now.awaitingProbes()));
   }
 
   /** node-a's word is of that time by its own clock. */

@@ -10,12 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
@@ -57,7 +57,7 @@ class ComebackTest {
       assertEquals("node-a", begun(scene.advance()).from(), phase.toString());
 
       scene.says("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
-      assertEquals(List.of(), scene.advance().told(), phase.toString());
+      assertEquals(List.of(), scene.advance().events(), phase.toString());
     }
   }
 
@@ -66,13 +66,13 @@ class ComebackTest {
     scene.resources = List.of(Scene.EIP);
     takenFromNodeA(MOVING).says("node-a", web(4, Progress.STANDBY));
 
-    assertEquals(List.of(), scene.advance().told());
+    assertEquals(List.of(), scene.advance().events());
   }
 
   @Test
   void aNodeThatComesBackFromARebootIsWaitedForIfTheOrderToStartStillLiesReady() {
     takenFromNodeA(STARTING).says("node-a", null, httpd(State.STOPPED));
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
 
     scene.told("node-a", 4, Role.ACTIVE);
     assertEquals("node-a", begun(scene.advance()).from());
@@ -82,21 +82,21 @@ class ComebackTest {
   void aNodeThatComesBackLaterDoesNotStopTheNewOwner() {
     takenFromNodeA(STARTING).says("node-b", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
   void aNodeThatComesBackIsNotWaitedForWhereTheGroupMayRunTwice() {
     takenFromNodeA(STARTING).isolation = Isolation.IGNORE;
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
   void aNodeThatWasPoweredOffIsNotWaitedForAlthoughItsLastWordIsFresh() {
     takenFromNodeA(STARTING).fencing();
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -111,38 +111,39 @@ class ComebackTest {
   void aGroupThatServesIsNotStoppedForANodeThatHasStillToStop() {
     scene.says("node-b", web(4, Progress.STOPPING), httpd(State.RUNNING));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
   void aServiceThatIsLeftAsItIsElsewhereDoesNotKeepTheOwnerFromRestarting() {
     ResourceReport blocked =
-        new ResourceReport("httpd", State.FAILED, 1, "died", new Aftermath(OnFail.BLOCK, 1));
+        new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
     scene.says("node-b", web(4, Progress.FAILED), blocked);
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
   void anOwnerWhoseServiceIsLeftAsItIsHasNothingToStartAgain() {
     ResourceReport blocked =
-        new ResourceReport("httpd", State.FAILED, 1, "died", new Aftermath(OnFail.BLOCK, 1));
+        new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
     scene.says("node-a", web(5, Progress.STARTING), blocked);
     scene.says("node-b", web(4, Progress.STOPPING), httpd(State.RUNNING));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
   void whatWasLeftAsItIsOnTwoNodesStopsOnOneBeforeItStartsOnTheOtherOnceItIsForgiven() {
     ResourceReport hung =
-        new ResourceReport("httpd", State.FAILED, 1, "no answer", new Aftermath(OnFail.BLOCK, 1));
+        new ResourceReport(
+            "httpd", State.FAILED, 1, "no answer", new OnFailAction(OnFail.BLOCK, 1));
     ResourceReport dead =
-        new ResourceReport("httpd", State.FAILED, 1, "died", new Aftermath(OnFail.BLOCK, 1));
+        new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
     scene.says("node-a", web(5, Progress.STARTING), dead);
     scene.says("node-b", web(5, Progress.STOP_FAILED), hung);
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
 
     Map<String, Long> all = Map.of("httpd", 1L);
     scene.forgiven("node-a", all).forgiven("node-b", all);

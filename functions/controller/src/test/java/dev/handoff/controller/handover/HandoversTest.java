@@ -16,11 +16,11 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.Hold;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
@@ -37,7 +37,7 @@ class HandoversTest {
   private static final Cause UNWANTED = new Cause.TargetRoleStopped();
   private static final Phase MOVING = new Phase.Moving(AWAY, null);
   private static final Phase STARTING = new Phase.Starting(AWAY, NOON, NOON.plusSeconds(9));
-  private static final Phase STRANDED = new Phase.Stranded(List.of());
+  private static final Phase STRANDED = new Phase.PartiallyActive(List.of());
 
   private final Scene scene = new Scene();
 
@@ -46,7 +46,7 @@ class HandoversTest {
     scene.managed = false;
     scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -55,7 +55,7 @@ class HandoversTest {
     scene.results.put("eip", new Moved.Accepted(EIP));
     scene.record(now -> now.late(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.Keep(scene.assignment.late(null)), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment.late(null)), scene.advance());
   }
 
   @Test
@@ -64,14 +64,14 @@ class HandoversTest {
     scene.results.put("eip", new Moved.Accepted(EIP));
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.Await(scene.assignment, Handovers.LOOK_AGAIN), scene.advance());
+    assertEquals(new Step.RequeueAfter(scene.assignment, Handovers.LOOK_AGAIN), scene.advance());
   }
 
   @Test
   void aRecordThatKnowsLessThanItsNodesGoesOnAboveThem() {
     scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
-    Happening.HandoverBegun begun = begun(scene.advance());
+    ClusterEvent.HandoverBegun begun = begun(scene.advance());
 
     assertEquals(10, begun.epoch());
     assertEquals("node-a", begun.to());
@@ -82,7 +82,7 @@ class HandoversTest {
   void aRecordThatKnowsLessStopsWhatMayRunNowhere() {
     scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED)).chosen(null, UNWANTED);
 
-    Happening.HandoverBegun begun = begun(scene.advance());
+    ClusterEvent.HandoverBegun begun = begun(scene.advance());
 
     assertEquals(10, begun.epoch());
     assertNull(begun.to());
@@ -102,7 +102,7 @@ class HandoversTest {
     scene.says("node-a", web(10, Progress.STANDBY), httpd(State.STOPPED));
     assertInstanceOf(Phase.Stopped.class, scene.advance().next().phase());
     scene.record(now -> scene.advance().next());
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -110,7 +110,7 @@ class HandoversTest {
     scene.assignment = Assignment.NONE;
     scene.chosen(null, UNWANTED).says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -153,7 +153,7 @@ class HandoversTest {
     scene.chosen("node-b", BETTER);
 
     scene.saidGoodBye("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
     scene.in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
     assertEquals(new Step.PowerOff(scene.assignment, "node-a"), scene.advance());
 
@@ -166,7 +166,7 @@ class HandoversTest {
     scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
     scene.chosen("node-a", BETTER, "httpd");
 
-    assertEquals(List.of("httpd"), scene.advance().next().stopped());
+    assertEquals(List.of("httpd"), scene.advance().next().inactive());
   }
 
   @Test
@@ -174,7 +174,7 @@ class HandoversTest {
     scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
     scene.chosen("node-b", BETTER, "httpd");
 
-    assertEquals(List.of(), scene.advance().next().stopped());
+    assertEquals(List.of(), scene.advance().next().inactive());
   }
 
   @Test
@@ -204,8 +204,8 @@ class HandoversTest {
 
     Step step = scene.advance();
 
-    assertEquals(List.of("eip", "httpd"), step.next().stopped());
-    assertInstanceOf(Happening.GroupIncomplete.class, step.told().getFirst());
+    assertEquals(List.of("eip", "httpd"), step.next().inactive());
+    assertInstanceOf(ClusterEvent.GroupPartiallyActive.class, step.events().getFirst());
   }
 
   @Test
@@ -214,21 +214,21 @@ class HandoversTest {
         new Verdict.Suspect(Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
     scene.in(MOVING).verdicts.put("node-a", suspect);
 
-    assertEquals(new Step.Await(scene.assignment, Duration.ofSeconds(3)), scene.advance());
+    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(3)), scene.advance());
   }
 
   @Test
   void noAddressGoesToANodeThatCannotBeRead() {
     scene.in(MOVING).verdicts.put("node-a", new Verdict.Unreadable("no answer"));
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
   void aMoveWaitsUntilNoEarlierCallCanLand() {
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(30)));
 
-    assertEquals(new Step.Await(scene.assignment, Duration.ofSeconds(30)), scene.advance());
+    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(30)), scene.advance());
   }
 
   @Test
@@ -236,7 +236,7 @@ class HandoversTest {
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(3600)));
 
     Assignment bounded = scene.assignment.late(NOON.plus(LATE_BOUND));
-    assertEquals(new Step.Await(bounded, LATE_BOUND), scene.advance());
+    assertEquals(new Step.RequeueAfter(bounded, LATE_BOUND), scene.advance());
   }
 
   @Test
@@ -247,10 +247,11 @@ class HandoversTest {
 
     Step first = scene.advance();
     assertEquals(
-        List.of(new Happening.AddressStuck("web", "eipalloc-1", "not yours")), first.told());
+        List.of(new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "not yours")),
+        first.events());
 
     scene.assignment = first.next();
-    assertEquals(new Step.Keep(first.next()), scene.advance());
+    assertEquals(new Step.NoChange(first.next()), scene.advance());
   }
 
   @Test
@@ -272,7 +273,7 @@ class HandoversTest {
     scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
     scene.chosen("node-b", BETTER);
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -287,10 +288,10 @@ class HandoversTest {
   @Test
   void aServiceThatIsLeftAsItIsIsNoStartThatFailed() {
     ResourceReport blocked =
-        new ResourceReport("httpd", State.FAILED, 1, "died", new Aftermath(OnFail.BLOCK, 1));
+        new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
     scene.in(STARTING).says("node-a", web(5, Progress.FAILED), blocked);
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -319,7 +320,7 @@ class HandoversTest {
     assertEquals(new Step.Advance(scene.assignment.in(longer)), scene.advance());
 
     scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plus(patience)));
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -328,7 +329,7 @@ class HandoversTest {
     scene.told("node-a", 5, Role.ACTIVE);
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -336,24 +337,24 @@ class HandoversTest {
     scene.in(new Phase.Starting(AWAY, NOON.minusMillis(999), NOON.plusSeconds(5)));
     scene.says("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
   void aParkedGroupIsFreeAtTheEndOfItsWindow() {
-    Hold parked = new Hold.Parked(3, NOON);
+    Hold parked = new Hold.MoveLimitReached(3, NOON);
     scene.record(now -> now.held(parked));
 
     assertEquals(
-        new Step.Advance(scene.assignment.held(null), new Happening.HoldEnded("web", parked)),
+        new Step.Advance(scene.assignment.held(null), new ClusterEvent.HoldEnded("web", parked)),
         scene.advance());
   }
 
   @Test
   void aParkedGroupIsNotFreeBefore() {
-    scene.record(now -> now.held(new Hold.Parked(3, NOON.plusMillis(1))));
+    scene.record(now -> now.held(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
@@ -363,16 +364,17 @@ class HandoversTest {
     Step step = scene.advance();
 
     assertInstanceOf(Step.Move.class, step);
-    assertEquals(List.of(new Happening.DriftFound("web", "eipalloc-1", "node-b")), step.told());
+    assertEquals(
+        List.of(new ClusterEvent.DriftFound("web", "eipalloc-1", "node-b")), step.events());
   }
 
   /** node-a runs the address alone, because httpd may run nowhere. */
   private Scene incomplete() {
-    return scene.in(STRANDED).record(now -> now.stopping(List.of("httpd")));
+    return scene.in(STRANDED).record(now -> now.withInactive(List.of("httpd")));
   }
 
   private static String gaveUp(Step step) {
     Step.GiveUp gaveUp = assertInstanceOf(Step.GiveUp.class, step);
-    return assertInstanceOf(Happening.StartFailed.class, gaveUp.told().getFirst()).detail();
+    return assertInstanceOf(ClusterEvent.StartFailed.class, gaveUp.events().getFirst()).detail();
   }
 }

@@ -11,8 +11,8 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
@@ -69,7 +69,7 @@ class NewcomersTest {
 
   @Test
   void aNodeOnWhichItIsBlockedIsWaitedFor() {
-    Aftermath block = new Aftermath(OnFail.BLOCK, 1);
+    OnFailAction block = new OnFailAction(OnFail.BLOCK, 1);
     scene.says(
         "node-b",
         web(5, Progress.STANDBY),
@@ -120,7 +120,7 @@ class NewcomersTest {
 
   @Test
   void anAnswerIsDueOnlyFromANodeThatIsHeardAndHasToldNothing() {
-    Assignment asking = scene.assignment.asking(ASKED);
+    Assignment asking = scene.assignment.withAwaitingProbes(ASKED);
     assertFalse(Newcomers.isAnswerDue(asking, scene.verdicts));
 
     scene.says("node-b", web(5, Progress.STANDBY));
@@ -139,8 +139,10 @@ class NewcomersTest {
 
     assertEquals(ASKED, asked(after, before, scene.assignment));
     assertEquals(List.of(), asked(after, after, scene.assignment), "named before");
-    assertEquals(ASKED, asked(after, after, scene.assignment.asking(ASKED)), "asked before");
-    assertEquals(List.of(), asked(before, after, scene.assignment.asking(ASKED)), "dropped");
+    assertEquals(
+        ASKED, asked(after, after, scene.assignment.withAwaitingProbes(ASKED)), "asked before");
+    assertEquals(
+        List.of(), asked(before, after, scene.assignment.withAwaitingProbes(ASKED)), "dropped");
     assertEquals(List.of(), asked(after, before, Assignment.NONE), "never started");
   }
 
@@ -156,35 +158,35 @@ class NewcomersTest {
   @Test
   void whatAnOutdatedRecordIsNotToldOfIsAskedForUnlessItRunsWhereItIsToBe() {
     scene.says("node-b", web(9, Progress.STANDBY));
-    assertEquals(List.of(), scene.advance().next().unasked());
+    assertEquals(List.of(), scene.advance().next().awaitingProbes());
 
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.STOPPED));
-    assertEquals(ASKED, scene.advance().next().unasked());
+    assertEquals(ASKED, scene.advance().next().awaitingProbes());
 
     scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
-    assertEquals(List.of(), scene.advance().next().unasked());
+    assertEquals(List.of(), scene.advance().next().awaitingProbes());
   }
 
   private static List<String> asked(ClusterSpec spec, ClusterSpec former, Assignment web) {
     return Objects.requireNonNull(Newcomers.under(spec, former, Map.of("web", web)).get("web"))
-        .unasked();
+        .awaitingProbes();
   }
 
   /** What is left to ask for, once what was read is known. */
   private List<String> unasked() {
-    Situation read = scene.situation();
+    HandoverContext read = scene.situation();
     NodeRecord nodeB = NodeRecord.UNSEEN.present(presenceOfB);
     ClusterRecord record =
         new ClusterRecord(
             read.cluster(),
             Map.of("node-b", nodeB),
-            Map.of("web", scene.assignment.asking(ASKED)),
+            Map.of("web", scene.assignment.withAwaitingProbes(ASKED)),
             List.of(),
             false,
             null,
             null,
             1,
             List.of());
-    return Newcomers.told(record, read.verdicts()).group("web").unasked();
+    return Newcomers.told(record, read.verdicts()).group("web").awaitingProbes();
   }
 }

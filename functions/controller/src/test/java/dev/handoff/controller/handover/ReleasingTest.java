@@ -14,8 +14,8 @@ import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Isolation;
@@ -48,21 +48,21 @@ class ReleasingTest {
   void whatIsDownAtItsOwnerIsLeftToTheOwner() {
     scene.says("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
   void anOwnerThatServesIsNotStoppedForAStray() {
     scene.says("node-b", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
-    assertEquals(new Step.Keep(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
   void aGroupWhoseNewOwnerIsLostBeforeTheOldOneHasStoppedGoesElsewhere() {
     releasing().ownerForbidden().chosen(null, UNWANTED);
 
-    Happening.HandoverBegun begun = begun(scene.advance());
+    ClusterEvent.HandoverBegun begun = begun(scene.advance());
 
     assertEquals("node-a", begun.from());
     assertNull(begun.to());
@@ -72,7 +72,7 @@ class ReleasingTest {
   void anOldOwnerIsWaitedForUntilItHasStopped() {
     releasing();
 
-    assertEquals(new Step.Expect(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test

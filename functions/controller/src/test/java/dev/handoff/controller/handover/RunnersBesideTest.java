@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
@@ -281,6 +281,6 @@ class RunnersBesideTest {
   }
 
   private static ResourceReport failed(State state, OnFail onFail) {
-    return new ResourceReport("httpd", state, 1, "died", new Aftermath(onFail, 1));
+    return new ResourceReport("httpd", state, 1, "died", new OnFailAction(onFail, 1));
   }
 }

@@ -11,9 +11,9 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Happening;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -61,7 +61,8 @@ final class Scene {
 
   Assignment assignment =
       new Assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
-  Choice choice = new Choice("node-a", List.of(), true, new Cause.NoEligibleNode(), List.of());
+  PlacementDecision choice =
+      new PlacementDecision("node-a", List.of(), true, new Cause.NoEligibleNode(), List.of());
   boolean mine;
   Fencing fence = Fencing.NONE;
   Isolation isolation = Isolation.IGNORE;
@@ -169,11 +170,11 @@ final class Scene {
             node,
             node == null ? null : "boot-1",
             now.phase(),
-            now.lateUntil(),
+            now.callsMayLandUntil(),
             now.moves(),
             now.hold(),
-            now.stopped(),
-            now.unasked()));
+            now.inactive(),
+            now.awaitingProbes()));
   }
 
   /** The record has come to that epoch. */
@@ -184,11 +185,11 @@ final class Scene {
             now.owner(),
             now.ownerBoot(),
             now.phase(),
-            now.lateUntil(),
+            now.callsMayLandUntil(),
             now.moves(),
             now.hold(),
-            now.stopped(),
-            now.unasked()));
+            now.inactive(),
+            now.awaitingProbes()));
   }
 
   Scene record(UnaryOperator<Assignment> change) {
@@ -198,17 +199,20 @@ final class Scene {
 
   /** Placement wants the group there, for this cause, without these resources. */
   Scene chosen(@Nullable String node, Cause cause, String... stopped) {
-    choice = new Choice(node, List.of(stopped), choice.ownerAllowed(), cause, List.of("why"));
+    choice =
+        new PlacementDecision(node, List.of(stopped), choice.ownerAllowed(), cause, List.of("why"));
     return this;
   }
 
   /** Placement does not allow the present owner any more. */
   Scene ownerForbidden() {
-    choice = new Choice(choice.node(), choice.stopped(), false, choice.cause(), choice.reasons());
+    choice =
+        new PlacementDecision(
+            choice.node(), choice.inactive(), false, choice.cause(), choice.reasons());
     return this;
   }
 
-  Situation situation() {
+  HandoverContext situation() {
     GroupSpec group =
         new GroupSpec(
             "web", resources, Meta.DEFAULT, GroupSpec.TargetRole.STARTED, managed, overlap, own);
@@ -229,7 +233,7 @@ final class Scene {
             List.of(),
             options,
             null);
-    return new Situation(
+    return new HandoverContext(
         spec,
         group,
         assignment,
@@ -250,7 +254,7 @@ final class Scene {
   }
 
   /** The handover that a step begins. */
-  static Happening.HandoverBegun begun(Step step) {
-    return assertInstanceOf(Happening.HandoverBegun.class, step.told().getFirst());
+  static ClusterEvent.HandoverBegun begun(Step step) {
+    return assertInstanceOf(ClusterEvent.HandoverBegun.class, step.events().getFirst());
   }
 }

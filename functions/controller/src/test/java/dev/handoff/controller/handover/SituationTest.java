@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Aftermath;
 import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
@@ -109,7 +109,7 @@ class SituationTest {
 
   @Test
   void anOwnerOfAPartMayStartTheRestWithoutANewEpoch() {
-    scene.in(MOVING).record(now -> now.stopping(List.of("httpd")));
+    scene.in(MOVING).record(now -> now.withInactive(List.of("httpd")));
     scene.says("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
 
     assertFalse(scene.situation().hasStopped("node-a"));
@@ -277,6 +277,6 @@ class SituationTest {
   }
 
   private static ResourceReport failed(State state, OnFail onFail) {
-    return new ResourceReport("httpd", state, 1, "died", new Aftermath(onFail, 1));
+    return new ResourceReport("httpd", state, 1, "died", new OnFailAction(onFail, 1));
   }
 }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Sighting;
 import dev.handoff.events.Beat;
 import dev.handoff.events.MissedBeat;
 import java.time.Duration;
@@ -25,11 +25,11 @@ class LivenessTest {
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-  private @Nullable Sighting known = new Sighting("boot", 6, NOON.minusSeconds(60));
+  private @Nullable LastBeat known = new LastBeat("boot", 6, NOON.minusSeconds(60));
   private List<String> ended = List.of();
   private Presence presence = Presence.PRESENT;
   private Instant sent = NOON;
-  private @Nullable Instant freshSince;
+  private @Nullable Instant graceSince;
   private @Nullable String nonsense;
   private @Nullable Beat late;
   private boolean deleted;
@@ -61,7 +61,7 @@ class LivenessTest {
 
   @Test
   void aBeatOfABootThatHasEndedSaysNothing() {
-    known = new Sighting("boot-2", 3, NOON);
+    known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
 
     assertInstanceOf(Verdict.Unreadable.class, judge());
@@ -69,7 +69,7 @@ class LivenessTest {
 
   @Test
   void aBeatOfABootThatHasEndedAndStaysComesFromNobodyWhoIsThere() {
-    known = new Sighting("boot-2", 3, NOON);
+    known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
@@ -128,7 +128,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherALongUnmovedBeatIsOnlyAReasonToLookTwice() {
-    known = new Sighting("boot", 7, NOON.minus(TIMEOUT));
+    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     sent = NOON.minusSeconds(3600);
 
     assertInstanceOf(Verdict.Suspect.class, judge());
@@ -136,7 +136,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherTwoLooksCloserThanATimeoutProveNothing() {
-    known = new Sighting("boot", 7, NOON.minus(TIMEOUT));
+    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT.minusMillis(1);
 
@@ -145,7 +145,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherABeatThatStandsStillForATimeoutMakesItSilent() {
-    known = new Sighting("boot", 7, NOON.minus(TIMEOUT));
+    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
 
@@ -154,7 +154,7 @@ class LivenessTest {
 
   @Test
   void withoutAWatcherAnUnmovedBeatMayBeYoungerThanTheTimeout() {
-    known = new Sighting("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
+    known = new LastBeat("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
     sent = NOON.minusSeconds(3600);
 
     assertInstanceOf(Verdict.Alive.class, judge());
@@ -214,7 +214,7 @@ class LivenessTest {
   void aNodeThatIsLostStaysSilentWhileTheSameNonsenseLiesThere() {
     nonsense = "{";
     presence = Presence.SILENT;
-    known = Sighting.ofNonsense("{", NOON.minusSeconds(60));
+    known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
 
     assertEquals(new Verdict.Silent(null, "{", Duration.ofSeconds(60)), judge());
   }
@@ -293,7 +293,7 @@ class LivenessTest {
   void aNodeWhoseBeatWasDeletedStaysSilent() {
     deleted = true;
     presence = Presence.SILENT;
-    known = Sighting.ofNonsense("", NOON.minusSeconds(60));
+    known = LastBeat.ofMalformed("", NOON.minusSeconds(60));
 
     assertEquals(new Verdict.Silent(null, "", Duration.ofSeconds(60)), judge());
   }
@@ -319,18 +319,18 @@ class LivenessTest {
     nonsense = "{";
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT;
-    freshSince = NOON;
+    graceSince = NOON;
 
     assertEquals(new Verdict.Unreadable("no beat"), judge());
   }
 
   @Test
   void aSilentNodeStaysSilentUntilItsBeatMoves() {
-    known = new Sighting("boot", 7, NOON.minusSeconds(60));
+    known = new LastBeat("boot", 7, NOON.minusSeconds(60));
     presence = Presence.SILENT;
     assertEquals(new Verdict.Silent(beat(), Duration.ofSeconds(60)), judge());
 
-    known = new Sighting("boot", 6, NOON.minusSeconds(60));
+    known = new LastBeat("boot", 6, NOON.minusSeconds(60));
     assertInstanceOf(Verdict.Alive.class, judge());
   }
 
@@ -339,10 +339,10 @@ class LivenessTest {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
-    freshSince = NOON.minus(TIMEOUT).plusMillis(1);
+    graceSince = NOON.minus(TIMEOUT).plusMillis(1);
     assertInstanceOf(Verdict.Alive.class, judge());
 
-    freshSince = NOON.minus(TIMEOUT);
+    graceSince = NOON.minus(TIMEOUT);
     assertInstanceOf(Verdict.Silent.class, judge());
   }
 
@@ -350,7 +350,7 @@ class LivenessTest {
   void aFreshWindowThatAWrongClockOpenedInTheFutureDoesNotCount() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
-    freshSince = NOON.plusSeconds(3600);
+    graceSince = NOON.plusSeconds(3600);
 
     assertInstanceOf(Verdict.Silent.class, judge());
   }
@@ -389,11 +389,11 @@ class LivenessTest {
 
   /** A beat of a boot that another one has followed. */
   private static NodeReading late(Beat beat) {
-    return new NodeReading.Nonsense("late " + beat.sequence(), "a late beat", null, beat);
+    return new NodeReading.Malformed("late " + beat.sequence(), "a late beat", null, beat);
   }
 
   private static NodeReading nonsense(String text) {
-    return new NodeReading.Nonsense(text, "no beat", null);
+    return new NodeReading.Malformed(text, "no beat", null);
   }
 
   private Verdict judge() {
@@ -420,7 +420,7 @@ class LivenessTest {
             List.of(),
             false,
             null,
-            freshSince,
+            graceSince,
             1,
             List.of());
     Map<String, NodeReading> readings =

@@ -17,13 +17,13 @@ class MemoryFleetTest extends FleetContract {
 
   @Test
   void aFewLossesAreWhatTheyLookLike() {
-    assertFalse(new Losses(3, 3).areOurFault());
-    assertFalse(new Losses(100, 300).areOurFault());
+    assertFalse(new Losses(3, 3).exceedSelfPreservation());
+    assertFalse(new Losses(100, 300).exceedSelfPreservation());
   }
 
   @Test
   void lossesInMoreThanAThirdOfAllClustersAreRatherOurFault() {
-    assertTrue(new Losses(4, 11).areOurFault());
-    assertTrue(new Losses(101, 300).areOurFault());
+    assertTrue(new Losses(4, 11).exceedSelfPreservation());
+    assertTrue(new Losses(101, 300).exceedSelfPreservation());
   }
 }

@@ -140,7 +140,8 @@ class ColocationTest {
             .on("n1", "p")
             .location("d", "n2", 500)
             .wish(
-                new Wish.Colocation("c", "d", "p", dev.handoff.events.spec.Score.INFINITY, false));
+                new PlacementConstraint.Colocation(
+                    "c", "d", "p", dev.handoff.events.spec.Score.INFINITY, false));
 
     assertEquals("n1 n1", scene.placed());
   }

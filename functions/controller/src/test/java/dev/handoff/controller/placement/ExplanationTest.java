@@ -6,7 +6,7 @@ import dev.handoff.controller.placement.Candidate.Availability;
 import dev.handoff.controller.placement.Explanation.MemberExplanation;
 import dev.handoff.controller.placement.Explanation.NodeScore;
 import dev.handoff.controller.placement.Member.Reaction;
-import dev.handoff.controller.placement.Wish.Origin;
+import dev.handoff.controller.placement.PlacementConstraint.Origin;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.time.Duration;
@@ -101,7 +101,7 @@ class ExplanationTest {
             .failed("httpd", "node1", 3)
             .on("node1", "vip")
             .wish(
-                new Wish.OnNode(
+                new PlacementConstraint.OnNode(
                     "cli-ban-web-on-node2",
                     "web",
                     "node2",

@@ -3,9 +3,9 @@ package dev.handoff.controller.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.placement.Candidate.Availability;
+import dev.handoff.controller.placement.PlacementConstraint.OnNode;
+import dev.handoff.controller.placement.PlacementConstraint.Origin;
 import dev.handoff.controller.placement.Policy.Quorum;
-import dev.handoff.controller.placement.Wish.OnNode;
-import dev.handoff.controller.placement.Wish.Origin;
 import dev.handoff.events.spec.Score;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

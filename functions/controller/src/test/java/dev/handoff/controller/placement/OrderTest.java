@@ -25,7 +25,8 @@ class OrderTest {
   /** [E17b] */
   @Test
   void anOptionalOrderHasNoEffectOnPlacement() {
-    Scene scene = pair().stopped("a").wish(new Wish.Order("o", "a", "b", false, true));
+    Scene scene =
+        pair().stopped("a").wish(new PlacementConstraint.Order("o", "a", "b", false, true));
 
     assertEquals("- n1", scene.placed());
   }
@@ -99,7 +100,8 @@ class OrderTest {
 
   @Test
   void anAsymmetricOrderLeavesWhatRunsAlone() {
-    Scene scene = pair().stopped("a").wish(new Wish.Order("o", "a", "b", true, false));
+    Scene scene =
+        pair().stopped("a").wish(new PlacementConstraint.Order("o", "a", "b", true, false));
 
     assertEquals("- n1", scene.placed());
   }

@@ -32,7 +32,7 @@ final class Scene {
   private final Map<String, Candidate> nodes = new LinkedHashMap<>();
   private final Map<String, Member> members = new HashMap<>();
   private final List<Shape> units = new ArrayList<>();
-  private final List<Wish> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> wishes = new ArrayList<>();
 
   private record Shape(String name, int priority, List<String> members, boolean group) {}
 
@@ -177,23 +177,27 @@ final class Scene {
   }
 
   Scene location(String subject, String node, int score) {
-    return wish(new Wish.OnNode("location-" + wishes.size(), subject, node, Score.of(score)));
+    return wish(
+        new PlacementConstraint.OnNode(
+            "location-" + wishes.size(), subject, node, Score.of(score)));
   }
 
   Scene rule(String subject, Rule rule, int score) {
-    return wish(new Wish.ByRule("rule-" + wishes.size(), subject, rule, Score.of(score)));
+    return wish(
+        new PlacementConstraint.ByRule("rule-" + wishes.size(), subject, rule, Score.of(score)));
   }
 
   Scene colocation(String dependent, String primary, int score) {
     return wish(
-        new Wish.Colocation("colocation-" + wishes.size(), dependent, primary, Score.of(score)));
+        new PlacementConstraint.Colocation(
+            "colocation-" + wishes.size(), dependent, primary, Score.of(score)));
   }
 
   Scene order(String first, String then) {
-    return wish(new Wish.Order("order-" + wishes.size(), first, then));
+    return wish(new PlacementConstraint.Order("order-" + wishes.size(), first, then));
   }
 
-  Scene wish(Wish wish) {
+  Scene wish(PlacementConstraint wish) {
     wishes.add(wish);
     return this;
   }

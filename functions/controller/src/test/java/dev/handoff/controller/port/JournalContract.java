@@ -3,7 +3,7 @@ package dev.handoff.controller.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +38,7 @@ public abstract class JournalContract {
     String cluster = freshName();
     journal().append(entries(cluster, 1, 2));
     JournalEntry forged =
-        new JournalEntry(cluster, 2, Samples.NOON, new Happening.NodeLeft("somebody"));
+        new JournalEntry(cluster, 2, Samples.NOON, new ClusterEvent.NodeLeft("somebody"));
 
     List<JournalEntry> news = journal().append(List.of(forged, Samples.entry(cluster, 3)));
 
@@ -52,7 +52,7 @@ public abstract class JournalContract {
     journal().append(entries(cluster, 1, 3));
     JournalEntry again =
         new JournalEntry(
-            cluster, 2, Samples.NOON.plusSeconds(60), new Happening.NodeLeft("somebody"));
+            cluster, 2, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeLeft("somebody"));
 
     journal().append(List.of(again));
     journal().append(List.of(again));

@@ -197,9 +197,9 @@ public abstract class NodeChannelContract {
     send(spec, "n1", 4);
     poisonBeat(spec, Samples.node(spec, "n1"), "no JSON");
 
-    NodeReading.Nonsense nonsense =
-        assertInstanceOf(NodeReading.Nonsense.class, reading(spec, "n1"));
-    assertEquals(Samples.orders(4), nonsense.orders());
+    NodeReading.Malformed malformed =
+        assertInstanceOf(NodeReading.Malformed.class, reading(spec, "n1"));
+    assertEquals(Samples.orders(4), malformed.orders());
   }
 
   @Test
@@ -290,8 +290,8 @@ public abstract class NodeChannelContract {
   }
 
   private static void assertNonsense(String text, NodeReading reading) {
-    NodeReading.Nonsense nonsense = assertInstanceOf(NodeReading.Nonsense.class, reading);
-    assertEquals(text, nonsense.text());
-    assertTrue(!nonsense.detail().isBlank());
+    NodeReading.Malformed malformed = assertInstanceOf(NodeReading.Malformed.class, reading);
+    assertEquals(text, malformed.text());
+    assertTrue(!malformed.detail().isBlank());
   }
 }

@@ -1,17 +1,17 @@
 package dev.handoff.controller.port;
 
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.controller.record.Sighting;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
-import dev.handoff.events.Happening;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.MissedBeat;
@@ -120,7 +120,7 @@ public final class Samples {
             new NodeRecord(
                 NodeRecord.Presence.PRESENT,
                 true,
-                new Sighting("boot-1", 7, NOON),
+                new LastBeat("boot-1", 7, NOON),
                 Map.of("httpd", new Failures(2, 1, NOON)))),
         Map.of(
             "front",
@@ -131,8 +131,8 @@ public final class Samples {
                 moving,
                 NOON.plusSeconds(10),
                 List.of(NOON),
-                new Hold.Parked(3, NOON.plusSeconds(60)))),
-        List.of(new Bias("front", "n1", Bias.Kind.BAN, null)),
+                new Hold.MoveLimitReached(3, NOON.plusSeconds(60)))),
+        List.of(new OperatorConstraint("front", "n1", OperatorConstraint.Kind.BAN, null)),
         false,
         null,
         NOON,
@@ -147,10 +147,10 @@ public final class Samples {
         record.spec(),
         record.nodes(),
         record.groups(),
-        record.biases(),
+        record.constraints(),
         record.maintenance(),
         record.hold(),
-        record.freshSince(),
+        record.graceSince(),
         record.nextEntry(),
         Collections.nCopies(unwritten, entry(cluster, 1)));
   }
@@ -160,7 +160,7 @@ public final class Samples {
         cluster,
         number,
         NOON,
-        new Happening.HandoverBegun("front", "n1", "n2", 3, new Cause.NodeSilent("n1")));
+        new ClusterEvent.HandoverBegun("front", "n1", "n2", 3, new Cause.NodeSilent("n1")));
   }
 
   public static Beat beat(String cluster, String node, long sequence) {

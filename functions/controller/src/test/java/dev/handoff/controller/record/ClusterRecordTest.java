@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Samples;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -17,7 +17,7 @@ class ClusterRecordTest {
   private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
   private final ClusterRecord before = Samples.record("web", 3);
-  private final ClusterRecord told = before.telling(NOON, new Happening.NodeLeft("node-a"));
+  private final ClusterRecord told = before.withEvent(NOON, new ClusterEvent.NodeLeft("node-a"));
 
   @Test
   void whatIsDeliveredIsStruckOff() {
@@ -29,7 +29,7 @@ class ClusterRecordTest {
   @Test
   void anotherEntryOfTheSameNumberIsNotDelivered() {
     ClusterRecord restored =
-        before.telling(NOON.plusSeconds(60), new Happening.NodeReturned("node-a"));
+        before.withEvent(NOON.plusSeconds(60), new ClusterEvent.NodeReturned("node-a"));
     assertEquals(told.outbox().getLast().number(), restored.outbox().getLast().number());
 
     String delivered = told.outbox().getLast().id();
@@ -41,11 +41,11 @@ class ClusterRecordTest {
   void aDeliveryIsNoHappening() {
     List<JournalEntry> outbox = told.outbox();
 
-    assertTrue(told.delivered(Set.of(outbox.getLast().id())).saysTheSameAs(told));
+    assertTrue(told.delivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(told));
   }
 
   @Test
   void anEntryIsAHappening() {
-    assertFalse(told.saysTheSameAs(before));
+    assertFalse(told.hasSameDecisionsAs(before));
   }
 }

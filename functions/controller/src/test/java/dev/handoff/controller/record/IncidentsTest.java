@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
@@ -23,11 +23,12 @@ import org.junit.jupiter.api.Test;
 /** What ties the news of one trouble together, and when it is forgotten. */
 class IncidentsTest {
 
-  private static final Happening BEGUN =
-      new Happening.HandoverBegun("front", "n1", "n2", 4, new Cause.NodeLeft("n1"));
-  private static final Happening STUCK = new Happening.AddressStuck("front", "eip", "no");
-  private static final Happening MOVED =
-      new Happening.OwnerChanged(
+  private static final ClusterEvent BEGUN =
+      new ClusterEvent.HandoverBegun("front", "n1", "n2", 4, new Cause.NodeLeft("n1"));
+  private static final ClusterEvent STUCK =
+      new ClusterEvent.AddressMoveRefused("front", "eip", "no");
+  private static final ClusterEvent MOVED =
+      new ClusterEvent.OwnerChanged(
           "front",
           "n1",
           "n2",
@@ -37,8 +38,9 @@ class IncidentsTest {
           Duration.ZERO,
           Duration.ZERO,
           Duration.ZERO);
-  private static final Happening SILENT = new Happening.NodeSilent("n1", Duration.ofSeconds(4));
-  private static final Happening BACK = new Happening.NodeReturned("n1");
+  private static final ClusterEvent SILENT =
+      new ClusterEvent.NodeSilent("n1", Duration.ofSeconds(4));
+  private static final ClusterEvent BACK = new ClusterEvent.NodeReturned("n1");
 
   private final ClusterRecord record = Samples.record("web", 7);
   private final Instant noon = Samples.NOON;
@@ -49,9 +51,9 @@ class IncidentsTest {
 
   @Test
   void aFailoverIsOneIncidentFromItsBeginningToItsEnd() {
-    ClusterRecord begun = record.telling(noon, BEGUN);
-    ClusterRecord stuck = begun.telling(noon.plusSeconds(1), STUCK);
-    ClusterRecord moved = stuck.telling(noon.plusSeconds(2), MOVED);
+    ClusterRecord begun = record.withEvent(noon, BEGUN);
+    ClusterRecord stuck = begun.withEvent(noon.plusSeconds(1), STUCK);
+    ClusterRecord moved = stuck.withEvent(noon.plusSeconds(2), MOVED);
 
     String id = begun.outbox().getLast().id();
     assertEquals(id, last(begun).id());
@@ -63,8 +65,8 @@ class IncidentsTest {
 
   @Test
   void whatComesBackSoonCountsOnAndIsAnIncidentOfItsOwn() {
-    ClusterRecord once = record.telling(noon, SILENT).telling(noon.plusSeconds(9), BACK);
-    ClusterRecord twice = once.telling(noon.plusSeconds(60), SILENT);
+    ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
+    ClusterRecord twice = once.withEvent(noon.plusSeconds(60), SILENT);
 
     assertEquals(2, last(twice).times());
     assertEquals(twice.outbox().getLast().id(), last(twice).id());
@@ -72,49 +74,53 @@ class IncidentsTest {
 
   @Test
   void whatComesBackMuchLaterBeginsAnew() {
-    ClusterRecord once = record.telling(noon, SILENT).telling(noon.plusSeconds(9), BACK);
+    ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
 
-    ClusterRecord later = once.telling(noon.plus(Incident.QUIET).plusSeconds(9), SILENT);
+    ClusterRecord later = once.withEvent(noon.plus(Incident.QUIET).plusSeconds(9), SILENT);
 
     assertEquals(1, last(later).times());
   }
 
   @Test
   void whatAnOperatorWantsIsNoTroubleThatCounts() {
-    Happening asked =
-        new Happening.HandoverBegun("front", "n1", "n2", 4, new Cause.Operator("move front n2"));
+    ClusterEvent asked =
+        new ClusterEvent.HandoverBegun("front", "n1", "n2", 4, new Cause.Operator("move front n2"));
 
-    ClusterRecord moved = record.telling(noon, asked).telling(noon.plusSeconds(1), MOVED);
+    ClusterRecord moved = record.withEvent(noon, asked).withEvent(noon.plusSeconds(1), MOVED);
 
-    assertEquals(1, last(moved.telling(noon.plusSeconds(2), BEGUN)).times());
+    assertEquals(1, last(moved.withEvent(noon.plusSeconds(2), BEGUN)).times());
   }
 
   @Test
   void anEndOfWhatNeverBeganBelongsToNoIncident() {
-    assertNull(record.telling(noon, BACK).outbox().getLast().incident());
+    assertNull(record.withEvent(noon, BACK).outbox().getLast().incident());
   }
 
   @Test
   void whatIsOutOfTheSpecIsForgotten() {
-    ClusterRecord silent = record.telling(noon, SILENT);
+    ClusterRecord silent = record.withEvent(noon, SILENT);
 
     ClusterRecord without =
         silent.withSpec(
             silent.spec().with(silent.spec().nodes().subList(1, 2), silent.spec().groups()));
 
-    assertEquals(List.of(), without.telling(noon, BACK).incidents());
+    assertEquals(List.of(), without.withEvent(noon, BACK).incidents());
   }
 
   @Test
   void theRecordStaysSmallWhateverGoesWrong() {
-    List<Bias> bans =
+    List<OperatorConstraint> bans =
         IntStream.range(0, 500)
-            .mapToObj(i -> new Bias("front", "n1", Bias.Kind.BAN, noon.plusSeconds(i)))
+            .mapToObj(i ->
+                new OperatorConstraint(
+                    "front", "n1", OperatorConstraint.Kind.BAN, noon.plusSeconds(i)))
             .toList();
-    ClusterRecord grown = record.withBiases(bans);
-    for (Bias ban : bans) {
+    ClusterRecord grown = record.withConstraints(bans);
+    for (OperatorConstraint ban : bans) {
       Instant until = Objects.requireNonNull(ban.until());
-      grown = grown.telling(noon, new Happening.WishExpires("front", "n1", true, until, null));
+      grown =
+          grown.withEvent(
+              noon, new ClusterEvent.ConstraintExpiring("front", "n1", true, until, null));
     }
 
     assertEquals(100, grown.incidents().size());

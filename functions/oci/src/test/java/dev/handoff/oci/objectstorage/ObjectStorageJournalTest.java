@@ -9,7 +9,7 @@ import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalContract;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.oci.local.Fault;
 import java.util.List;
@@ -120,6 +120,6 @@ class ObjectStorageJournalTest extends JournalContract {
 
   private static JournalEntry later(String cluster, long number) {
     return new JournalEntry(
-        cluster, number, Samples.NOON.plusSeconds(60), new Happening.NodeLeft("n1"));
+        cluster, number, Samples.NOON.plusSeconds(60), new ClusterEvent.NodeLeft("n1"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.promise.Promises;
+import dev.handoff.simulation.promise.Invariants;
 import dev.handoff.simulation.promise.Tally;
 import dev.handoff.simulation.promise.Violation;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ public final class Chaos {
   private static final int AHEAD = 128;
 
   private final Provider provider;
-  private final Set<Canary> canaries;
+  private final Set<PlantedBug> bugs;
   private final int workers;
 
   /** For the worlds that are being played. */
@@ -38,20 +38,20 @@ public final class Chaos {
   /**
    * Prepares runs in the cloud of AWS.
    *
-   * @param canaries what is broken on purpose; none: the world as it is
+   * @param bugs what is broken on purpose; none: the world as it is
    * @param workers how many worlds are played at the same time, at least one
    */
-  public Chaos(Set<Canary> canaries, int workers) {
-    this(Provider.AWS, canaries, workers);
+  public Chaos(Set<PlantedBug> bugs, int workers) {
+    this(Provider.AWS, bugs, workers);
   }
 
   /** The same in a cloud of this provider. */
-  public Chaos(Provider provider, Set<Canary> canaries, int workers) {
+  public Chaos(Provider provider, Set<PlantedBug> bugs, int workers) {
     this.provider = provider;
     if (workers < 1) {
       throw new IllegalArgumentException("at least one worker is needed, not " + workers);
     }
-    this.canaries = canaries.isEmpty() ? Set.of() : EnumSet.copyOf(canaries);
+    this.bugs = bugs.isEmpty() ? Set.of() : EnumSet.copyOf(bugs);
     this.workers = workers;
     this.places = new Semaphore(workers);
   }
@@ -112,7 +112,7 @@ public final class Chaos {
             if (into.isCancelled()) {
               return;
             }
-            into.complete(World.play(scene, recording, canaries));
+            into.complete(World.play(scene, recording, bugs));
           } catch (RuntimeException e) {
             into.complete(crashed(scene, e));
           } catch (Error e) {
@@ -140,7 +140,7 @@ public final class Chaos {
     String where = trace.length == 0 ? "" : " at " + trace[0];
     Violation violation =
         new Violation(
-            Promises.NOTHING_CRASHES, 0, scene.specs().getFirst().cluster(), origin + where);
+            Invariants.NOTHING_CRASHES, 0, scene.specs().getFirst().cluster(), origin + where);
     return new Result(scene, 0, 0, List.of(violation), new Tally(), List.of());
   }
 }

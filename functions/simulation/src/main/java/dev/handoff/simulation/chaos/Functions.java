@@ -3,7 +3,7 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Operator;
 import dev.handoff.controller.Outcome;
-import dev.handoff.controller.PlanBook;
+import dev.handoff.controller.PlanCache;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.Trigger;
 import dev.handoff.events.Beat;
@@ -16,10 +16,10 @@ import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.Invocation;
 import dev.handoff.simulation.promise.Bounds;
 import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.Promises;
+import dev.handoff.simulation.promise.Invariants;
 import dev.handoff.simulation.promise.Violation;
-import dev.handoff.simulation.world.Dice;
 import dev.handoff.simulation.world.Fiber;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,9 +43,9 @@ public final class Functions implements Machine.Controller {
   private static final Duration ALARM_AT_LAST = Duration.ofMinutes(2);
 
   private final Cloud cloud;
-  private final Dice dice;
+  private final SeededRandom random;
   private final UnaryOperator<Ports> tampered;
-  private final PlanBook plans = new PlanBook();
+  private final PlanCache plans = new PlanCache();
   private final Set<String> coming = new HashSet<>();
   private final List<Fiber> fibers = new ArrayList<>();
   private long invocations;
@@ -55,16 +55,16 @@ public final class Functions implements Machine.Controller {
    *
    * @param tampered what a canary does to the ports
    */
-  public Functions(Cloud cloud, Dice dice, UnaryOperator<Ports> tampered) {
+  public Functions(Cloud cloud, SeededRandom random, UnaryOperator<Ports> tampered) {
     this.cloud = cloud;
-    this.dice = dice;
+    this.random = random;
     this.tampered = tampered;
   }
 
   /** {@inheritDoc} Several of one cluster are one reason to look. */
   @Override
   public void urgent(Beat beat) {
-    if (cloud.weather().strikes(FaultKind.TRIGGERS_LOST, dice)) {
+    if (cloud.faults().strikes(FaultKind.TRIGGERS_LOST, random)) {
       return;
     }
     if (coming.add(beat.cluster())) {
@@ -77,7 +77,7 @@ public final class Functions implements Machine.Controller {
 
   @Override
   public void tick(Beat beat) {
-    if (!cloud.weather().strikes(FaultKind.SCHEDULE_LOST, dice)) {
+    if (!cloud.faults().strikes(FaultKind.SCHEDULE_LOST, random)) {
       trigger(() -> evaluate(beat.cluster(), Trigger.SCHEDULE));
     }
   }
@@ -88,34 +88,34 @@ public final class Functions implements Machine.Controller {
    * @param quiet whether a node of the cluster has not been heard for a minute
    */
   public void alarm(String cluster, BooleanSupplier quiet) {
-    cloud.agenda().after(Bounds.SCHEDULE, () -> alarm(cluster, quiet));
-    if (quiet.getAsBoolean() && !cloud.weather().strikes(FaultKind.SCHEDULE_LOST, dice)) {
+    cloud.queue().after(Bounds.SCHEDULE, () -> alarm(cluster, quiet));
+    if (quiet.getAsBoolean() && !cloud.faults().strikes(FaultKind.SCHEDULE_LOST, random)) {
       cloud
-          .agenda()
+          .queue()
           .after(
-              dice.between(ALARM_AT_FIRST, ALARM_AT_LAST),
+              random.between(ALARM_AT_FIRST, ALARM_AT_LAST),
               () -> evaluate(cluster, Trigger.SCHEDULE));
     }
   }
 
   /** The minute is over. */
   public void schedule(String cluster) {
-    cloud.agenda().after(Bounds.SCHEDULE, () -> schedule(cluster));
-    if (!cloud.weather().strikes(FaultKind.SCHEDULE_LOST, dice)) {
+    cloud.queue().after(Bounds.SCHEDULE, () -> schedule(cluster));
+    if (!cloud.faults().strikes(FaultKind.SCHEDULE_LOST, random)) {
       trigger(() -> evaluate(cluster, Trigger.SCHEDULE));
     }
   }
 
   private void trigger(Runnable what) {
-    cloud.agenda().after(delay(), what);
-    if (cloud.weather().strikes(FaultKind.FUNCTION_DOUBLED, dice)) {
-      cloud.agenda().after(delay(), what);
+    cloud.queue().after(delay(), what);
+    if (cloud.faults().strikes(FaultKind.FUNCTION_DOUBLED, random)) {
+      cloud.queue().after(delay(), what);
     }
   }
 
   private Duration delay() {
-    boolean late = cloud.weather().strikes(FaultKind.FUNCTION_LATE, dice);
-    return dice.between(QUICK, late ? LATE : USUAL);
+    boolean late = cloud.faults().strikes(FaultKind.FUNCTION_LATE, random);
+    return random.between(QUICK, late ? LATE : USUAL);
   }
 
   private void evaluate(String cluster, Trigger trigger) {
@@ -179,10 +179,10 @@ public final class Functions implements Machine.Controller {
     cloud.history().tell(new Fact.FunctionBegan(cluster, number, trigger));
     Fiber fiber =
         new Fiber(
-            cloud.agenda(),
+            cloud.queue(),
             self -> {
               Invocation invocation =
-                  new Invocation(cloud, cluster, number, self, dice.fork("function" + number));
+                  new Invocation(cloud, cluster, number, self, random.fork("function" + number));
               try {
                 String strange = body.apply(tampered.apply(invocation.ports()));
                 cloud
@@ -208,8 +208,8 @@ public final class Functions implements Machine.Controller {
         .history()
         .note(
             new Violation(
-                Promises.NOTHING_CRASHES,
-                cloud.agenda().now(),
+                Invariants.NOTHING_CRASHES,
+                cloud.queue().now(),
                 cluster,
                 "function " + number + ": " + e + where));
   }

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.events.Disposal;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
@@ -10,7 +10,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,42 +24,42 @@ final class Operators {
   private Operators() {}
 
   /** Any command but those that replace the spec or the cluster. */
-  static OperatorCommand command(ClusterSpec spec, Dice dice) {
-    GroupSpec group = dice.pick(spec.groups());
-    String node = dice.pick(spec.nodes()).name();
-    String target = dice.chance(0.5) ? group.name() : dice.pick(group.resources()).name();
+  static OperatorCommand command(ClusterSpec spec, SeededRandom random) {
+    GroupSpec group = random.pick(spec.groups());
+    String node = random.pick(spec.nodes()).name();
+    String target = random.chance(0.5) ? group.name() : random.pick(group.resources()).name();
     Lifetime lifetime =
-        switch (dice.below(4)) {
+        switch (random.below(4)) {
           case 0 -> null;
           case 1 -> Lifetime.FOREVER;
-          default -> Lifetime.of(Duration.ofSeconds(dice.between(5, 600)));
+          default -> Lifetime.of(Duration.ofSeconds(random.between(5, 600)));
         };
-    return switch (dice.below(9)) {
+    return switch (random.below(9)) {
       case 0 -> new OperatorCommand.Move(target, node, lifetime);
       case 1 -> new OperatorCommand.Move(target, null, lifetime);
-      case 2 -> new OperatorCommand.Ban(target, orNull(node, dice), lifetime);
-      case 3 -> new OperatorCommand.Clear(target, orNull(node, dice));
-      case 4 -> new OperatorCommand.Cleanup(target, orNull(node, dice));
+      case 2 -> new OperatorCommand.Ban(target, orNull(node, random), lifetime);
+      case 3 -> new OperatorCommand.Clear(target, orNull(node, random));
+      case 4 -> new OperatorCommand.Cleanup(target, orNull(node, random));
       case 5 -> new OperatorCommand.Standby(node);
       case 6 -> new OperatorCommand.Online(node);
-      case 7 -> new OperatorCommand.Maintenance(dice.chance(0.5));
+      case 7 -> new OperatorCommand.Maintenance(random.chance(0.5));
       default -> new OperatorCommand.Cleanup(group.name(), null);
     };
   }
 
   /** The end of a cluster, with any of the ends that its addresses may have. */
-  static OperatorCommand destroy(ClusterSpec spec, Dice dice) {
+  static OperatorCommand destroy(ClusterSpec spec, SeededRandom random) {
     return new OperatorCommand.Destroy(
-        switch (dice.below(4)) {
-          case 0 -> new Disposal.Release();
-          case 1 -> new Disposal.LeadTo(dice.pick(spec.nodes()).name());
-          case 2 -> new Disposal.Keep();
+        switch (random.below(4)) {
+          case 0 -> new DeletionPolicy.Release();
+          case 1 -> new DeletionPolicy.MoveTo(random.pick(spec.nodes()).name());
+          case 2 -> new DeletionPolicy.Keep();
           default -> null;
         });
   }
 
-  private static @Nullable String orNull(String node, Dice dice) {
-    return dice.chance(0.5) ? node : null;
+  private static @Nullable String orNull(String node, SeededRandom random) {
+    return random.chance(0.5) ? node : null;
   }
 
   /** What brings a cluster back in order when nothing is wrong any more. */
@@ -78,9 +78,9 @@ final class Operators {
   }
 
   /** A spec that a person might apply by mistake. */
-  static ClusterSpec wrong(ClusterSpec spec, Dice dice) {
-    GroupSpec group = dice.pick(spec.groups());
-    return switch (dice.below(7)) {
+  static ClusterSpec wrong(ClusterSpec spec, SeededRandom random) {
+    GroupSpec group = random.pick(spec.groups());
+    return switch (random.below(7)) {
       case 0 -> withNodes(spec, node -> new NodeSpec(node.name(), null, null, node.attributes()));
       case 1 -> withGroups(spec, g -> with(g, Operators::astray));
       case 2 ->

@@ -2,8 +2,8 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.world.Agenda;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -12,15 +12,18 @@ import java.util.Set;
 final class PowerSwitch implements Cloud.Power {
 
   private final Map<String, Map<String, Machine>> machines;
-  private final Agenda agenda;
-  private final Dice dice;
+  private final EventQueue queue;
+  private final SeededRandom random;
   private final Set<String> lost;
 
   PowerSwitch(
-      Map<String, Map<String, Machine>> machines, Agenda agenda, Dice dice, Set<String> lost) {
+      Map<String, Map<String, Machine>> machines,
+      EventQueue queue,
+      SeededRandom random,
+      Set<String> lost) {
     this.machines = machines;
-    this.agenda = agenda;
-    this.dice = dice;
+    this.queue = queue;
+    this.random = random;
     this.lost = lost;
   }
 
@@ -30,13 +33,13 @@ final class PowerSwitch implements Cloud.Power {
     if (machine == null) {
       return;
     }
-    agenda.after(
-        dice.between(Duration.ofMillis(100), Duration.ofSeconds(20)),
+    queue.after(
+        random.between(Duration.ofMillis(100), Duration.ofSeconds(20)),
         () -> {
           if (machine.isOn()) {
             machine.powerOff("is powered off by the fence");
-            agenda.after(
-                dice.between(Duration.ofSeconds(30), Duration.ofMinutes(5)),
+            queue.after(
+                random.between(Duration.ofSeconds(30), Duration.ofMinutes(5)),
                 () -> {
                   if (!lost.contains(cluster + "/" + node)) {
                     machine.powerOn();

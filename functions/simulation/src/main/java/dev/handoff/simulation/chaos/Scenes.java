@@ -5,7 +5,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,12 +35,12 @@ public final class Scenes {
 
   private final long seed;
   private final Provider provider;
-  private final Dice dice;
+  private final SeededRandom random;
 
   private Scenes(long seed, Provider provider) {
     this.seed = seed;
     this.provider = provider;
-    this.dice = new Dice(seed).fork("scene");
+    this.random = new SeededRandom(seed).fork("scene");
   }
 
   /** The scene of a seed in the cloud of AWS. */
@@ -66,36 +66,38 @@ public final class Scenes {
   }
 
   private static boolean isCalm(long seed) {
-    return new Dice(seed).fork("calm").chance(CALM);
+    return new SeededRandom(seed).fork("calm").chance(CALM);
   }
 
   private static boolean isCrowded(long seed) {
-    return new Dice(seed).fork("crowd").chance(CROWDED);
+    return new SeededRandom(seed).fork("crowd").chance(CROWDED);
   }
 
   private Scene calm() {
     List<ClusterSpec> specs =
-        List.of(Specs.calm("cluster1", provider, new Dice(seed).fork("spec1")));
-    long safety = dice.between(LEAST_CALM, MOST_CALM).toNanos();
-    long pace = dice.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
+        List.of(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1")));
+    long safety = random.between(LEAST_CALM, MOST_CALM).toNanos();
+    long pace = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
     return scene(specs, safety, pace, true);
   }
 
   private Scene crowded() {
     List<ClusterSpec> specs =
         IntStream.rangeClosed(1, CROWD)
-            .mapToObj(i -> Specs.calm("cluster" + i, provider, new Dice(seed).fork("spec" + i)))
+            .mapToObj(
+                i -> Specs.calm("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
             .toList();
-    long safety = dice.between(Duration.ofMinutes(15), Duration.ofMinutes(30)).toNanos();
-    long pace = dice.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
+    long safety = random.between(Duration.ofMinutes(15), Duration.ofMinutes(30)).toNanos();
+    long pace = random.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
     return scene(specs, safety, pace, true);
   }
 
   private Scene dense() {
-    int clusters = dice.pick(List.of(1, 1, 1, 1, 1, 1, 1, 2, 3, 9));
+    int clusters = random.pick(List.of(1, 1, 1, 1, 1, 1, 1, 2, 3, 9));
     List<ClusterSpec> specs =
         IntStream.rangeClosed(1, clusters)
-            .mapToObj(i -> Specs.draw("cluster" + i, provider, new Dice(seed).fork("spec" + i)))
+            .mapToObj(
+                i -> Specs.draw("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
             .toList();
     long interval =
         specs.stream().mapToLong(spec -> spec.beat().interval().toNanos()).min().orElseThrow();
@@ -103,13 +105,13 @@ public final class Scenes {
     Duration most = Duration.ofNanos(interval).multipliedBy(1_500L / clusters + 1);
     long safety =
         Math.clamp(
-            dice.between(most.dividedBy(2), most).toNanos(),
+            random.between(most.dividedBy(2), most).toNanos(),
             Duration.ofMinutes(15).toNanos(),
             LONGEST.toNanos());
-    long pace = dice.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
+    long pace = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
     List<Fault> faults = faults(specs, safety, pace);
     Set<String> lost = lost(specs);
-    return new Scene(seed, provider, specs, faults, safety, lost, dice.chance(0.6));
+    return new Scene(seed, provider, specs, faults, safety, lost, random.chance(0.6));
   }
 
   private Scene scene(List<ClusterSpec> specs, long safety, long pace, boolean repaired) {
@@ -125,10 +127,10 @@ public final class Scenes {
     Set<String> lost = new TreeSet<>();
     for (ClusterSpec spec : specs.subList(0, Math.min(LOSING_CLUSTERS, specs.size()))) {
       List<NodeSpec> nodes = spec.nodes();
-      if (nodes.size() > 1 && dice.chance(0.4)) {
-        int spared = dice.below(nodes.size());
+      if (nodes.size() > 1 && random.chance(0.4)) {
+        int spared = random.below(nodes.size());
         for (int i = 0; i < nodes.size(); i++) {
-          if (i != spared && dice.chance(0.6)) {
+          if (i != spared && random.chance(0.6)) {
             lost.add(spec.cluster() + "/" + nodes.get(i).name());
           }
         }
@@ -139,9 +141,9 @@ public final class Scenes {
 
   private List<Fault> faults(List<ClusterSpec> specs, long safety, long pace) {
     List<FaultKind> kinds = new ArrayList<>();
-    double share = 0.1 + 0.5 * dice.fraction();
+    double share = 0.1 + 0.5 * random.fraction();
     for (FaultKind kind : FaultKind.values()) {
-      if (kind.happensAt(provider) && dice.chance(share)) {
+      if (kind.happensAt(provider) && random.chance(share)) {
         kinds.add(kind);
       }
     }
@@ -156,32 +158,32 @@ public final class Scenes {
     List<Fault> faults = new ArrayList<>();
     long at = Duration.ofMinutes(2).toNanos();
     while (at < safety) {
-      faults.add(fault(dice.pick(kinds), at, safety, specs));
-      at += dice.chance(0.2) ? dice.between(0, 3_000_000_000L) : dice.between(0, 2 * pace);
+      faults.add(fault(random.pick(kinds), at, safety, specs));
+      at += random.chance(0.2) ? random.between(0, 3_000_000_000L) : random.between(0, 2 * pace);
     }
     faults.sort(Comparator.comparingLong(Fault::at));
     return faults;
   }
 
   private Fault fault(FaultKind kind, long at, long safety, List<ClusterSpec> specs) {
-    int cluster = dice.below(specs.size());
+    int cluster = random.below(specs.size());
     long most =
-        dice.chance(0.7) ? Duration.ofSeconds(90).toNanos() : Duration.ofMinutes(12).toNanos();
-    long lasting = Math.min(dice.between(Duration.ofSeconds(1).toNanos(), most), safety - at);
+        random.chance(0.7) ? Duration.ofSeconds(90).toNanos() : Duration.ofMinutes(12).toNanos();
+    long lasting = Math.min(random.between(Duration.ofSeconds(1).toNanos(), most), safety - at);
     double strength =
         switch (kind) {
-          case FUNCTION_KILLED -> 0.02 + 0.3 * dice.fraction();
-          case FUNCTION_FROZEN -> 0.01 + 0.1 * dice.fraction();
-          case NODE_CLOCK_DRIFT, NODE_CLOCK_JUMP, RESTORE -> dice.fraction();
-          default -> dice.chance(0.3) ? 1 : 0.05 + 0.9 * dice.fraction();
+          case FUNCTION_KILLED -> 0.02 + 0.3 * random.fraction();
+          case FUNCTION_FROZEN -> 0.01 + 0.1 * random.fraction();
+          case NODE_CLOCK_DRIFT, NODE_CLOCK_JUMP, RESTORE -> random.fraction();
+          default -> random.chance(0.3) ? 1 : 0.05 + 0.9 * random.fraction();
         };
     return new Fault(
         kind,
         at,
         lasting,
         cluster,
-        dice.below(specs.get(cluster).nodes().size()),
+        random.below(specs.get(cluster).nodes().size()),
         strength,
-        dice.next());
+        random.next());
   }
 }

@@ -18,7 +18,7 @@ import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,19 +38,19 @@ final class Specs {
   private static final String PING = "ping";
   private static final int FIRST_ADDRESS = 11;
 
-  private final Dice dice;
+  private final SeededRandom random;
   private final Provider provider;
   private final long interval;
   private final Isolation.Action isolation;
   private final boolean probing;
 
-  private Specs(Dice dice, Provider provider, long interval) {
-    this.dice = dice;
+  private Specs(SeededRandom random, Provider provider, long interval) {
+    this.random = random;
     this.provider = provider;
     this.interval = interval;
-    this.probing = dice.chance(0.2);
+    this.probing = random.chance(0.2);
     this.isolation =
-        dice.pick(
+        random.pick(
             List.of(
                 Isolation.Action.IGNORE,
                 Isolation.Action.STOP,
@@ -58,23 +58,23 @@ final class Specs {
                 Isolation.Action.REBOOT));
   }
 
-  static ClusterSpec draw(String cluster, Provider provider, Dice dice) {
-    return new Specs(dice, provider, dice.pick(INTERVALS)).draw(cluster);
+  static ClusterSpec draw(String cluster, Provider provider, SeededRandom random) {
+    return new Specs(random, provider, random.pick(INTERVALS)).draw(cluster);
   }
 
   /** With the longest interval. */
-  static ClusterSpec calm(String cluster, Provider provider, Dice dice) {
-    return new Specs(dice, provider, INTERVALS.getLast()).draw(cluster);
+  static ClusterSpec calm(String cluster, Provider provider, SeededRandom random) {
+    return new Specs(random, provider, INTERVALS.getLast()).draw(cluster);
   }
 
   private ClusterSpec draw(String cluster) {
     List<NodeSpec> nodes = nodes(cluster);
     List<GroupSpec> groups =
-        IntStream.rangeClosed(1, dice.pick(List.of(1, 1, 1, 2, 3)))
+        IntStream.rangeClosed(1, random.pick(List.of(1, 1, 1, 2, 3)))
             .mapToObj(i -> group(cluster, "group" + i, i))
             .toList();
-    Duration after = Duration.ofMillis(interval * dice.between(20, 30) / 10);
-    Duration timeout = Duration.ofMillis(interval * dice.between(20, 50) / 10);
+    Duration after = Duration.ofMillis(interval * random.between(20, 30) / 10);
+    Duration timeout = Duration.ofMillis(interval * random.between(20, 50) / 10);
     Isolation rule = new Isolation(after, isolation);
     if (isolation != Isolation.Action.IGNORE) {
       for (GroupSpec group : groups) {
@@ -86,8 +86,8 @@ final class Specs {
         cluster,
         new BeatSpec(Duration.ofMillis(interval), timeout),
         rule,
-        dice.chance(0.25) ? Fencing.STOP : Fencing.NONE,
-        new Limits((int) dice.between(2, 5), Duration.ofMinutes(dice.between(5, 40))),
+        random.chance(0.25) ? Fencing.STOP : Fencing.NONE,
+        new Limits((int) random.between(2, 5), Duration.ofMinutes(random.between(5, 40))),
         true,
         nodes,
         groups,
@@ -109,7 +109,7 @@ final class Specs {
   }
 
   private List<NodeSpec> nodes(String cluster) {
-    int count = dice.pick(List.of(2, 2, 2, 2, 3, 3, 4, 5, 1));
+    int count = random.pick(List.of(2, 2, 2, 2, 3, 3, 4, 5, 1));
     return IntStream.range(0, count)
         .mapToObj(i -> {
           String name = "node-" + (char) ('a' + i);
@@ -124,37 +124,37 @@ final class Specs {
 
   private GroupSpec group(String cluster, String name, int number) {
     List<Resource> resources = new ArrayList<>();
-    int addresses = dice.pick(List.of(1, 1, 1, 2, 3, 0));
+    int addresses = random.pick(List.of(1, 1, 1, 2, 3, 0));
     for (int i = 1; i <= addresses; i++) {
       resources.add(address(cluster, name + "-address" + i, number * 10 + i));
     }
-    int services = dice.pick(List.of(1, 1, 1, 2, 2, 0));
+    int services = random.pick(List.of(1, 1, 1, 2, 2, 0));
     for (int i = 1; i <= services; i++) {
       resources.add(service(name + "-service" + i));
     }
     if (resources.isEmpty()) {
       resources.add(service(name + "-service1"));
     }
-    if (dice.chance(0.3)) {
+    if (random.chance(0.3)) {
       Collections.reverse(resources);
     }
     Meta meta =
         new Meta(
-            (int) dice.between(0, 3),
-            dice.pick(List.of(Score.ZERO, new Score(100), new Score(200), Score.INFINITY)),
-            new Score(dice.pick(THRESHOLDS)),
-            dice.chance(0.4) ? Duration.ofSeconds(dice.between(30, 900)) : Duration.ZERO);
+            (int) random.between(0, 3),
+            random.pick(List.of(Score.ZERO, new Score(100), new Score(200), Score.INFINITY)),
+            new Score(random.pick(THRESHOLDS)),
+            random.chance(0.4) ? Duration.ofSeconds(random.between(30, 900)) : Duration.ZERO);
     return new GroupSpec(
-        name, resources, meta, GroupSpec.TargetRole.STARTED, true, dice.chance(0.3));
+        name, resources, meta, GroupSpec.TargetRole.STARTED, true, random.chance(0.3));
   }
 
   private Address address(String cluster, String name, int number) {
-    return switch (dice.below(4)) {
+    return switch (random.below(4)) {
       case 0 ->
           new Address.Route(
               name,
               "10." + number + ".0.0/16",
-              dice.chance(0.5)
+              random.chance(0.5)
                   ? List.of(table(cluster + "-1"))
                   : List.of(table(cluster + "-1"), table(cluster + "-2")));
       case 1 -> new Address.PrivateIp(name, subnet(cluster) + number, 24);
@@ -180,25 +180,25 @@ final class Specs {
 
   private Service service(String name) {
     long unit = Math.max(interval, 1_000);
-    Service.Runs runs = dice.chance(0.2) ? Service.Runs.EVERYWHERE : Service.Runs.ACTIVE;
-    boolean supervised = dice.chance(0.6);
-    Duration every = Duration.ofMillis(unit * dice.between(1, 5));
+    Service.Runs runs = random.chance(0.2) ? Service.Runs.EVERYWHERE : Service.Runs.ACTIVE;
+    boolean supervised = random.chance(0.6);
+    Duration every = Duration.ofMillis(unit * random.between(1, 5));
     Monitor monitor =
         new Monitor(
             new Monitor.Check.Own(),
             every,
-            Duration.ofMillis(unit * dice.between(10, 30) / 10),
-            dice.chance(0.85)
+            Duration.ofMillis(unit * random.between(10, 30) / 10),
+            random.chance(0.85)
                 ? Monitor.OnFail.RESTART
-                : dice.pick(List.of(Monitor.OnFail.values())));
+                : random.pick(List.of(Monitor.OnFail.values())));
     return new Service(
         name,
         supervised
             ? new Kind.Supervised(List.of("/usr/bin/" + name), Map.of(), null)
             : new Kind.Systemd(name),
-        supervised && dice.chance(0.3) ? List.of() : List.of(monitor),
-        Duration.ofSeconds(dice.between(2, 30)),
-        Duration.ofSeconds(dice.between(1, 8)),
+        supervised && random.chance(0.3) ? List.of() : List.of(monitor),
+        Duration.ofSeconds(random.between(2, 30)),
+        Duration.ofSeconds(random.between(1, 8)),
         runs,
         80);
   }
@@ -212,9 +212,9 @@ final class Specs {
   private List<Constraint> constraints(List<NodeSpec> nodes, List<GroupSpec> groups) {
     List<Constraint> constraints = new ArrayList<>();
     for (GroupSpec group : groups) {
-      if (dice.chance(0.3)) {
-        Score score = dice.pick(List.of(new Score(50), new Score(500), new Score(50)));
-        constraints.add(new Constraint.OnNode(group.name(), dice.pick(nodes).name(), score));
+      if (random.chance(0.3)) {
+        Score score = random.pick(List.of(new Score(50), new Score(500), new Score(50)));
+        constraints.add(new Constraint.OnNode(group.name(), random.pick(nodes).name(), score));
       }
     }
     if (probing) {
@@ -225,8 +225,8 @@ final class Specs {
                   new Rule.Compare(PING, Rule.Operator.LT, "1000", Rule.Type.NUMBER)));
       constraints.add(new Constraint.ByRule(groups.getFirst().name(), rule, Score.MINUS_INFINITY));
     }
-    if (groups.size() > 1 && dice.chance(0.3)) {
-      Score score = dice.pick(List.of(new Score(300), new Score(50)));
+    if (groups.size() > 1 && random.chance(0.3)) {
+      Score score = random.pick(List.of(new Score(300), new Score(50)));
       constraints.add(new Constraint.Colocation(groups.get(1).name(), groups.get(0).name(), score));
     }
     return constraints;

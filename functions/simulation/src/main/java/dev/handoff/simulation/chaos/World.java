@@ -9,8 +9,8 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.fault.Weather;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.RecordStore;
@@ -18,11 +18,11 @@ import dev.handoff.simulation.promise.Bounds;
 import dev.handoff.simulation.promise.Convergence;
 import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Promises;
+import dev.handoff.simulation.promise.Invariants;
 import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.Violation;
-import dev.handoff.simulation.world.Agenda;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -52,43 +52,43 @@ final class World {
   private static final Duration STAYS_STILL = Duration.ofMinutes(3);
 
   private final Scene scene;
-  private final Agenda agenda = new Agenda();
-  private final Weather weather = new Weather();
+  private final EventQueue queue = new EventQueue();
+  private final ActiveFaults faults = new ActiveFaults();
   private final History history;
   private final Cloud cloud;
   private final Functions functions;
   private final Map<String, Map<String, Machine>> machines = new TreeMap<>();
-  private final Plagues plagues;
-  private final Dice dice;
+  private final FaultInjector injector;
+  private final SeededRandom random;
 
-  private World(Scene scene, boolean recording, Canaries canaries) {
+  private World(Scene scene, boolean recording, PlantedBugs bugs) {
     this.scene = scene;
-    this.dice = new Dice(scene.seed()).fork("world");
-    this.history = new History(agenda, recording, Promises::all);
+    this.random = new SeededRandom(scene.seed()).fork("world");
+    this.history = new History(queue, recording, Invariants::all);
     this.cloud =
         new Cloud(
             scene.provider(),
-            agenda,
-            weather,
+            queue,
+            faults,
             history,
-            new PowerSwitch(machines, agenda, dice.fork("power"), scene.lost()),
-            canaries.has(Canary.BLIND_SWAPS));
-    this.functions = new Functions(cloud, dice.fork("functions"), canaries::tamper);
-    this.plagues = new Plagues(scene, cloud, machines, functions);
+            new PowerSwitch(machines, queue, random.fork("power"), scene.lost()),
+            bugs.has(PlantedBug.BLIND_SWAPS));
+    this.functions = new Functions(cloud, random.fork("functions"), bugs::tamper);
+    this.injector = new FaultInjector(scene, cloud, machines, functions);
   }
 
   /** Plays a scene from beginning to end. */
-  static Result play(Scene scene, boolean recording, Set<Canary> canaries) {
-    World world = new World(scene, recording, new Canaries(canaries));
+  static Result play(Scene scene, boolean recording, Set<PlantedBug> bugs) {
+    World world = new World(scene, recording, new PlantedBugs(bugs));
     world.begin();
-    world.agenda.runUntil(scene.safety());
+    world.queue.runUntil(scene.safety());
     world.heal();
     world.live();
     world.functions.end();
     return new Result(
         scene,
-        world.agenda.now(),
-        world.agenda.digest(),
+        world.queue.now(),
+        world.queue.digest(),
         world.history.violations(),
         world.history.tally(),
         world.history.lines());
@@ -101,18 +101,18 @@ final class World {
       Map<String, Machine> ofCluster = new TreeMap<>();
       machines.put(spec.cluster(), ofCluster);
       for (NodeSpec node : spec.nodes()) {
-        Dice its = dice.fork(spec.cluster() + node.name());
+        SeededRandom its = random.fork(spec.cluster() + node.name());
         Machine machine = new Machine(cloud, spec.cluster(), node.name(), its, functions);
         ofCluster.put(node.name(), machine);
-        agenda.after(its.between(Duration.ZERO, STARTS_WITHIN), machine::powerOn);
+        queue.after(its.between(Duration.ZERO, STARTS_WITHIN), machine::powerOn);
       }
-      Dice its = dice.fork(spec.cluster());
-      agenda.after(
+      SeededRandom its = random.fork(spec.cluster());
+      queue.after(
           its.between(Duration.ZERO, STARTS_WITHIN),
           () -> insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec)))));
-      agenda.after(its.between(Duration.ZERO, Bounds.SCHEDULE), () -> schedule(spec, ofCluster));
+      queue.after(its.between(Duration.ZERO, Bounds.SCHEDULE), () -> schedule(spec, ofCluster));
     }
-    plagues.begin();
+    injector.begin();
   }
 
   /** Where nothing comes each minute, nodes call by themselves, and an alarm if one is quiet. */
@@ -143,13 +143,13 @@ final class World {
                 }
                 insist(cluster, commands);
               };
-          agenda.after(reply instanceof Reply.Done ? Duration.ZERO : PERSON_TRIES_AGAIN, next);
+          queue.after(reply instanceof Reply.Done ? Duration.ZERO : PERSON_TRIES_AGAIN, next);
         });
   }
 
   /** Faults stop. Some nodes may stay lost for good; people may or may not clean up. */
   private void heal() {
-    plagues.end();
+    injector.end();
     machines.forEach((cluster, nodes) ->
         nodes.forEach((name, machine) -> {
           if (scene.lost().contains(cluster + "/" + name)) {
@@ -171,13 +171,13 @@ final class World {
 
   /** The clusters have until the bound to be in order; then nothing may change any more. */
   private void live() {
-    long healed = agenda.now();
+    long healed = queue.now();
     Set<String> open = new TreeSet<>();
     scene.specs().forEach(spec -> open.add(spec.cluster()));
     Set<String> undecided = new TreeSet<>();
     while (!open.isEmpty()) {
-      agenda.runUntil(agenda.now() + Bounds.SCHEDULE.toNanos());
-      Duration passed = Duration.ofNanos(agenda.now() - healed);
+      queue.runUntil(queue.now() + Bounds.SCHEDULE.toNanos());
+      Duration passed = Duration.ofNanos(queue.now() - healed);
       for (ClusterSpec spec : scene.specs()) {
         if (open.contains(spec.cluster())) {
           if (!isInForce(spec)) {
@@ -198,17 +198,17 @@ final class World {
         }
       }
     }
-    agenda.runUntil(agenda.now() + STAYS_STILL.toNanos());
+    queue.runUntil(queue.now() + STAYS_STILL.toNanos());
     for (ClusterSpec spec : scene.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
         // Carried out after the cluster had been found in order; whoever sees it applies anew.
         insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
-        agenda.runUntil(agenda.now() + bound(spec).toNanos());
+        queue.runUntil(queue.now() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
       if (!problems(spec).isEmpty() && changes) {
         // What was forgotten, heard of or free to move again may have set off one more handover.
-        agenda.runUntil(agenda.now() + Bounds.convergence(spec).toNanos());
+        queue.runUntil(queue.now() + Bounds.convergence(spec).toNanos());
       }
       List<String> problems = problems(spec);
       if (!problems.isEmpty()) {
@@ -217,7 +217,7 @@ final class World {
     }
     if (history.owes()) {
       // Committed a moment ago.
-      agenda.runUntil(agenda.now() + Bounds.TELLING.toNanos());
+      queue.runUntil(queue.now() + Bounds.TELLING.toNanos());
     }
     history.end();
   }
@@ -240,13 +240,14 @@ final class World {
   private boolean isUndecided(ClusterSpec spec) {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     return row != null
-        && (row.record().biases().stream().anyMatch(wish -> wish.until() != null)
+        && (row.record().constraints().stream().anyMatch(wish -> wish.until() != null)
             || anyIsParked(row.record())
             || anyIsMistaken(row.record()));
   }
 
   private static boolean anyIsParked(ClusterRecord record) {
-    return record.groups().values().stream().anyMatch(group -> group.hold() instanceof Hold.Parked);
+    return record.groups().values().stream()
+        .anyMatch(group -> group.hold() instanceof Hold.MoveLimitReached);
   }
 
   private boolean anyIsMistaken(ClusterRecord record) {
@@ -291,6 +292,6 @@ final class World {
   }
 
   private void broken(ClusterSpec spec, String words) {
-    history.note(new Violation(Promises.ACTIVE_IN_TIME, agenda.now(), spec.cluster(), words));
+    history.note(new Violation(Invariants.ACTIVE_IN_TIME, queue.now(), spec.cluster(), words));
   }
 }

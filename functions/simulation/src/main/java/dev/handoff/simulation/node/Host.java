@@ -8,7 +8,7 @@ import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.node.SimulatedService.Health;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class Host {
   private static final Duration FLAPS_AFTER = Duration.ofSeconds(20);
 
   private final Machine machine;
-  private final Dice dice;
+  private final SeededRandom random;
   private final Map<String, SimulatedService> services = new TreeMap<>();
 
   // Faults of what probes ask for; numbers, because they may overlap.
@@ -32,9 +32,9 @@ final class Host {
   /** Tasks under way, and what killing each does. */
   private final Map<Long, Runnable> tasks = new HashMap<>();
 
-  Host(Machine machine, Dice dice) {
+  Host(Machine machine, SeededRandom random) {
     this.machine = machine;
-    this.dice = dice;
+    this.random = random;
   }
 
   SimulatedService service(String name) {
@@ -100,12 +100,12 @@ final class Host {
     }
     begin(
         task,
-        dice.between(STEP, share(action.service().startTimeout())).toNanos(),
+        random.between(STEP, share(action.service().startTimeout())).toNanos(),
         () -> {
           service.starts = false;
           if (service.startFails > 0) {
             machine.truth().spoiled(service.name);
-            runs(service, dice.chance(0.3));
+            runs(service, random.chance(0.3));
             machine.feed(new Event.StartEnded(task, new Outcome.Failed("simulated: no start")));
           } else {
             machine.feed(new Event.StartEnded(task, Outcome.OK));
@@ -124,7 +124,7 @@ final class Host {
     if (service.flaps > 0) {
       long generation = service.generation;
       machine.later(
-          dice.between(STEP, FLAPS_AFTER).toNanos(),
+          random.between(STEP, FLAPS_AFTER).toNanos(),
           () -> {
             if (service.generation == generation && service.flaps > 0) {
               crash(spec);
@@ -151,7 +151,10 @@ final class Host {
       tasks.put(task, forced);
     } else {
       begin(
-          task, dice.between(STEP, share(action.service().stopTimeout())).toNanos(), gone, forced);
+          task,
+          random.between(STEP, share(action.service().stopTimeout())).toNanos(),
+          gone,
+          forced);
     }
   }
 
@@ -166,7 +169,7 @@ final class Host {
     Duration most = SHORT.compareTo(timeout.dividedBy(2)) < 0 ? SHORT : timeout.dividedBy(2);
     begin(
         task,
-        dice.between(1_000_000, most.toNanos()),
+        random.between(1_000_000, most.toNanos()),
         () -> machine.feed(new Event.Monitored(task, outcome(service))),
         () -> {});
   }
@@ -175,7 +178,7 @@ final class Host {
     long task = action.task();
     begin(
         task,
-        dice.between(1_000_000, action.probe().timing().timeout().dividedBy(2).toNanos()),
+        random.between(1_000_000, action.probe().timing().timeout().dividedBy(2).toNanos()),
         () -> {
           Measurement measured =
               probesBlind > 0

@@ -12,8 +12,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.promise.NodeTruth;
-import dev.handoff.simulation.world.Agenda;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +40,11 @@ public final class Machine {
   private static final long TIMER_SLACK = Duration.ofMillis(2).toNanos();
 
   private final Cloud cloud;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final String cluster;
   private final String name;
   private final NodeTruth truth;
-  private final Dice dice;
+  private final SeededRandom random;
   private final MachineClock clock = new MachineClock();
   private final Uplink uplink;
   private final StoreLink link;
@@ -71,16 +71,17 @@ public final class Machine {
    *
    * @param controller hears of beats as the cloud lets it
    */
-  public Machine(Cloud cloud, String cluster, String name, Dice dice, Controller controller) {
+  public Machine(
+      Cloud cloud, String cluster, String name, SeededRandom random, Controller controller) {
     this.cloud = cloud;
-    this.agenda = cloud.agenda();
+    this.queue = cloud.queue();
     this.cluster = cluster;
     this.name = name;
     this.truth = cloud.history().truth(cluster).node(name);
-    this.dice = dice;
-    this.uplink = new Uplink(dice);
-    this.link = new StoreLink(this, cloud, controller, dice);
-    this.host = new Host(this, dice);
+    this.random = random;
+    this.uplink = new Uplink(random);
+    this.link = new StoreLink(this, cloud, controller, random);
+    this.host = new Host(this, random);
   }
 
   public String name() {
@@ -137,9 +138,9 @@ public final class Machine {
     boot = name + "-boot-" + ++boots;
     truth.booted(boot);
     disk = Map.of();
-    clock.boot(agenda.now(), dice.between(1_000_000_000L, 20_000_000_000L));
+    clock.boot(queue.now(), random.between(1_000_000_000L, 20_000_000_000L));
     say("boots as " + boot);
-    later(dice.between(100_000_000L, 5_000_000_000L), this::startBeacon);
+    later(random.between(100_000_000L, 5_000_000_000L), this::startBeacon);
   }
 
   /** Power is gone, and never comes back, whatever was about to switch it on. */
@@ -164,14 +165,14 @@ public final class Machine {
     frozenWork.clear();
     if (frozen) {
       frozen = false;
-      truth.endUnruly(agenda.now());
+      truth.endUnresponsive(queue.now());
     }
   }
 
   void startBeacon() {
     if (on && loop == null) {
       beaconLife++;
-      loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(agenda.now()));
+      loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
       Plan plan = keptPlan;
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
@@ -192,9 +193,9 @@ public final class Machine {
   void freeze(boolean clockToo) {
     if (on && !frozen) {
       frozen = true;
-      truth.beginUnruly();
+      truth.beginUnresponsive();
       if (clockToo) {
-        clock.stop(agenda.now());
+        clock.stop(queue.now());
       }
       say("stands still");
     }
@@ -203,8 +204,8 @@ public final class Machine {
   void thaw() {
     if (frozen) {
       frozen = false;
-      truth.endUnruly(agenda.now());
-      clock.goOn(agenda.now());
+      truth.endUnresponsive(queue.now());
+      clock.goOn(queue.now());
       say("goes on");
       List<Runnable> work = List.copyOf(frozenWork);
       frozenWork.clear();
@@ -223,7 +224,7 @@ public final class Machine {
   /** Does something later, unless the machine loses power; while it stands still it waits. */
   void later(long nanos, Runnable what) {
     long bornIn = life;
-    agenda.after(nanos, () -> arrive(bornIn, what));
+    queue.after(nanos, () -> arrive(bornIn, what));
   }
 
   private void arrive(long bornIn, Runnable what) {
@@ -252,8 +253,8 @@ public final class Machine {
       });
       return;
     }
-    List<Action> actions = now.handle(event, clock.uptime(agenda.now()));
-    agenda.note(actions.size());
+    List<Action> actions = now.handle(event, clock.uptime(queue.now()));
+    queue.note(actions.size());
     for (Action action : actions) {
       perform(action);
     }
@@ -266,12 +267,12 @@ public final class Machine {
     if (wake == Long.MAX_VALUE) {
       return;
     }
-    long due = Math.max(clock.worldTime(wake), agenda.now());
+    long due = Math.max(clock.worldTime(wake), queue.now());
     if (due < alarm) {
       alarm = due;
       long bornIn = beaconLife;
       long bornAt = due;
-      agenda.at(due + dice.between(0, TIMER_SLACK), () -> ring(bornIn, bornAt));
+      queue.at(due + random.between(0, TIMER_SLACK), () -> ring(bornIn, bornAt));
     }
   }
 
@@ -284,7 +285,7 @@ public final class Machine {
       return; // The thaw wakes the loop.
     }
     BeaconLoop now = loop;
-    if (now != null && clock.uptime(agenda.now()) >= now.nextWake()) {
+    if (now != null && clock.uptime(queue.now()) >= now.nextWake()) {
       feed(new Event.Tick());
     } else if (now != null) {
       setAlarm(now.nextWake());
@@ -307,10 +308,10 @@ public final class Machine {
       case Action.Reboot a -> {
         say("reboots by itself: " + a.why());
         later(
-            dice.between(0, 500_000_000L),
+            random.between(0, 500_000_000L),
             () -> {
               powerOff("goes down");
-              agenda.after(dice.between(5_000_000_000L, 60_000_000_000L), this::powerOn);
+              queue.after(random.between(5_000_000_000L, 60_000_000_000L), this::powerOn);
             });
       }
       // Promises are about services, which the kernel stops for no one; this world has no

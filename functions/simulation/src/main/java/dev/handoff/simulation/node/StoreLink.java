@@ -9,8 +9,8 @@ import dev.handoff.events.Plan;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.Mailbox;
-import dev.handoff.simulation.world.Agenda;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,10 +25,10 @@ final class StoreLink {
 
   private final Machine machine;
   private final Cloud cloud;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Uplink uplink;
   private final Machine.Controller controller;
-  private final Dice dice;
+  private final SeededRandom random;
   private final Map<String, PeerBeat> seen = new HashMap<>();
 
   /** When the store has taken a beat, and when this machine has called the function. */
@@ -36,13 +36,13 @@ final class StoreLink {
 
   private long calledAt = -BETWEEN_CALLS;
 
-  StoreLink(Machine machine, Cloud cloud, Machine.Controller controller, Dice dice) {
+  StoreLink(Machine machine, Cloud cloud, Machine.Controller controller, SeededRandom random) {
     this.machine = machine;
     this.cloud = cloud;
-    this.agenda = cloud.agenda();
+    this.queue = cloud.queue();
     this.uplink = machine.uplink();
     this.controller = controller;
-    this.dice = dice;
+    this.random = random;
   }
 
   /** The newest beacon that has found orders. */
@@ -50,18 +50,17 @@ final class StoreLink {
 
   /** For how long the store has not taken a beat. */
   long quietFor() {
-    return agenda.now() - heardAt;
+    return queue.now() - heardAt;
   }
 
   void publish(Action.Publish action) {
     Beat beat =
         action
             .draft()
-            .sentAt(
-                Cloud.BEGINNING.plusNanos(agenda.now()).plusMillis(machine.clock().wallError()));
+            .sentAt(Cloud.BEGINNING.plusNanos(queue.now()).plusMillis(machine.clock().wallError()));
     long bornIn = machine.beacon();
     long sequence = beat.sequence();
-    agenda.after(
+    queue.after(
         uplink.delay(),
         () -> {
           if (!uplink.reaches()) {
@@ -72,8 +71,8 @@ final class StoreLink {
           }
           Mailbox mailbox = cloud.mailbox(machine.key());
           mailbox.put(beat);
-          machine.truth().arrived(beat.boot(), sequence, beat.leaving(), agenda.now());
-          heardAt = agenda.now();
+          machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.now());
+          heardAt = queue.now();
           if (cloud.provider() != Provider.OCI && beat.urgent()) {
             controller.urgent(beat);
           }
@@ -106,11 +105,11 @@ final class StoreLink {
             return;
           }
           if (cloud.provider() == Provider.OCI
-              && (beat.urgent() || agenda.now() - calledAt >= BETWEEN_CALLS)) {
-            calledAt = agenda.now();
-            agenda.after(uplink.delay(), () -> call(beat));
+              && (beat.urgent() || queue.now() - calledAt >= BETWEEN_CALLS)) {
+            calledAt = queue.now();
+            queue.after(uplink.delay(), () -> call(beat));
           }
-          agenda.after(
+          queue.after(
               uplink.delay(),
               () -> {
                 if (uplink.reaches()) {
@@ -156,7 +155,7 @@ final class StoreLink {
       PeerBeat newest = cloud.mailbox(peer.key()).peerBeat(peer.key());
       PeerBeat before = seen.get(peer.key());
       // A cursor that lags behind shows what it showed before.
-      PeerBeat beat = uplink.peersLate > 0 && dice.chance(0.7) ? before : newest;
+      PeerBeat beat = uplink.peersLate > 0 && random.chance(0.7) ? before : newest;
       if (beat != null) {
         seen.put(peer.key(), beat);
         beats.add(beat);

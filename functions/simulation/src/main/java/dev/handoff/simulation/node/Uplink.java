@@ -1,6 +1,6 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 
 /**
@@ -12,15 +12,15 @@ final class Uplink {
   private static final long USUAL = Duration.ofMillis(25).toNanos();
   private static final long SLOW = Duration.ofSeconds(6).toNanos();
 
-  private final Dice dice;
+  private final SeededRandom random;
   int cut;
   int repliesLost;
   int peersLost;
   int peersLate;
   int slow;
 
-  Uplink(Dice dice) {
-    this.dice = dice;
+  Uplink(SeededRandom random) {
+    this.random = random;
   }
 
   /** Whether what is sent now reaches the store. */
@@ -39,11 +39,13 @@ final class Uplink {
 
   /** How long one way takes. */
   long delay() {
-    return slow > 0 && dice.chance(0.4) ? dice.between(USUAL, SLOW) : dice.between(QUICK, USUAL);
+    return slow > 0 && random.chance(0.4)
+        ? random.between(USUAL, SLOW)
+        : random.between(QUICK, USUAL);
   }
 
   /** Whether a lost connection is noticed, instead of there just being no answer. */
   boolean noticesLoss() {
-    return dice.chance(0.5);
+    return random.chance(0.5);
   }
 }

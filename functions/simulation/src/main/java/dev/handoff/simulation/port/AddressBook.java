@@ -6,7 +6,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.world.Agenda;
+import dev.handoff.simulation.world.EventQueue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,11 +29,11 @@ public final class AddressBook {
   private final Map<String, Entry> entries = new HashMap<>();
   private final Set<String> known = new HashSet<>();
   private final History history;
-  private final Agenda agenda;
+  private final EventQueue queue;
 
-  public AddressBook(History history, Agenda agenda) {
+  public AddressBook(History history, EventQueue queue) {
     this.history = history;
-    this.agenda = agenda;
+    this.queue = queue;
   }
 
   /** The address exists from now on; it leads nowhere yet. */
@@ -60,8 +60,8 @@ public final class AddressBook {
     Entry old = entries.get(slot);
     String before = old == null ? "" : old.where;
     if (!before.equals(networkInterface)) {
-      entries.put(slot, new Entry(networkInterface, before, agenda.now()));
-      history.truth(cluster).strayed(address.name(), agenda.now());
+      entries.put(slot, new Entry(networkInterface, before, queue.now()));
+      history.truth(cluster).strayed(address.name(), queue.now());
       history.tell(new Fact.Led(cluster, slot, networkInterface));
     }
   }
@@ -84,7 +84,7 @@ public final class AddressBook {
     Set<String> found = new TreeSet<>();
     for (String slot : slots(address)) {
       Entry entry = entries.get(slot);
-      boolean old = entry != null && stale && agenda.now() - entry.since < STALE_FOR;
+      boolean old = entry != null && stale && queue.now() - entry.since < STALE_FOR;
       found.add(entry == null ? "" : old ? entry.before : entry.where);
     }
     String first = found.iterator().next();

@@ -3,10 +3,10 @@ package dev.handoff.simulation.port;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.fault.Weather;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.world.Agenda;
+import dev.handoff.simulation.world.EventQueue;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,8 +26,8 @@ public final class Cloud {
           .thenComparingLong(entry -> entry.at().toEpochMilli());
 
   private final Provider provider;
-  private final Agenda agenda;
-  private final Weather weather;
+  private final EventQueue queue;
+  private final ActiveFaults faults;
   private final History history;
   private final RecordStore records;
   private final AddressBook addresses;
@@ -53,18 +53,18 @@ public final class Cloud {
    */
   public Cloud(
       Provider provider,
-      Agenda agenda,
-      Weather weather,
+      EventQueue queue,
+      ActiveFaults faults,
       History history,
       Power power,
       boolean swapsBlindly) {
     this.provider = provider;
-    this.agenda = agenda;
-    this.weather = weather;
+    this.queue = queue;
+    this.faults = faults;
     this.history = history;
     this.power = power;
-    this.records = new RecordStore(history, agenda, swapsBlindly);
-    this.addresses = new AddressBook(history, agenda);
+    this.records = new RecordStore(history, queue, swapsBlindly);
+    this.addresses = new AddressBook(history, queue);
   }
 
   /** Whose cloud it is. */
@@ -72,12 +72,12 @@ public final class Cloud {
     return provider;
   }
 
-  public Agenda agenda() {
-    return agenda;
+  public EventQueue queue() {
+    return queue;
   }
 
-  public Weather weather() {
-    return weather;
+  public ActiveFaults faults() {
+    return faults;
   }
 
   public History history() {
@@ -114,6 +114,6 @@ public final class Cloud {
   }
 
   Instant wallClock() {
-    return BEGINNING.plusNanos(agenda.now());
+    return BEGINNING.plusNanos(queue.now());
   }
 }

@@ -3,12 +3,12 @@ package dev.handoff.simulation.port;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.fault.Weather;
 import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.View;
-import dev.handoff.simulation.world.Dice;
 import dev.handoff.simulation.world.Fiber;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -35,25 +35,25 @@ public final class Invocation {
   private final String cluster;
   private final long number;
   private final Fiber fiber;
-  private final Dice dice;
+  private final SeededRandom random;
   private final long begun;
   private final long skewMillis;
   private @Nullable ClusterRecord record;
   private Map<String, NodeReading> readings = Map.of();
   private int calls;
 
-  public Invocation(Cloud cloud, String cluster, long number, Fiber fiber, Dice dice) {
+  public Invocation(Cloud cloud, String cluster, long number, Fiber fiber, SeededRandom random) {
     this.cloud = cloud;
     this.cluster = cluster;
     this.number = number;
     this.fiber = fiber;
-    this.dice = dice;
-    this.begun = cloud.agenda().now();
-    boolean wrong = cloud.weather().strikes(FaultKind.FUNCTION_CLOCK, dice);
+    this.random = random;
+    this.begun = cloud.queue().now();
+    boolean wrong = cloud.faults().strikes(FaultKind.FUNCTION_CLOCK, random);
     if (wrong) {
       truth().clocksWrong(begun + Duration.ofMillis(MOST_SKEW).toNanos());
     }
-    this.skewMillis = wrong ? dice.between(-MOST_SKEW, MOST_SKEW) : dice.between(-20, 20);
+    this.skewMillis = wrong ? random.between(-MOST_SKEW, MOST_SKEW) : random.between(-20, 20);
   }
 
   /** What the production code runs on. */
@@ -81,8 +81,8 @@ public final class Invocation {
     return number;
   }
 
-  Dice dice() {
-    return dice;
+  SeededRandom random() {
+    return random;
   }
 
   /** What this function takes for the time of day. */
@@ -107,19 +107,19 @@ public final class Invocation {
   }
 
   boolean strikes(FaultKind kind) {
-    return cloud.weather().strikes(kind, dice);
+    return cloud.faults().strikes(kind, random);
   }
 
   /** An await: the way to whatever is asked. */
   void enter(String call, long least, long most) {
     calls++;
     perish("before " + call);
-    sleep(dice.between(least, most) / 2);
+    sleep(random.between(least, most) / 2);
   }
 
   /** An await: the way back. */
   void leave(String call, long least, long most) {
-    sleep(dice.between(least, most) / 2);
+    sleep(random.between(least, most) / 2);
     perish("after " + call);
   }
 
@@ -132,7 +132,7 @@ public final class Invocation {
       throw new Killed(where);
     }
     if (strikes(FaultKind.FUNCTION_FROZEN)) {
-      sleep(dice.between(Duration.ofMillis(100), Duration.ofMinutes(3)).toNanos());
+      sleep(random.between(Duration.ofMillis(100), Duration.ofMinutes(3)).toNanos());
     }
   }
 
@@ -142,10 +142,10 @@ public final class Invocation {
 
   /** Lets something happen later, whatever becomes of this function. */
   void later(Duration least, Duration most, Runnable what) {
-    cloud.agenda().after(dice.between(least, most), what);
+    cloud.queue().after(random.between(least, most), what);
   }
 
-  Weather weather() {
-    return cloud.weather();
+  ActiveFaults weather() {
+    return cloud.faults();
   }
 }

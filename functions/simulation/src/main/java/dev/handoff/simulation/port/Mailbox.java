@@ -72,7 +72,7 @@ public final class Mailbox {
     }
     return parsed.cluster().equals(spec.cluster()) && parsed.node().equals(node)
         ? new NodeReading.Heard(parsed, orders)
-        : new NodeReading.Nonsense(
+        : new NodeReading.Malformed(
             Json.write(parsed), "its beat speaks for " + parsed.node(), orders);
   }
 
@@ -95,7 +95,7 @@ public final class Mailbox {
     try {
       return new NodeReading.Heard(Json.read(text, Beat.class), orders);
     } catch (MalformedEvent e) {
-      return new NodeReading.Nonsense(text, String.valueOf(e.getMessage()), orders);
+      return new NodeReading.Malformed(text, String.valueOf(e.getMessage()), orders);
     }
   }
 

@@ -5,7 +5,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.world.Agenda;
+import dev.handoff.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public final class RecordStore {
   private final Map<String, Row> rows = new TreeMap<>();
   private final Map<String, List<Row>> backups = new TreeMap<>();
   private final History history;
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final boolean swapsBlindly;
   private long routines;
 
@@ -36,9 +36,9 @@ public final class RecordStore {
    *
    * @param swapsBlindly a canary: versions are not compared
    */
-  public RecordStore(History history, Agenda agenda, boolean swapsBlindly) {
+  public RecordStore(History history, EventQueue queue, boolean swapsBlindly) {
     this.history = history;
-    this.agenda = agenda;
+    this.queue = queue;
     this.swapsBlindly = swapsBlindly;
   }
 
@@ -85,7 +85,7 @@ public final class RecordStore {
   public void restore(String cluster, double back) {
     List<Row> kept = backups.getOrDefault(cluster, List.of());
     Row before = rows.get(cluster);
-    if (kept.isEmpty() || before == null || before.record.closing() != null) {
+    if (kept.isEmpty() || before == null || before.record.deletion() != null) {
       return; // Nobody restores what is being destroyed: its nodes may be forgotten already.
     }
     Row old = kept.get((int) (back * (kept.size() - 1)));
@@ -98,12 +98,12 @@ public final class RecordStore {
    * written out each time: its text would differ in a few digits.
    */
   private ClusterRecord taken(ClusterRecord next, @Nullable ClusterRecord before) {
-    boolean routine = before != null && next.sameButForSightings(before);
+    boolean routine = before != null && next.equalsIgnoringBeats(before);
     if (routine && ++routines % WRITTEN_OUT != 0) {
       return next;
     }
     String text = Json.write(next);
-    agenda.note(text.hashCode());
+    queue.note(text.hashCode());
     ClusterRecord parsed = parsed(text);
     if (!parsed.equals(next)) {
       throw new IllegalStateException("a record changes in its text: " + text);

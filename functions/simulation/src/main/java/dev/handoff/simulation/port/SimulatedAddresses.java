@@ -73,9 +73,9 @@ final class SimulatedAddresses implements Addresses {
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    boolean together = function.dice().chance(0.5);
+    boolean together = function.random().chance(0.5);
     List<Address> turns = new ArrayList<>(addresses);
-    if (function.dice().chance(0.5)) {
+    if (function.random().chance(0.5)) {
       turns.sort(Comparator.comparing(Address::name).reversed());
     }
     Map<Address, Optional<View>> asked = new HashMap<>();
@@ -112,7 +112,7 @@ final class SimulatedAddresses implements Addresses {
         .equals(new Place.AtNode(target.name()))) {
       return new Moved.Accepted(address);
     }
-    long start = function.cloud().agenda().now();
+    long start = function.cloud().queue().now();
     long backoff = BACKOFF;
     boolean doubtful = false;
     View permitted = first;
@@ -130,8 +130,8 @@ final class SimulatedAddresses implements Addresses {
         case SILENT -> doubtful = true;
         case TURNED_AWAY -> {}
       }
-      long pause = function.dice().between(backoff / 2, backoff);
-      if (function.cloud().agenda().now() - start + pause >= PATIENCE) {
+      long pause = function.random().between(backoff / 2, backoff);
+      if (function.cloud().queue().now() - start + pause >= PATIENCE) {
         return new Moved.Unknown(address, "simulated: given up, doubtful " + doubtful);
       }
       function.sleep(pause);
@@ -195,7 +195,7 @@ final class SimulatedAddresses implements Addresses {
     if (isOracles() && address instanceof Address.PublicIp) {
       return throughNowhere(spec, address, networkInterface);
     }
-    if (function.dice().chance(0.5)) {
+    if (function.random().chance(0.5)) {
       lead.run();
     } else {
       // Taken at once, in force a little later.
@@ -229,7 +229,7 @@ final class SimulatedAddresses implements Addresses {
       return Attempt.TURNED_AWAY;
     }
     Runnable put = change(spec, address, networkInterface);
-    if (function.dice().chance(0.5)) {
+    if (function.random().chance(0.5)) {
       put.run();
     } else {
       function.later(Duration.ofMillis(100), Duration.ofSeconds(5), put);

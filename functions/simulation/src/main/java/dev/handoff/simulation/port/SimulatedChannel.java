@@ -81,7 +81,7 @@ final class SimulatedChannel implements NodeChannel {
   }
 
   private Sent lost(Runnable what) {
-    switch (function.dice().below(3)) {
+    switch (function.random().below(3)) {
       case 0 -> what.run();
       case 1 -> function.later(Duration.ofMillis(5), Duration.ofSeconds(8), what);
       default -> {}

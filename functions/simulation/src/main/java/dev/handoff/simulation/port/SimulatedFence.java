@@ -24,7 +24,7 @@ final class SimulatedFence implements Fence {
       return new Fenced.Refused("node " + node.name() + " has no instance");
     }
     if (function.strikes(FaultKind.FENCE_FAILS)) {
-      return function.dice().chance(0.5)
+      return function.random().chance(0.5)
           ? new Fenced.Refused("simulated: not permitted")
           : new Fenced.NotYet("simulated: no reply");
     }

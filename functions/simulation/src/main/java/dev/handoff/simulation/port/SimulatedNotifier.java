@@ -22,7 +22,7 @@ final class SimulatedNotifier implements Notifier {
   public Delivery send(String topic, Alert alert) {
     function.enter("notify", QUICK, USUAL);
     if (function.strikes(FaultKind.NOTIFIER_FAILS)) {
-      switch (function.dice().below(3)) {
+      switch (function.random().below(3)) {
         case 0 -> {
           return new Delivery.Refused("simulated: the topic is gone");
         }

@@ -20,7 +20,7 @@ final class SimulatedTime implements Time {
 
   @Override
   public long nanos() {
-    return function.cloud().agenda().now();
+    return function.cloud().queue().now();
   }
 
   @Override

@@ -73,6 +73,6 @@ public final class Bounds {
 
   /** How much longer a group that is parked for its many moves has to wait. */
   static Duration parking(ClusterSpec spec, Assignment group) {
-    return group.hold() instanceof Hold.Parked ? spec.limits().window() : Duration.ZERO;
+    return group.hold() instanceof Hold.MoveLimitReached ? spec.limits().window() : Duration.ZERO;
   }
 }

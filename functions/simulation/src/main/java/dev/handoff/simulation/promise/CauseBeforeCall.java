@@ -4,12 +4,12 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.util.HashSet;
 import java.util.Set;
 
 /** Promise 3: whatever is called for was announced in a committed entry before. */
-final class CauseBeforeCall implements Promise {
+final class CauseBeforeCall implements Invariant {
 
   private record Announced(String group, long epoch, String to) {}
 
@@ -29,9 +29,9 @@ final class CauseBeforeCall implements Promise {
               .entries()
               .forEach(entry -> {
                 switch (entry.happening()) {
-                  case Happening.HandoverBegun begun when begun.to() != null ->
+                  case ClusterEvent.HandoverBegun begun when begun.to() != null ->
                       announced.add(new Announced(begun.group(), begun.epoch(), begun.to()));
-                  case Happening.DriftFound drift -> drifted.add(drift.group());
+                  case ClusterEvent.DriftFound drift -> drifted.add(drift.group());
                   default -> {}
                 }
               });

@@ -109,7 +109,7 @@ public final class Convergence {
     return group.services().stream()
         .anyMatch(service ->
             record.nodes().values().stream()
-                .anyMatch(node -> node.failures(service.name()).demand() == Monitor.OnFail.STOP));
+                .anyMatch(node -> node.failures(service.name()).onFail() == Monitor.OnFail.STOP));
   }
 
   /**
@@ -126,7 +126,7 @@ public final class Convergence {
 
   /** A service that a spec has added runs on another node, which is lost, or has it blocked. */
   private boolean isLeftAloneForAnother(Assignment assignment) {
-    return assignment.unasked().stream()
+    return assignment.awaitingProbes().stream()
         .anyMatch(service ->
             record.spec().nodes().stream()
                 .map(NodeSpec::name)

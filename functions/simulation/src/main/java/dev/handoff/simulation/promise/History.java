@@ -1,6 +1,6 @@
 package dev.handoff.simulation.promise;
 
-import dev.handoff.simulation.world.Agenda;
+import dev.handoff.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,11 +15,11 @@ public final class History {
   /** A line of the timeline. */
   public record Line(long at, String cluster, String words) {}
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final boolean recording;
-  private final Supplier<List<Promise>> promises;
+  private final Supplier<List<Invariant>> promises;
   private final Map<String, Truth> truths = new HashMap<>();
-  private final Map<String, List<Promise>> checkers = new HashMap<>();
+  private final Map<String, List<Invariant>> checkers = new HashMap<>();
   private final Map<String, Violation> violations = new HashMap<>();
   private final List<Line> lines = new ArrayList<>();
   private final Tally tally = new Tally();
@@ -30,8 +30,8 @@ public final class History {
    * @param recording whether a timeline is kept
    * @param promises makes the checkers of one cluster
    */
-  public History(Agenda agenda, boolean recording, Supplier<List<Promise>> promises) {
-    this.agenda = agenda;
+  public History(EventQueue queue, boolean recording, Supplier<List<Invariant>> promises) {
+    this.queue = queue;
     this.recording = recording;
     this.promises = promises;
   }
@@ -49,9 +49,9 @@ public final class History {
   public void tell(Fact fact) {
     String line = fact.line();
     if (line != null) {
-      agenda.note(line.hashCode());
+      queue.note(line.hashCode());
       if (recording) {
-        lines.add(new Line(agenda.now(), fact.cluster(), line));
+        lines.add(new Line(queue.now(), fact.cluster(), line));
       }
     }
     tally.see(fact);
@@ -61,7 +61,7 @@ public final class History {
       show(fact, fact.cluster());
     }
     if (fact instanceof Fact.Committed committed) {
-      truth(fact.cluster()).committed(committed.after(), agenda.now());
+      truth(fact.cluster()).committed(committed.after(), queue.now());
       if (committed.isRestore()) {
         truth(fact.cluster()).restored();
       }
@@ -69,33 +69,33 @@ public final class History {
   }
 
   private void show(Fact fact, String cluster) {
-    for (Promise promise : checkers.getOrDefault(cluster, List.of())) {
-      promise.see(fact, truth(cluster), verdicts(promise.name(), cluster));
+    for (Invariant invariant : checkers.getOrDefault(cluster, List.of())) {
+      invariant.see(fact, truth(cluster), verdicts(invariant.name(), cluster));
     }
   }
 
   /** Whether something is due that may be on its way. */
   public boolean owes() {
-    return checkers.values().stream().flatMap(List::stream).anyMatch(Promise::owes);
+    return checkers.values().stream().flatMap(List::stream).anyMatch(Invariant::owes);
   }
 
   /** The world ends. */
   public void end() {
     checkers.forEach((cluster, promises) ->
         promises.forEach(
-            promise -> promise.end(truth(cluster), verdicts(promise.name(), cluster))));
+            invariant -> invariant.end(truth(cluster), verdicts(invariant.name(), cluster))));
   }
 
-  private Promise.Verdicts verdicts(String promise, String cluster) {
-    return new Promise.Verdicts() {
+  private Invariant.Verdicts verdicts(String promise, String cluster) {
+    return new Invariant.Verdicts() {
       @Override
       public long now() {
-        return agenda.now();
+        return queue.now();
       }
 
       @Override
       public void broken(String words) {
-        note(new Violation(promise, agenda.now(), cluster, words));
+        note(new Violation(promise, queue.now(), cluster, words));
       }
     };
   }

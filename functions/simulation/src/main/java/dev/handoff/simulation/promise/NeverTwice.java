@@ -18,7 +18,7 @@ import java.util.List;
  * powered off first. What a spec dropped while it was left alone runs on, and no machine tells of
  * it until a plan names it again.
  */
-final class NeverTwice implements Promise {
+final class NeverTwice implements Invariant {
 
   @Override
   public String name() {
@@ -92,7 +92,7 @@ final class NeverTwice implements Promise {
     }
     Duration learning =
         spec.beat().timeout().multipliedBy(2).plus(stopTime(spec)).plus(Duration.ofMinutes(1));
-    return truth.node(node).wasUnrulySince(now - learning.toNanos());
+    return truth.node(node).wasUnresponsiveSince(now - learning.toNanos());
   }
 
   private static Duration stopTime(ClusterSpec spec) {

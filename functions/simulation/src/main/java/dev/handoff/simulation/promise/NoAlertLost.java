@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Promise 6: whatever was committed reaches the journal and, if it is worth an alert, people; the
  * same id always means the same news.
  */
-final class NoAlertLost implements Promise {
+final class NoAlertLost implements Invariant {
 
   /** Beyond so many the outbox gives up on a topic that refuses. */
   private static final int CROWDED = 100;
@@ -61,7 +61,7 @@ final class NoAlertLost implements Promise {
     if (after.outbox().size() > CROWDED) {
       owed.clear();
     }
-    if (after.closing() != null && after.closing().done()) {
+    if (after.deletion() != null && after.deletion().done()) {
       // What a topic refuses of a cluster that is being forgotten is given up, even if somebody
       // takes the end back afterwards.
       owed.keySet().retainAll(ids(after));
@@ -100,8 +100,8 @@ final class NoAlertLost implements Promise {
 
   private static boolean isBeginningOf(String incident, JournalEntry entry) {
     boolean begins =
-        entry.happening() instanceof Happening.HandoverBegun
-            || entry.happening() instanceof Happening.DriftFound;
+        entry.happening() instanceof ClusterEvent.HandoverBegun
+            || entry.happening() instanceof ClusterEvent.DriftFound;
     Incident of = entry.incident();
     return begins && of != null && of.id().equals(incident);
   }

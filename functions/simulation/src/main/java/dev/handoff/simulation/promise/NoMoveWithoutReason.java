@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Zero failovers without a cause: what an entry claims must have been so. */
-final class NoMoveWithoutReason implements Promise {
+final class NoMoveWithoutReason implements Invariant {
 
   /** A silence may have ended while the function that saw it was frozen. */
   private static final long RECENT = Duration.ofMinutes(4).toNanos();
@@ -38,7 +38,7 @@ final class NoMoveWithoutReason implements Promise {
   }
 
   private void check(JournalEntry entry, Fact.Committed committed, Truth truth, Verdicts verdicts) {
-    if (entry.happening() instanceof Happening.HandoverBegun begun) {
+    if (entry.happening() instanceof ClusterEvent.HandoverBegun begun) {
       ClusterRecord before = committed.before();
       ClusterRecord record = before == null ? committed.after() : before;
       Optional<String> wrong =
@@ -47,14 +47,14 @@ final class NoMoveWithoutReason implements Promise {
               : wrong(begun, committed, record, truth, verdicts.now());
       wrong.ifPresent(why -> verdicts.broken(entry.happening() + ", but " + why));
     }
-    if (entry.happening() instanceof Happening.NodeSilent silent
+    if (entry.happening() instanceof ClusterEvent.NodeSilent silent
         && !wasSilent(silent.node(), committed.after(), truth, verdicts.now())) {
       verdicts.broken(silent.node() + " was called silent, but its beats came");
     }
   }
 
   private Optional<String> wrong(
-      Happening.HandoverBegun begun,
+      ClusterEvent.HandoverBegun begun,
       Fact.Committed committed,
       ClusterRecord record,
       Truth truth,
@@ -99,7 +99,7 @@ final class NoMoveWithoutReason implements Promise {
     Assignment group = record.group(name);
     Duration startTime = record.spec().group(name).map(GroupSpec::startTime).orElse(Duration.ZERO);
     boolean runsOut =
-        record.biases().stream().anyMatch(bias -> bias.until() != null)
+        record.constraints().stream().anyMatch(constraint -> constraint.until() != null)
             || !group.moves().isEmpty()
             || group.hold() != null
             || record.spec().groups().stream()

@@ -1,18 +1,18 @@
 package dev.handoff.simulation.promise;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Promise 10: an evaluation does not decide the same thing again and again. */
-final class NoRunningInCircles implements Promise {
+final class NoRunningInCircles implements Invariant {
 
   /** The world may undo what was done while an evaluation still looks on, but not this often. */
   private static final int OFTEN = 4;
 
   private long function;
-  private final Map<Happening, Integer> told = new HashMap<>();
+  private final Map<ClusterEvent, Integer> told = new HashMap<>();
 
   @Override
   public String name() {

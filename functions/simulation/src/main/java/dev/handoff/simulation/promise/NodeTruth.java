@@ -31,8 +31,8 @@ public final class NodeTruth {
   private long lastArrival = -1;
   private long left = Long.MIN_VALUE;
   private boolean forgotten;
-  private int unruly;
-  private long lastUnruly = Long.MIN_VALUE / 2;
+  private int unresponsive;
+  private long lastUnresponsive = Long.MIN_VALUE / 2;
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
   NodeTruth(long worthNoting) {
@@ -172,22 +172,22 @@ public final class NodeTruth {
   }
 
   /** From now on it may be unable to stop its services in time, through no fault of ours. */
-  public void beginUnruly() {
-    unruly++;
+  public void beginUnresponsive() {
+    unresponsive++;
   }
 
-  public void endUnruly(long at) {
-    unruly--;
-    lastUnruly = at;
+  public void endUnresponsive(long at) {
+    unresponsive--;
+    lastUnresponsive = at;
   }
 
   /** Something made it break its word about stopping just now. */
-  public void wasUnruly(long at) {
-    lastUnruly = Math.max(lastUnruly, at);
+  public void wasUnresponsive(long at) {
+    lastUnresponsive = Math.max(lastUnresponsive, at);
   }
 
   /** Whether it could not be relied upon to stop, at any moment since then. */
-  boolean wasUnrulySince(long since) {
-    return unruly > 0 || lastUnruly >= since;
+  boolean wasUnresponsiveSince(long since) {
+    return unresponsive > 0 || lastUnresponsive >= since;
   }
 }

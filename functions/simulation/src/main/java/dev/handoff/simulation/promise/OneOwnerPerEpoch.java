@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Promise 1 over the records in the order in which the store took them. A record that a person puts
  * back from a backup begins a new count, and so does a group or cluster that was taken away.
  */
-final class OneOwnerPerEpoch implements Promise {
+final class OneOwnerPerEpoch implements Invariant {
 
   private record Owned(long epoch, @Nullable String owner, @Nullable String boot) {}
 

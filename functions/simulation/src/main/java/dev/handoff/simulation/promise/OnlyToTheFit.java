@@ -1,8 +1,8 @@
 package dev.handoff.simulation.promise;
 
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * Promise 2: at every call to the cloud the target is judged by the record that was committed for
  * it, and by what was truly known of its beats then.
  */
-final class OnlyToTheFit implements Promise {
+final class OnlyToTheFit implements Invariant {
 
   @Override
   public String name() {
@@ -45,7 +45,7 @@ final class OnlyToTheFit implements Promise {
     return node.equals(record.group(group).owner())
         && record.spec().group(group).stream()
             .flatMap(spec -> spec.services().stream())
-            .anyMatch(s -> record.node(node).failures(s.name()).demand() == Monitor.OnFail.BLOCK);
+            .anyMatch(s -> record.node(node).failures(s.name()).onFail() == Monitor.OnFail.BLOCK);
   }
 
   /**
@@ -62,10 +62,12 @@ final class OnlyToTheFit implements Promise {
     if (known.standby()) {
       return Optional.of("it is on standby");
     }
-    for (Bias bias : record.biases()) {
-      boolean bans = bias.kind() == Bias.Kind.BAN || bias.kind() == Bias.Kind.START_FAILED;
-      if (bans && bias.group().equals(group) && bias.node().equals(node)) {
-        return Optional.of("it is banned: " + bias);
+    for (OperatorConstraint constraint : record.constraints()) {
+      boolean bans =
+          constraint.kind() == OperatorConstraint.Kind.BAN
+              || constraint.kind() == OperatorConstraint.Kind.START_FAILED;
+      if (bans && constraint.group().equals(group) && constraint.node().equals(node)) {
+        return Optional.of("it is banned: " + constraint);
       }
     }
     for (Constraint constraint : record.spec().constraints()) {

@@ -5,7 +5,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import java.util.Map;
 
 /** Promise 5: no call while nothing can be known, and none while the committed record holds. */
-final class StillWhenBlind implements Promise {
+final class StillWhenBlind implements Invariant {
 
   @Override
   public String name() {

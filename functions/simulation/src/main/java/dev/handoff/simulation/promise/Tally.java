@@ -1,6 +1,6 @@
 package dev.handoff.simulation.promise;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.simulation.fault.FaultKind;
 import java.util.EnumMap;
 import java.util.Map;
@@ -25,7 +25,7 @@ public final class Tally {
         commits++;
         failovers +=
             committed.entries().stream()
-                .filter(e -> e.happening() instanceof Happening.OwnerChanged)
+                .filter(e -> e.happening() instanceof ClusterEvent.OwnerChanged)
                 .count();
       }
       case Fact.Asked _ -> calls++;

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.promise;
 
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Sighting;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ public final class Truth {
   private long graceBegan;
 
   /** A sighting, and when it was first committed. */
-  private record Seen(Sighting sighting, long at) {}
+  private record Seen(LastBeat sighting, long at) {}
 
   public Truth(ClusterSpec spec) {
     this.spec = spec;
@@ -48,8 +48,8 @@ public final class Truth {
   }
 
   void committed(@Nullable ClusterRecord next, long at) {
-    Instant grace = record == null ? null : record.freshSince();
-    if (next != null && !Objects.equals(next.freshSince(), grace)) {
+    Instant grace = record == null ? null : record.graceSince();
+    if (next != null && !Objects.equals(next.graceSince(), grace)) {
       graceBegan = at;
     }
     record = next;
@@ -60,11 +60,11 @@ public final class Truth {
     }
     next.nodes()
         .forEach((name, node) -> {
-          Sighting sighting = node.sighting();
-          if (sighting == null) {
+          LastBeat lastBeat = node.lastBeat();
+          if (lastBeat == null) {
             seen.remove(name);
-          } else if (!isNewest(name, seen.get(name)) || !isNewest(name, new Seen(sighting, at))) {
-            seen.put(name, new Seen(sighting, at));
+          } else if (!isNewest(name, seen.get(name)) || !isNewest(name, new Seen(lastBeat, at))) {
+            seen.put(name, new Seen(lastBeat, at));
           }
         });
   }

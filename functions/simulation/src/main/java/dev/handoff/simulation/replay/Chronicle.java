@@ -2,13 +2,13 @@ package dev.handoff.simulation.replay;
 
 import dev.handoff.events.JournalEntry;
 import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.Promise;
+import dev.handoff.simulation.promise.Invariant;
 import dev.handoff.simulation.promise.Truth;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps the journal of a world as it is written. */
-final class Chronicle implements Promise {
+final class Chronicle implements Invariant {
 
   private final List<JournalEntry> entries = new ArrayList<>();
 

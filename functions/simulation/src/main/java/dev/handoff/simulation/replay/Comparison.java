@@ -1,6 +1,6 @@
 package dev.handoff.simulation.replay;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
@@ -125,11 +125,11 @@ public record Comparison(
     gaps.addAll(changed.gaps());
     return new Comparison(
         rows(past, control, changed),
-        Ledger.balance(past, past.entries(), owners, then, Pace.UNKNOWN),
+        DowntimeCalculator.balance(past, past.entries(), owners, then, Pace.UNKNOWN),
         control == null
             ? null
-            : Ledger.balance(past, control.entries(), control.owners(), then, pace),
-        Ledger.balance(past, changed.entries(), changed.owners(), changedSpec, pace),
+            : DowntimeCalculator.balance(past, control.entries(), control.owners(), then, pace),
+        DowntimeCalculator.balance(past, changed.entries(), changed.owners(), changedSpec, pace),
         List.copyOf(gaps));
   }
 
@@ -188,17 +188,18 @@ public record Comparison(
     return Side.NOTHING;
   }
 
-  private static String gist(Happening happening) {
+  private static String gist(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.OwnerChanged h -> "moved " + h.group() + " to " + h.to();
-      case Happening.HandoverBegun h -> "moving " + h.group() + " to " + h.to();
-      case Happening.GroupStopped h -> "stopped " + h.group();
-      case Happening.GroupIncomplete h -> "in part " + h.group() + " on " + h.node() + h.running();
-      case Happening.Held h -> "held " + h.group() + h.hold().getClass();
-      case Happening.HoldEnded h -> "hold ended " + h.group() + h.hold().getClass();
-      case Happening.ResourceRecovered h -> "restarted " + h.resource() + " on " + h.node();
-      case Happening.ResourceFailed h -> "failed " + h.resource() + " on " + h.node();
-      case Happening.StartFailed h -> "not started " + h.group() + " on " + h.node();
+      case ClusterEvent.OwnerChanged h -> "moved " + h.group() + " to " + h.to();
+      case ClusterEvent.HandoverBegun h -> "moving " + h.group() + " to " + h.to();
+      case ClusterEvent.GroupStopped h -> "stopped " + h.group();
+      case ClusterEvent.GroupPartiallyActive h ->
+          "in part " + h.group() + " on " + h.node() + h.running();
+      case ClusterEvent.Held h -> "held " + h.group() + h.hold().getClass();
+      case ClusterEvent.HoldEnded h -> "hold ended " + h.group() + h.hold().getClass();
+      case ClusterEvent.ResourceRecovered h -> "restarted " + h.resource() + " on " + h.node();
+      case ClusterEvent.ResourceFailed h -> "failed " + h.resource() + " on " + h.node();
+      case ClusterEvent.StartFailed h -> "not started " + h.group() + " on " + h.node();
       default -> happening.toString();
     };
   }

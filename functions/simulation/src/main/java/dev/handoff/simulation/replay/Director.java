@@ -100,7 +100,7 @@ final class Director {
 
   /** Whether the journal had told the end of every handover and of every failure by then. */
   private boolean wasInOrder(Instant at) {
-    return Order.isAtTheEndOf(
+    return Quiescence.isAtTheEndOf(
         past.entries().stream().filter(entry -> entry.at().isBefore(at)).toList());
   }
 }

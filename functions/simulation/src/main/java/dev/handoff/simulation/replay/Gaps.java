@@ -1,6 +1,6 @@
 package dev.handoff.simulation.replay;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
@@ -74,7 +74,7 @@ final class Gaps {
             + " been heard (--silence cut plays it that way)");
   }
 
-  void failedBefore(Happening.ResourceFailed failed) {
+  void failedBefore(ClusterEvent.ResourceFailed failed) {
     words.add(
         "%s had failed on %s before the journal begins (its first entry counts %d): those"
                 .formatted(failed.resource(), failed.node(), failed.failCount())

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
@@ -49,8 +49,8 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     Set<String> finished = new HashSet<>();
     for (JournalEntry entry : entries) {
       switch (entry.happening()) {
-        case Happening.OwnerChanged h -> finished.add(h.group() + h.epoch());
-        case Happening.GroupIncomplete h -> finished.add(h.group() + h.epoch());
+        case ClusterEvent.OwnerChanged h -> finished.add(h.group() + h.epoch());
+        case ClusterEvent.GroupPartiallyActive h -> finished.add(h.group() + h.epoch());
         default -> {}
       }
     }
@@ -59,27 +59,27 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
       JournalEntry entry = entries.get(i);
       boolean told =
           switch (entry.happening()) {
-            case Happening.OwnerChanged _,
-                Happening.GroupStopped _,
-                Happening.GroupIncomplete _,
-                Happening.Held _,
-                Happening.HoldEnded _,
-                Happening.ResourceRecovered _,
-                Happening.StartFailed _ ->
+            case ClusterEvent.OwnerChanged _,
+                ClusterEvent.GroupStopped _,
+                ClusterEvent.GroupPartiallyActive _,
+                ClusterEvent.Held _,
+                ClusterEvent.HoldEnded _,
+                ClusterEvent.ResourceRecovered _,
+                ClusterEvent.StartFailed _ ->
                 true;
-            case Happening.HandoverBegun h ->
+            case ClusterEvent.HandoverBegun h ->
                 h.to() != null && !finished.contains(h.group() + h.epoch());
-            case Happening.ResourceFailed h ->
+            case ClusterEvent.ResourceFailed h ->
                 !isAnswered(h, entries.subList(i + 1, entries.size()));
-            case Happening.SpecApplied _,
-                Happening.OperatorActed _,
-                Happening.ClusterDestroyed _,
-                Happening.NodeReturned _,
-                Happening.NodeSilent _,
-                Happening.NodeLeft _,
-                Happening.WishExpires _,
-                Happening.AddressStuck _,
-                Happening.DriftFound _ ->
+            case ClusterEvent.SpecApplied _,
+                ClusterEvent.OperatorActed _,
+                ClusterEvent.ClusterDestroyed _,
+                ClusterEvent.NodeReturned _,
+                ClusterEvent.NodeSilent _,
+                ClusterEvent.NodeLeft _,
+                ClusterEvent.ConstraintExpiring _,
+                ClusterEvent.AddressMoveRefused _,
+                ClusterEvent.DriftFound _ ->
                 false;
           };
       if (told) {
@@ -90,19 +90,19 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
   }
 
   /** Whether what came of a failure is told by itself. */
-  private static boolean isAnswered(Happening.ResourceFailed failed, List<JournalEntry> after) {
+  private static boolean isAnswered(ClusterEvent.ResourceFailed failed, List<JournalEntry> after) {
     for (JournalEntry entry : after) {
       switch (entry.happening()) {
-        case Happening.ResourceFailed h when isOf(failed, h.resource(), h.node()) -> {
+        case ClusterEvent.ResourceFailed h when isOf(failed, h.resource(), h.node()) -> {
           return false;
         }
-        case Happening.ResourceRecovered h when isOf(failed, h.resource(), h.node()) -> {
+        case ClusterEvent.ResourceRecovered h when isOf(failed, h.resource(), h.node()) -> {
           return true;
         }
-        case Happening.HandoverBegun h when isBecauseOf(h.cause(), failed) -> {
+        case ClusterEvent.HandoverBegun h when isBecauseOf(h.cause(), failed) -> {
           return true;
         }
-        case Happening.GroupStopped h when isBecauseOf(h.cause(), failed) -> {
+        case ClusterEvent.GroupStopped h when isBecauseOf(h.cause(), failed) -> {
           return true;
         }
         default -> {}
@@ -111,11 +111,11 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     return false;
   }
 
-  private static boolean isOf(Happening.ResourceFailed failed, String resource, String node) {
+  private static boolean isOf(ClusterEvent.ResourceFailed failed, String resource, String node) {
     return failed.resource().equals(resource) && failed.node().equals(node);
   }
 
-  private static boolean isBecauseOf(Cause cause, Happening.ResourceFailed failed) {
+  private static boolean isBecauseOf(Cause cause, ClusterEvent.ResourceFailed failed) {
     return switch (cause) {
       case Cause.ServiceFailed c -> isOf(failed, c.resource(), c.node());
       case Cause.FailureDemands c -> isOf(failed, c.resource(), c.node());
@@ -143,21 +143,21 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     return prompt ? newest : null;
   }
 
-  private static @Nullable Cause cause(Happening happening) {
+  private static @Nullable Cause cause(ClusterEvent happening) {
     return switch (happening) {
-      case Happening.OwnerChanged h -> h.cause();
-      case Happening.HandoverBegun h -> h.cause();
-      case Happening.GroupStopped h -> h.cause();
-      case Happening.GroupIncomplete h -> h.cause();
+      case ClusterEvent.OwnerChanged h -> h.cause();
+      case ClusterEvent.HandoverBegun h -> h.cause();
+      case ClusterEvent.GroupStopped h -> h.cause();
+      case ClusterEvent.GroupPartiallyActive h -> h.cause();
       default -> null;
     };
   }
 
-  private static boolean isAbout(Happening happening, Occurrence occurrence) {
+  private static boolean isAbout(ClusterEvent happening, Occurrence occurrence) {
     return switch (happening) {
-      case Happening.ResourceFailed h -> isFailure(occurrence, h.resource(), h.node());
-      case Happening.ResourceRecovered h -> isFailure(occurrence, h.resource(), h.node());
-      case Happening.StartFailed h ->
+      case ClusterEvent.ResourceFailed h -> isFailure(occurrence, h.resource(), h.node());
+      case ClusterEvent.ResourceRecovered h -> isFailure(occurrence, h.resource(), h.node());
+      case ClusterEvent.StartFailed h ->
           occurrence instanceof Occurrence.StartFails o && o.node().equals(h.node());
       default -> false;
     };

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.SortedCopy;
 import java.time.Duration;
@@ -32,10 +32,10 @@ record Pace(Map<String, Duration> handovers, Map<String, Duration> restarts) {
     Map<String, List<Duration>> handovers = new TreeMap<>();
     Map<String, List<Duration>> restarts = new TreeMap<>();
     for (JournalEntry entry : entries) {
-      if (entry.happening() instanceof Happening.OwnerChanged h
+      if (entry.happening() instanceof ClusterEvent.OwnerChanged h
           && !(h.cause() instanceof Cause.FirstStart)) {
         handovers.computeIfAbsent(h.group(), group -> new ArrayList<>()).add(h.serve());
-      } else if (entry.happening() instanceof Happening.ResourceRecovered h) {
+      } else if (entry.happening() instanceof ClusterEvent.ResourceRecovered h) {
         restarts.computeIfAbsent(h.resource(), resource -> new ArrayList<>()).add(h.lasted());
       }
     }

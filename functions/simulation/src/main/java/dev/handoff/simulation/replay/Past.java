@@ -1,6 +1,6 @@
 package dev.handoff.simulation.replay;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.SortedCopy;
 import dev.handoff.events.spec.GroupSpec;
@@ -81,8 +81,8 @@ public record Past(
 
   private static boolean isHandover(JournalEntry entry, String group) {
     return switch (entry.happening()) {
-      case Happening.HandoverBegun h -> h.group().equals(group);
-      case Happening.OwnerChanged h -> h.group().equals(group);
+      case ClusterEvent.HandoverBegun h -> h.group().equals(group);
+      case ClusterEvent.OwnerChanged h -> h.group().equals(group);
       default -> false;
     };
   }

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.replay;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -56,7 +56,7 @@ final class PastReader {
       throw new IllegalArgumentException("a journal that tells of no cluster");
     }
     boolean created =
-        entries.getFirst().happening() instanceof Happening.SpecApplied applied
+        entries.getFirst().happening() instanceof ClusterEvent.SpecApplied applied
             && applied.changes().contains("cluster created");
     gaps.numbers(entries);
     for (int i = 0; i < entries.size(); i++) {
@@ -73,7 +73,7 @@ final class PastReader {
     List<JournalEntry> life = new ArrayList<>();
     List<JournalEntry> earlier = new ArrayList<>();
     for (JournalEntry entry : sorted) {
-      if (entry.happening() instanceof Happening.ClusterDestroyed) {
+      if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
         earlier = life.isEmpty() ? earlier : life;
         life = new ArrayList<>();
       } else {
@@ -89,29 +89,29 @@ final class PastReader {
   private void take(int index, JournalEntry entry, boolean created) {
     Instant at = entry.at();
     switch (entry.happening()) {
-      case Happening.SpecApplied h -> {
+      case ClusterEvent.SpecApplied h -> {
         if (index > 0 || !created) {
           gaps.specChanged(at, h.changes());
         }
       }
-      case Happening.OperatorActed h -> commanded(at, h.command());
-      case Happening.NodeReturned h -> comes(at, h.node(), created);
-      case Happening.NodeSilent h -> silent(index, at, h);
-      case Happening.NodeLeft h -> goes(new Occurrence.NodeGoes(at, h.node(), Absence.LEFT));
-      case Happening.ResourceFailed h -> failed(index, at, h);
-      case Happening.StartFailed h -> notStarted(index, at, h);
-      case Happening.HandoverBegun h -> handover(h.group(), h.from(), h.to());
-      case Happening.OwnerChanged h -> handover(h.group(), h.from(), h.to());
-      case Happening.GroupStopped h -> placed.add(h.group());
-      case Happening.DriftFound h ->
+      case ClusterEvent.OperatorActed h -> commanded(at, h.command());
+      case ClusterEvent.NodeReturned h -> comes(at, h.node(), created);
+      case ClusterEvent.NodeSilent h -> silent(index, at, h);
+      case ClusterEvent.NodeLeft h -> goes(new Occurrence.NodeGoes(at, h.node(), Absence.LEFT));
+      case ClusterEvent.ResourceFailed h -> failed(index, at, h);
+      case ClusterEvent.StartFailed h -> notStarted(index, at, h);
+      case ClusterEvent.HandoverBegun h -> handover(h.group(), h.from(), h.to());
+      case ClusterEvent.OwnerChanged h -> handover(h.group(), h.from(), h.to());
+      case ClusterEvent.GroupStopped h -> placed.add(h.group());
+      case ClusterEvent.DriftFound h ->
           occurrences.add(new Occurrence.AddressStrays(at, h.group(), h.address()));
-      case Happening.AddressStuck _ -> gaps.refusedByCloud();
-      case Happening.Held h -> held(h.hold());
-      case Happening.ResourceRecovered h -> known.add(h.node());
-      case Happening.ClusterDestroyed _,
-          Happening.GroupIncomplete _,
-          Happening.HoldEnded _,
-          Happening.WishExpires _ -> {}
+      case ClusterEvent.AddressMoveRefused _ -> gaps.refusedByCloud();
+      case ClusterEvent.Held h -> held(h.hold());
+      case ClusterEvent.ResourceRecovered h -> known.add(h.node());
+      case ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.GroupPartiallyActive _,
+          ClusterEvent.HoldEnded _,
+          ClusterEvent.ConstraintExpiring _ -> {}
     }
   }
 
@@ -138,7 +138,7 @@ final class PastReader {
     lastChange.put(node, at);
   }
 
-  private void silent(int index, Instant at, Happening.NodeSilent silent) {
+  private void silent(int index, Instant at, ClusterEvent.NodeSilent silent) {
     Instant since = at.minus(silent.silentFor());
     Instant before = lastChange.get(silent.node());
     if (before != null && since.isBefore(before)) {
@@ -158,7 +158,7 @@ final class PastReader {
   private @Nullable Instant returned(int index, String node) {
     return entries.stream()
         .skip(index + 1L)
-        .filter(e -> e.happening() instanceof Happening.NodeReturned h && h.node().equals(node))
+        .filter(e -> e.happening() instanceof ClusterEvent.NodeReturned h && h.node().equals(node))
         .map(JournalEntry::at)
         .findFirst()
         .orElse(null);
@@ -172,7 +172,7 @@ final class PastReader {
     }
   }
 
-  private void failed(int index, Instant at, Happening.ResourceFailed failed) {
+  private void failed(int index, Instant at, ClusterEvent.ResourceFailed failed) {
     boolean first = users.putIfAbsent(failed.resource(), failed.node()) == null;
     if (first && failed.failCount() > 1 && failed.failCount() < ResourceReport.FATAL) {
       gaps.failedBefore(failed);
@@ -186,7 +186,7 @@ final class PastReader {
   }
 
   /** The group's own entry adds nothing to that of the service which did not start. */
-  private void notStarted(int index, Instant at, Happening.StartFailed failed) {
+  private void notStarted(int index, Instant at, ClusterEvent.StartFailed failed) {
     boolean told =
         occurrences.stream()
             .anyMatch(o ->
@@ -206,8 +206,8 @@ final class PastReader {
       boolean recent = Duration.between(entry.at(), at).compareTo(ONE_START) < 0;
       boolean led =
           switch (entry.happening()) {
-            case Happening.HandoverBegun h -> node.equals(h.to());
-            case Happening.ResourceFailed h ->
+            case ClusterEvent.HandoverBegun h -> node.equals(h.to());
+            case ClusterEvent.ResourceFailed h ->
                 h.node().equals(node) && h.resource().equals(target) && entry.at().isBefore(at);
             default -> false;
           };
@@ -226,13 +226,13 @@ final class PastReader {
     occurrences.add(new Occurrence.StartFails(begun.minusMillis(1), target, node, until));
   }
 
-  private static boolean canStart(Happening happening, String target, String node) {
+  private static boolean canStart(ClusterEvent happening, String target, String node) {
     return switch (happening) {
-      case Happening.OperatorActed(OperatorCommand.Cleanup cleanup, String _) ->
+      case ClusterEvent.OperatorActed(OperatorCommand.Cleanup cleanup, String _) ->
           cleanup.node() == null || cleanup.node().equals(node);
-      case Happening.ResourceRecovered h -> h.resource().equals(target) && h.node().equals(node);
-      case Happening.HandoverBegun h -> node.equals(h.to());
-      case Happening.NodeReturned h -> h.node().equals(node);
+      case ClusterEvent.ResourceRecovered h -> h.resource().equals(target) && h.node().equals(node);
+      case ClusterEvent.HandoverBegun h -> node.equals(h.to());
+      case ClusterEvent.NodeReturned h -> h.node().equals(node);
       default -> false;
     };
   }
@@ -253,7 +253,7 @@ final class PastReader {
     switch (hold) {
       case Hold.SelfPreservation _, Hold.FenceRefused _, Hold.StopFailed _, Hold.RecordTooLarge _ ->
           gaps.heldBy(hold);
-      case Hold.AllSilent _, Hold.Parked _, Hold.Maintenance _ -> {}
+      case Hold.AllSilent _, Hold.MoveLimitReached _, Hold.Maintenance _ -> {}
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -12,7 +12,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.node.Machine;
-import dev.handoff.simulation.node.Mischief;
+import dev.handoff.simulation.node.NodeFaultInjector;
 import dev.handoff.simulation.promise.Bounds;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ public final class Replay {
   private final Duration lead;
   private final Calendar calendar;
   private final Map<Occurrence, String> refusals = new HashMap<>();
-  private final Map<String, Mischief> mischief = new TreeMap<>();
+  private final Map<String, NodeFaultInjector> mischief = new TreeMap<>();
   private final List<String> gaps;
   private final Map<String, String> owners = new TreeMap<>();
 
@@ -66,10 +66,11 @@ public final class Replay {
     this.gaps = new ArrayList<>(played.gaps());
     this.stage = new Stage(played.spec());
     this.director =
-        new Director(past, stage, calendar, settles(spec).plus(Patience.of(past, spec)), audience);
+        new Director(
+            past, stage, calendar, settles(spec).plus(SettleTime.of(past, spec)), audience);
     for (var node : played.spec().nodes()) {
       Machine machine = stage.machine(node.name());
-      mischief.put(node.name(), new Mischief(machine, stage.cloud(), played.spec()));
+      mischief.put(node.name(), new NodeFaultInjector(machine, stage.cloud(), played.spec()));
     }
   }
 
@@ -315,7 +316,7 @@ public final class Replay {
     return all.stream().map(Service::name).toList().indexOf(name);
   }
 
-  private Mischief spoiler(String node) {
+  private NodeFaultInjector spoiler(String node) {
     return Objects.requireNonNull(mischief.get(node), node);
   }
 
@@ -323,20 +324,20 @@ public final class Replay {
   private JournalEntry asRecorded(JournalEntry entry) {
     Instant at = calendar.recorded(entry.at());
     Duration shift = Duration.between(entry.at(), at);
-    Happening happening =
+    ClusterEvent happening =
         switch (entry.happening()) {
-          case Happening.Held(String group, Hold hold) ->
-              new Happening.Held(group, later(hold, shift));
-          case Happening.HoldEnded(String group, Hold hold) ->
-              new Happening.HoldEnded(group, later(hold, shift));
+          case ClusterEvent.Held(String group, Hold hold) ->
+              new ClusterEvent.Held(group, later(hold, shift));
+          case ClusterEvent.HoldEnded(String group, Hold hold) ->
+              new ClusterEvent.HoldEnded(group, later(hold, shift));
           default -> entry.happening();
         };
     return new JournalEntry(entry.cluster(), entry.number(), at, happening);
   }
 
   private static Hold later(Hold hold, Duration shift) {
-    return hold instanceof Hold.Parked(int moves, Instant until)
-        ? new Hold.Parked(moves, until.plus(shift))
+    return hold instanceof Hold.MoveLimitReached(int moves, Instant until)
+        ? new Hold.MoveLimitReached(moves, until.plus(shift))
         : hold;
   }
 }

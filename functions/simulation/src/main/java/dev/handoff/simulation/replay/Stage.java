@@ -10,8 +10,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.chaos.Functions;
+import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.fault.Weather;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.RecordStore;
@@ -19,8 +19,8 @@ import dev.handoff.simulation.promise.Bounds;
 import dev.handoff.simulation.promise.History;
 import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.Violation;
-import dev.handoff.simulation.world.Agenda;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +42,9 @@ final class Stage {
   private static final String ORACLE = "ocid1.";
 
   private final ClusterSpec spec;
-  private final Agenda agenda = new Agenda();
+  private final EventQueue queue = new EventQueue();
   private final Chronicle chronicle = new Chronicle();
-  private final History history = new History(agenda, false, () -> List.of(chronicle));
+  private final History history = new History(queue, false, () -> List.of(chronicle));
   private final Map<String, Machine> machines = new TreeMap<>();
   private final Cloud cloud;
   private final Functions functions;
@@ -53,15 +53,15 @@ final class Stage {
   Stage(ClusterSpec spec) {
     this.spec = spec;
     Provider provider = provider(spec);
-    Dice dice = new Dice(SEED);
-    this.cloud = new Cloud(provider, agenda, new Weather(), history, new Switch(), false);
-    this.functions = new Functions(cloud, dice.fork("functions"), ports -> ports);
+    SeededRandom random = new SeededRandom(SEED);
+    this.cloud = new Cloud(provider, queue, new ActiveFaults(), history, new Switch(), false);
+    this.functions = new Functions(cloud, random.fork("functions"), ports -> ports);
     history.add(new Truth(spec));
     spec.addresses().forEach(cloud.addresses()::create);
     for (NodeSpec node : spec.nodes()) {
       machines.put(
           node.name(),
-          new Machine(cloud, spec.cluster(), node.name(), dice.fork(node.name()), functions));
+          new Machine(cloud, spec.cluster(), node.name(), random.fork(node.name()), functions));
     }
     switch (provider) {
       case AWS -> functions.schedule(spec.cluster());
@@ -79,8 +79,8 @@ final class Stage {
         : Provider.AWS;
   }
 
-  Agenda agenda() {
-    return agenda;
+  EventQueue agenda() {
+    return queue;
   }
 
   Cloud cloud() {
@@ -102,7 +102,7 @@ final class Stage {
         command,
         reply -> {
           if (reply instanceof Reply.Unavailable) {
-            agenda.after(PERSON_TRIES_AGAIN, () -> operate(command, answer));
+            queue.after(PERSON_TRIES_AGAIN, () -> operate(command, answer));
           } else {
             answer.accept(reply);
           }
@@ -120,7 +120,7 @@ final class Stage {
   boolean isInOrder() {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     return row != null
-        && Order.isAtTheEndOf(chronicle.entries())
+        && Quiescence.isAtTheEndOf(chronicle.entries())
         && spec.groups().stream()
             .allMatch(group -> isInOrder(group, row.record().group(group.name())));
   }
@@ -157,7 +157,7 @@ final class Stage {
 
     @Override
     public void off(String cluster, String node) {
-      agenda.after(POWER_OFF_TAKES, () -> machine(node).powerOff("is powered off by the fence"));
+      queue.after(POWER_OFF_TAKES, () -> machine(node).powerOff("is powered off by the fence"));
     }
 
     @Override

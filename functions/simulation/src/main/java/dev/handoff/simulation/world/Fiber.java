@@ -20,7 +20,7 @@ public final class Fiber {
     }
   }
 
-  private final Agenda agenda;
+  private final EventQueue queue;
   private final Thread thread;
   private Thread driver = Thread.currentThread();
   private volatile boolean running;
@@ -33,8 +33,8 @@ public final class Fiber {
    *
    * @param body what it lets out ends the world
    */
-  public Fiber(Agenda agenda, Consumer<Fiber> body) {
-    this.agenda = agenda;
+  public Fiber(EventQueue queue, Consumer<Fiber> body) {
+    this.queue = queue;
     this.thread =
         Thread.ofVirtual()
             .unstarted(() -> {
@@ -65,10 +65,10 @@ public final class Fiber {
     if (ended) {
       throw new WorldEnded();
     }
-    if (agenda.leap(nanos)) {
+    if (queue.leap(nanos)) {
       return;
     }
-    agenda.after(nanos, this::resume);
+    queue.after(nanos, this::resume);
     giveWay();
     if (ended) {
       throw new WorldEnded();

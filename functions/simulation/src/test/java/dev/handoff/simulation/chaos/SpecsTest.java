@@ -9,7 +9,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.yaml.PlanChecks;
 import dev.handoff.events.yaml.SpecChecks;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.world.Dice;
+import dev.handoff.simulation.world.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +22,7 @@ class SpecsTest {
   @EnumSource
   void drawsOnlySpecsThatTheControllerTakes(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      ClusterSpec spec = Specs.draw("cluster1", provider, new Dice(seed));
+      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
       assertEquals(List.of(), SpecChecks.problems(spec), "seed " + seed + ": " + spec);
     }
   }
@@ -31,7 +31,7 @@ class SpecsTest {
   @EnumSource
   void aBeaconAcceptsThePlanOfEverySpec(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
-      ClusterSpec spec = Specs.draw("cluster1", provider, new Dice(seed));
+      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
       Plan plan = Plans.of(spec, spec.nodes().getLast(), NodeSpec::name);
       assertEquals(List.of(), PlanChecks.problems(plan), "seed " + seed + ": " + spec);
     }

@@ -5,7 +5,7 @@ import static dev.handoff.simulation.promise.CheckedCluster.owned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class CauseBeforeCallTest {
 
   @Test
   void aCallForADriftInTheJournalIsAsItShouldBe() {
-    cluster.commits(new Happening.DriftFound("web", "eip", "node-a"));
+    cluster.commits(new ClusterEvent.DriftFound("web", "eip", "node-a"));
     begins(new Cause.Drift());
 
     cluster.asksFor("node-b");
@@ -70,7 +70,7 @@ class CauseBeforeCallTest {
   }
 
   private void begins(Cause cause) {
-    cluster.commits(new Happening.HandoverBegun("web", "node-a", "node-b", 3, cause));
+    cluster.commits(new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause));
     cluster.record = cluster.record.withGroups(Map.of("web", owned(3, "node-b", moving(cause))));
   }
 }

@@ -10,7 +10,7 @@ import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
@@ -46,18 +46,18 @@ final class CheckedCluster {
       alerts: {topic: "arn:aws:sns:eu-central-1:123456789012:shop"}
       """;
 
-  private final Promise checker;
+  private final Invariant checker;
   private final List<String> broken = new ArrayList<>();
   final Truth truth;
   ClusterRecord record;
   long now;
 
-  CheckedCluster(Promise checker) {
+  CheckedCluster(Invariant checker) {
     this(checker, "");
   }
 
   /** {@code more} is added to the end of the spec. */
-  CheckedCluster(Promise checker, String more) {
+  CheckedCluster(Invariant checker, String more) {
     this.checker = checker;
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", SPEC + more)).spec();
@@ -100,8 +100,8 @@ final class CheckedCluster {
   }
 
   /** The store takes a record with one more entry. */
-  void commits(Happening happening) {
-    commits(record.telling(Instant.EPOCH, happening), 1);
+  void commits(ClusterEvent happening) {
+    commits(record.withEvent(Instant.EPOCH, happening), 1);
   }
 
   /** The store takes {@code after}; function 0 is a restore from a backup. */
@@ -136,8 +136,8 @@ final class CheckedCluster {
     return broken;
   }
 
-  private Promise.Verdicts verdicts() {
-    return new Promise.Verdicts() {
+  private Invariant.Verdicts verdicts() {
+    return new Invariant.Verdicts() {
       @Override
       public long now() {
         return now;

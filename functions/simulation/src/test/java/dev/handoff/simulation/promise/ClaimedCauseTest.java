@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class ClaimedCauseTest {
   void anEntryThatCallsABeatingNodeSilentIsReported() {
     beats();
 
-    cluster.commits(new Happening.NodeSilent("node-a", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
 
     assertEquals(List.of("node-a was called silent, but its beats came"), cluster.broken());
   }
@@ -74,13 +74,13 @@ class ClaimedCauseTest {
   }
 
   private void assertReported(Cause cause, String why) {
-    Happening begun = new Happening.HandoverBegun("web", "node-a", "node-b", 3, cause);
+    ClusterEvent begun = new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause);
 
     assertEquals(List.of(begun + ", but " + why), begins(cause));
   }
 
   private List<String> begins(Cause cause) {
-    cluster.commits(new Happening.HandoverBegun("web", "node-a", "node-b", 3, cause));
+    cluster.commits(new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause));
     return cluster.broken();
   }
 }

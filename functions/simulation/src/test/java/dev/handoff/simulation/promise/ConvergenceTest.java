@@ -120,7 +120,8 @@ class ConvergenceTest {
               - {type: colocation, group: web, with: db, score: 300}
             """;
     Assignment part =
-        new Assignment(2, "node-b", "boot", new Phase.Stranded(List.of()), null, List.of(), null);
+        new Assignment(
+            2, "node-b", "boot", new Phase.PartiallyActive(List.of()), null, List.of(), null);
 
     List<String> problems = problems(beside, Failures.NONE, false, "node-b", part);
 

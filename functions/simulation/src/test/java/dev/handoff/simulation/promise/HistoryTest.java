@@ -8,7 +8,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.chaos.Scenes;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.world.Agenda;
+import dev.handoff.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class HistoryTest {
 
   private final List<ClusterSpec> specs = Scenes.draw(CROWD).specs().subList(0, 3);
   private final List<Witness> witnesses = new ArrayList<>();
-  private final History history = new History(new Agenda(), true, this::checkers);
+  private final History history = new History(new EventQueue(), true, this::checkers);
 
   @Test
   void aFaultOfAllClustersIsShownToTheCheckersOfEach() {
@@ -66,7 +66,7 @@ class HistoryTest {
     specs.forEach(spec -> history.add(new Truth(spec)));
   }
 
-  private List<Promise> checkers() {
+  private List<Invariant> checkers() {
     Witness witness = new Witness();
     witnesses.add(witness);
     return List.of(witness);
@@ -81,7 +81,7 @@ class HistoryTest {
     return new Fault(kind, 0, 1, 1, 0, 1, 0);
   }
 
-  private static final class Witness implements Promise {
+  private static final class Witness implements Invariant {
     private final List<Fact> facts = new ArrayList<>();
     private boolean waits;
 

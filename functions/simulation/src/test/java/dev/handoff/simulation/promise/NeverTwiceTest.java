@@ -47,7 +47,7 @@ class NeverTwiceTest {
   @Test
   void aMachineThatStandsStillIsExcused() {
     former.runs("httpd", true);
-    former.beginUnruly();
+    former.beginUnresponsive();
 
     assertEquals(List.of(), startedOnNodeB());
   }
@@ -75,9 +75,9 @@ class NeverTwiceTest {
   @Test
   void whatRunsOnBlockedSinceItsMachineStoodStillDoesNotKeepTheOwnerFromStartingAgain() {
     former.runs("httpd", true);
-    former.beginUnruly();
+    former.beginUnresponsive();
     startedOnNodeB();
-    former.endUnruly(-LONG_AGO);
+    former.endUnresponsive(-LONG_AGO);
     assertEquals(TWICE, startedOnNodeB());
     broken.clear();
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Alert;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class NoAlertLostTest {
   private final JournalEntry entry;
 
   NoAlertLostTest() {
-    cluster.commits(new Happening.NodeSilent("node-b", Duration.ofSeconds(8)));
+    cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
     entry = cluster.record.outbox().getLast();
   }
 
@@ -52,7 +52,7 @@ class NoAlertLostTest {
 
   @Test
   void anEntryThatIsAnotherInTheJournalIsReported() {
-    Happening other = new Happening.NodeLeft("node-b");
+    ClusterEvent other = new ClusterEvent.NodeLeft("node-b");
 
     cluster.see(
         new Fact.Appended("shop", new JournalEntry("shop", entry.number(), Instant.EPOCH, other)));

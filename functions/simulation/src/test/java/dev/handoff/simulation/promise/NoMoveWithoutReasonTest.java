@@ -6,7 +6,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.chaos.Scenes;
 import java.time.Instant;
@@ -22,8 +22,8 @@ class NoMoveWithoutReasonTest {
   private final String group = spec.groups().getFirst().name();
   private final String node = spec.nodes().getFirst().name();
   private final Truth truth = new Truth(spec);
-  private final Happening begun =
-      new Happening.HandoverBegun(group, null, node, 2, new Cause.NodeRebooted(node));
+  private final ClusterEvent begun =
+      new ClusterEvent.HandoverBegun(group, null, node, 2, new Cause.NodeRebooted(node));
 
   @Test
   void aMachineThatHasRebootedIsAReason() {
@@ -93,7 +93,7 @@ class NoMoveWithoutReasonTest {
         new ClusterRecord(
             spec, Map.of(), Map.of(group, owned), List.of(), false, null, null, 1, List.of());
     Assignment anew = new Assignment(2, node, bootNow, owned.phase(), null, List.of(), null);
-    ClusterRecord after = before.withGroups(Map.of(group, anew)).telling(Instant.EPOCH, begun);
+    ClusterRecord after = before.withGroups(Map.of(group, anew)).withEvent(Instant.EPOCH, begun);
     List<String> broken = new ArrayList<>();
     new NoMoveWithoutReason()
         .see(new Fact.Committed(spec.cluster(), 2, before, after, 7), truth, new Noted(broken));

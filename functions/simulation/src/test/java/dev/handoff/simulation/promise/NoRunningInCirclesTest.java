@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.chaos.Scenes;
 import java.time.Instant;
@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class NoRunningInCirclesTest {
 
-  private static final Happening FAILED = new Happening.StartFailed("web", "node-a", 3, "died");
+  private static final ClusterEvent FAILED =
+      new ClusterEvent.StartFailed("web", "node-a", 3, "died");
 
   private final ClusterSpec spec = Scenes.draw(1).specs().getFirst();
   private final Truth truth = new Truth(spec);
@@ -48,16 +49,16 @@ class NoRunningInCirclesTest {
   @Test
   void differentDecisionsAreNoCircle() {
     for (long epoch = 1; epoch < 9; epoch++) {
-      commits(7, new Happening.StartFailed("web", "node-a", epoch, "died"), 1);
+      commits(7, new ClusterEvent.StartFailed("web", "node-a", epoch, "died"), 1);
     }
 
     assertEquals(List.of(), broken);
   }
 
-  private void commits(long function, Happening happening, int times) {
+  private void commits(long function, ClusterEvent happening, int times) {
     for (int i = 0; i < times; i++) {
       ClusterRecord before = record();
-      ClusterRecord after = before.telling(Instant.EPOCH, happening);
+      ClusterRecord after = before.withEvent(Instant.EPOCH, happening);
       checker.see(
           new Fact.Committed(spec.cluster(), 2, before, after, function), truth, new Noted(broken));
     }

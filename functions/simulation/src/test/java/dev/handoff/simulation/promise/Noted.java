@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import java.util.List;
 
 /** Notes what a checker finds broken, at the beginning of the world. */
-record Noted(List<String> broken) implements Promise.Verdicts {
+record Noted(List<String> broken) implements Invariant.Verdicts {
 
   @Override
   public long now() {

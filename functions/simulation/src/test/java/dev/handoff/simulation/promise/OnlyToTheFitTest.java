@@ -2,11 +2,11 @@ package dev.handoff.simulation.promise;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.record.Bias;
 import dev.handoff.controller.record.Failures;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Sighting;
+import dev.handoff.controller.record.OperatorConstraint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +53,11 @@ class OnlyToTheFitTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = Bias.Kind.class,
+      value = OperatorConstraint.Kind.class,
       names = {"BAN", "START_FAILED"})
-  void aBannedNodeIsReported(Bias.Kind kind) {
-    Bias ban = new Bias("web", "node-b", kind, null);
-    cluster.record = cluster.record.withBiases(List.of(ban));
+  void aBannedNodeIsReported(OperatorConstraint.Kind kind) {
+    OperatorConstraint ban = new OperatorConstraint("web", "node-b", kind, null);
+    cluster.record = cluster.record.withConstraints(List.of(ban));
 
     cluster.asksFor("node-b");
 
@@ -108,7 +108,7 @@ class OnlyToTheFitTest {
   void afterAHoldANodeHasTheTimeoutAgain() {
     silent("node-b");
     cluster.now = 10 * CheckedCluster.SECOND;
-    cluster.record = cluster.record.freshSince(Instant.EPOCH.plusSeconds(10));
+    cluster.record = cluster.record.graceSince(Instant.EPOCH.plusSeconds(10));
     cluster.truth.committed(cluster.record, cluster.now);
     cluster.now = 14 * CheckedCluster.SECOND;
 
@@ -131,7 +131,7 @@ class OnlyToTheFitTest {
   /** Its last beat arrives, and is committed, at once. */
   private void silent(String node) {
     cluster.truth.node(node).arrived("boot", 1, false, 0);
-    cluster.with(node, PRESENT.sighted(new Sighting("boot", 1, Instant.EPOCH)));
+    cluster.with(node, PRESENT.withLastBeat(new LastBeat("boot", 1, Instant.EPOCH)));
     cluster.truth.committed(cluster.record, 0);
   }
 }

@@ -30,7 +30,7 @@ class PromisesPageTest {
         assertTrue(named.add(checker.group(1)), checker.group(1) + " is named twice");
       }
     }
-    assertEquals(Promises.names(), named);
+    assertEquals(Invariants.names(), named);
   }
 
   @Test

@@ -3,9 +3,9 @@ package dev.handoff.simulation.promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
-import dev.handoff.controller.record.Sighting;
 import dev.handoff.events.Hold;
 import java.time.Instant;
 import java.util.List;
@@ -79,7 +79,7 @@ class StillWhenBlindTest {
         node,
         NodeRecord.UNSEEN
             .present(Presence.PRESENT)
-            .sighted(new Sighting("boot", 1, Instant.EPOCH)));
+            .withLastBeat(new LastBeat("boot", 1, Instant.EPOCH)));
     cluster.truth.committed(cluster.record, 0);
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Disposal;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.simulation.replay.Occurrence.Absence;
@@ -25,7 +25,7 @@ class PastTest {
   @Test
   void aNodeIsGoneFromTheBeginningOfItsSilence() {
     Past past =
-        new Told().tell(FIRST, new Happening.NodeSilent("node-a", Duration.ofSeconds(9))).past();
+        new Told().tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9))).past();
 
     assertEquals(
         List.of(new Occurrence.NodeGoes(Told.after(FIRST.minusSeconds(9)), "node-a", Absence.OFF)),
@@ -36,8 +36,8 @@ class PastTest {
   void aShortSilenceIsACutUnlessItIsSaidToBeNone() {
     Told told =
         new Told()
-            .tell(FIRST, new Happening.NodeSilent("node-a", Duration.ofSeconds(9)))
-            .tell(FIRST.plusSeconds(20), new Happening.NodeReturned("node-a"));
+            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .tell(FIRST.plusSeconds(20), new ClusterEvent.NodeReturned("node-a"));
 
     assertEquals(Absence.CUT, absence(Past.of(told.entries(), Silence.AUTO)));
     assertEquals(Absence.OFF, absence(Past.of(told.entries(), Silence.OFF)));
@@ -47,8 +47,8 @@ class PastTest {
   void aLongSilenceIsAPowerLossUnlessItIsSaidToBeNone() {
     Told told =
         new Told()
-            .tell(FIRST, new Happening.NodeSilent("node-a", Duration.ofSeconds(9)))
-            .tell(SECOND, new Happening.NodeReturned("node-a"));
+            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .tell(SECOND, new ClusterEvent.NodeReturned("node-a"));
 
     assertEquals(Absence.OFF, absence(Past.of(told.entries(), Silence.AUTO)));
     assertEquals(Absence.CUT, absence(Past.of(told.entries(), Silence.CUT)));
@@ -65,7 +65,7 @@ class PastTest {
 
   @Test
   void aNodeThatReturnsWithoutHavingGoneHasRebooted() {
-    Past past = new Told().created().tell(FIRST, new Happening.NodeReturned("node-a")).past();
+    Past past = new Told().created().tell(FIRST, new ClusterEvent.NodeReturned("node-a")).past();
 
     assertEquals(
         new Occurrence.NodeReboots(Told.after(FIRST), "node-a"), past.occurrences().getLast());
@@ -86,7 +86,7 @@ class PastTest {
     Past past =
         new Told()
             .asked(FIRST, standby)
-            .tell(SECOND, new Happening.SpecApplied(List.of("group web changed")))
+            .tell(SECOND, new ClusterEvent.SpecApplied(List.of("group web changed")))
             .past();
 
     assertEquals(List.of(new Occurrence.Commanded(Told.after(FIRST), standby)), past.occurrences());
@@ -99,9 +99,10 @@ class PastTest {
         new Told()
             .tell(
                 FIRST,
-                new Happening.ResourceFailed(
+                new ClusterEvent.ResourceFailed(
                     "httpd", "node-b", (int) ResourceReport.FATAL, 2, "exited with 1"))
-            .tell(FIRST.plusSeconds(1), new Happening.StartFailed("web", "node-b", 3, "no start"))
+            .tell(
+                FIRST.plusSeconds(1), new ClusterEvent.StartFailed("web", "node-b", 3, "no start"))
             .asked(SECOND, new OperatorCommand.Cleanup("web", "node-b"))
             .past();
 
@@ -117,8 +118,9 @@ class PastTest {
     Past past =
         new Told()
             .created()
-            .tell(FIRST, new Happening.ClusterDestroyed(new Disposal.Keep(), Map.of(), null))
-            .tell(SECOND, new Happening.SpecApplied(List.of("cluster created")))
+            .tell(
+                FIRST, new ClusterEvent.ClusterDestroyed(new DeletionPolicy.Keep(), Map.of(), null))
+            .tell(SECOND, new ClusterEvent.SpecApplied(List.of("cluster created")))
             .past();
 
     assertEquals(1, past.entries().size());

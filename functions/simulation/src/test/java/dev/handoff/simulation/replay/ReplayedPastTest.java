@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
@@ -38,16 +38,16 @@ class ReplayedPastTest {
   private static Told silence() {
     return new Told()
         .created()
-        .tell(FIRST, new Happening.NodeSilent("node-a", Duration.ofSeconds(9)))
+        .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
         .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
-        .tell(FIRST.plusMinutes(2), new Happening.NodeReturned("node-a"));
+        .tell(FIRST.plusMinutes(2), new ClusterEvent.NodeReturned("node-a"));
   }
 
   private static List<String> moves(Replayed replayed) {
     return replayed.entries().stream()
         .map(JournalEntry::happening)
-        .filter(Happening.OwnerChanged.class::isInstance)
-        .map(Happening.OwnerChanged.class::cast)
+        .filter(ClusterEvent.OwnerChanged.class::isInstance)
+        .map(ClusterEvent.OwnerChanged.class::cast)
         .map(h -> h.from() + " -> " + h.to())
         .toList();
   }
@@ -55,7 +55,7 @@ class ReplayedPastTest {
   private static Instant decided(Replayed replayed) {
     return replayed.entries().stream()
         .filter(e ->
-            e.happening() instanceof Happening.HandoverBegun h
+            e.happening() instanceof ClusterEvent.HandoverBegun h
                 && h.cause() instanceof Cause.NodeSilent)
         .map(JournalEntry::at)
         .findFirst()
@@ -112,7 +112,7 @@ class ReplayedPastTest {
     assertEquals(
         1,
         replayed.entries().stream()
-            .filter(e -> e.happening() instanceof Happening.ResourceFailed)
+            .filter(e -> e.happening() instanceof ClusterEvent.ResourceFailed)
             .count());
   }
 
@@ -131,9 +131,9 @@ class ReplayedPastTest {
     Told told =
         new Told()
             .created()
-            .tell(FIRST, new Happening.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
             .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
-            .tell(FIRST.plusSeconds(11), new Happening.NodeReturned("node-a"));
+            .tell(FIRST.plusSeconds(11), new ClusterEvent.NodeReturned("node-a"));
     ClusterSpec patient = Told.spec("timeout: 8s", "timeout: 60s");
 
     Comparison comparison = Comparison.of(told.past(), null, patient);
@@ -217,12 +217,14 @@ class ReplayedPastTest {
             .created()
             .fails(FIRST, "node-a", 1)
             .recovers(FIRST.plusSeconds(1), "node-a", 1)
-            .tell(SECOND, new Happening.ResourceFailed("httpd", "node-a", 2, 2, "503"))
-            .tell(SECOND, new Happening.HandoverBegun("web", "node-a", "node-b", 20, failed))
+            .tell(SECOND, new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "503"))
+            .tell(SECOND, new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 20, failed))
             .tell(
                 SECOND.plusSeconds(2),
-                new Happening.ResourceFailed("httpd", "node-b", 1_000_000, 2, "exited with 1"))
-            .tell(SECOND.plusSeconds(2), new Happening.StartFailed("web", "node-b", 20, "no start"))
+                new ClusterEvent.ResourceFailed("httpd", "node-b", 1_000_000, 2, "exited with 1"))
+            .tell(
+                SECOND.plusSeconds(2),
+                new ClusterEvent.StartFailed("web", "node-b", 20, "no start"))
             .past();
 
     Replayed replayed = Replay.play(past, Told.spec());
@@ -230,7 +232,7 @@ class ReplayedPastTest {
     assertTrue(
         replayed.entries().stream()
             .anyMatch(e ->
-                e.happening() instanceof Happening.ResourceFailed h
+                e.happening() instanceof ClusterEvent.ResourceFailed h
                     && h.node().equals("node-b")
                     && h.failCount() >= ResourceReport.FATAL),
         replayed.entries()::toString);
@@ -259,7 +261,7 @@ class ReplayedPastTest {
     Past past =
         new Told()
             .created()
-            .tell(FIRST, new Happening.NodeSilent("node-b", Duration.ofSeconds(9)))
+            .tell(FIRST, new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(9)))
             .fails(SECOND, "node-a", 1)
             .recovers(SECOND.plusSeconds(1), "node-a", 1)
             .asked(LATER, new OperatorCommand.Online("node-b"))

@@ -3,7 +3,7 @@ package dev.handoff.simulation.replay;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.events.Cause;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
@@ -69,38 +69,38 @@ final class Told {
 
   /** The cluster is created, its nodes come, and the group starts on the first of them. */
   Told created() {
-    tell(Duration.ZERO, new Happening.SpecApplied(List.of("cluster created")));
-    tell(Duration.ofSeconds(4), new Happening.NodeReturned("node-a"));
-    tell(Duration.ofSeconds(5), new Happening.NodeReturned("node-b"));
+    tell(Duration.ZERO, new ClusterEvent.SpecApplied(List.of("cluster created")));
+    tell(Duration.ofSeconds(4), new ClusterEvent.NodeReturned("node-a"));
+    tell(Duration.ofSeconds(5), new ClusterEvent.NodeReturned("node-b"));
     return changed(Duration.ofSeconds(6), null, "node-a", new Cause.FirstStart());
   }
 
   Told fails(Duration at, String node, int count) {
-    return tell(at, new Happening.ResourceFailed("httpd", node, count, 2, "connection refused"));
+    return tell(at, new ClusterEvent.ResourceFailed("httpd", node, count, 2, "connection refused"));
   }
 
   Told recovers(Duration at, String node, int count) {
     return tell(
-        at, new Happening.ResourceRecovered("httpd", node, count, 2, Duration.ofSeconds(1)));
+        at, new ClusterEvent.ResourceRecovered("httpd", node, count, 2, Duration.ofSeconds(1)));
   }
 
   /** A handover that takes a second. */
   Told changed(
       Duration at, @org.jspecify.annotations.Nullable String from, String to, Cause cause) {
     epoch++;
-    tell(at, new Happening.HandoverBegun("web", from, to, epoch, cause));
+    tell(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
     Duration second = Duration.ofSeconds(1);
     return tell(
         at.plus(second),
-        new Happening.OwnerChanged(
+        new ClusterEvent.OwnerChanged(
             "web", from, to, epoch, cause, List.of("eipalloc-1"), Duration.ZERO, second, second));
   }
 
   Told asked(Duration at, OperatorCommand command) {
-    return tell(at, new Happening.OperatorActed(command));
+    return tell(at, new ClusterEvent.OperatorActed(command));
   }
 
-  Told tell(Duration at, Happening happening) {
+  Told tell(Duration at, ClusterEvent happening) {
     entries.add(new JournalEntry("shop", entries.size() + 1, after(at), happening));
     return this;
   }

@@ -50,11 +50,11 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise(module);
 
-    Ending ending = terraform(module, "test", "-no-color");
+    Ending flush = terraform(module, "test", "-no-color");
 
-    assertEquals(0, ending.code(), ending::output);
+    assertEquals(0, flush.code(), flush::output);
     assertTrue(
-        ending.output().matches("(?s).*Success! [1-9]\\d* passed, 0 failed.*"), ending::output);
+        flush.output().matches("(?s).*Success! [1-9]\\d* passed, 0 failed.*"), flush::output);
   }
 
   @Test
@@ -62,9 +62,9 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise("examples/oci-private-ip");
 
-    Ending ending = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Ending flush = terraform("examples/oci-private-ip", "validate", "-no-color");
 
-    assertEquals(0, ending.code(), ending::output);
+    assertEquals(0, flush.code(), flush::output);
   }
 
   /** As `terraform output -raw spec` would write it, from what the mock made. */
@@ -115,10 +115,10 @@ final class ModulesTest {
     Files.writeString(path, changed);
     initialise("examples/oci-private-ip");
 
-    Ending ending = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Ending flush = terraform("examples/oci-private-ip", "validate", "-no-color");
 
-    String told = ending.output().replaceAll("[\\s│]+", " ");
-    assertNotEquals(0, ending.code(), told);
+    String told = flush.output().replaceAll("[\\s│]+", " ");
+    assertNotEquals(0, flush.code(), told);
     assertTrue(told.contains(complaint), told);
   }
 
@@ -126,14 +126,14 @@ final class ModulesTest {
   void everythingIsFormatted() throws IOException {
     Infra.copy(folder);
 
-    Ending ending = terraform("", "fmt", "-check", "-recursive", "-diff");
+    Ending flush = terraform("", "fmt", "-check", "-recursive", "-diff");
 
-    assertEquals(0, ending.code(), ending::output);
+    assertEquals(0, flush.code(), flush::output);
   }
 
   private void initialise(String module) throws IOException {
-    Ending ending = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
-    assertEquals(0, ending.code(), ending::output);
+    Ending flush = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
+    assertEquals(0, flush.code(), flush::output);
   }
 
   private Ending terraform(String module, String... words) throws IOException {

@@ -118,10 +118,10 @@ class TerraformIT {
         "acceptance/aws"
       })
   void theTestsOfAModulePass(String module) throws Exception {
-    Program.Ending ending = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
+    Program.Ending flush = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
 
-    assertEquals(0, ending.code(), ending::output);
-    assertTrue(ending.output().contains(" passed, 0 failed."), ending::output);
+    assertEquals(0, flush.code(), flush::output);
+    assertTrue(flush.output().contains(" passed, 0 failed."), flush::output);
   }
 
   private static Map<String, String> variables(String name) {

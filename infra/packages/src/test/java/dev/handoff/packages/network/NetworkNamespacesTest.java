@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -200,7 +200,8 @@ class NetworkNamespacesTest {
     assertEquals(before, node.web());
     assertEquals(unit, node.unit());
     assertTrue(
-        scene.happenings().stream().noneMatch(Happening.NodeSilent.class::isInstance), scene::seen);
+        scene.happenings().stream().noneMatch(ClusterEvent.NodeSilent.class::isInstance),
+        scene::seen);
   }
 
   @Test
@@ -287,8 +288,8 @@ class NetworkNamespacesTest {
 
   private static String detail(Scene scene) {
     return scene.happenings().stream()
-        .filter(Happening.ResourceFailed.class::isInstance)
-        .map(Happening.ResourceFailed.class::cast)
+        .filter(ClusterEvent.ResourceFailed.class::isInstance)
+        .map(ClusterEvent.ResourceFailed.class::cast)
         .map(failed -> String.valueOf(failed.detail()))
         .findFirst()
         .orElse("nothing failed");

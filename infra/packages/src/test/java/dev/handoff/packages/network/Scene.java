@@ -3,7 +3,7 @@ package dev.handoff.packages.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.packages.network.Clients.Answer;
 import dev.handoff.packages.network.Sampler.Sample;
@@ -49,10 +49,10 @@ final class Scene {
   }
 
   long failures() {
-    return happenings().stream().filter(Happening.ResourceFailed.class::isInstance).count();
+    return happenings().stream().filter(ClusterEvent.ResourceFailed.class::isInstance).count();
   }
 
-  List<Happening> happenings() {
+  List<ClusterEvent> happenings() {
     return stage.control().journalFrom(firstEntry).stream().map(JournalEntry::happening).toList();
   }
 
@@ -77,7 +77,7 @@ final class Scene {
     assertEquals(List.of(stage.bit(holder)), path(), this::seen);
     assertEquals(epoch, stage.control().assignment().epoch(), this::seen);
     assertTrue(
-        happenings().stream().noneMatch(Happening.HandoverBegun.class::isInstance), this::seen);
+        happenings().stream().noneMatch(ClusterEvent.HandoverBegun.class::isInstance), this::seen);
     assertEquals(List.of(holder.name()), answered(), this::seen);
   }
 

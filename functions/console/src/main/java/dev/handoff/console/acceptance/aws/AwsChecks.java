@@ -13,7 +13,7 @@ import dev.handoff.console.deployment.AwsInstallation;
 import dev.handoff.console.doctor.Doctor;
 import dev.handoff.console.remote.Failure;
 import dev.handoff.console.status.ClusterView.GroupView;
-import dev.handoff.events.Happening;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
@@ -155,7 +155,7 @@ final class AwsChecks {
   private Look<String> refused(String address, long last) throws Failure {
     for (JournalEntry entry : testbed.contact().history(20)) {
       if (entry.number() > last
-          && entry.happening() instanceof Happening.AddressStuck stuck
+          && entry.happening() instanceof ClusterEvent.AddressMoveRefused stuck
           && stuck.address().equals(address)) {
         return Look.found(stuck.detail());
       }
@@ -166,7 +166,7 @@ final class AwsChecks {
   private Look<Boolean> moved(long last) throws Failure {
     return testbed.contact().history(20).stream()
             .anyMatch(entry ->
-                entry.number() > last && entry.happening() instanceof Happening.OwnerChanged)
+                entry.number() > last && entry.happening() instanceof ClusterEvent.OwnerChanged)
         ? Look.found(true)
         : Look.missing("the handover is not complete");
   }

@@ -1,0 +1,69 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.placement.Placement;
+import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.events.ClusterEvent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells of operators' wishes that are about to end, while there is time to prolong them: of every
+ * ban, and of a move whose end would take the group elsewhere.
+ */
+final class ExpiryWarnings {
+
+  private ExpiryWarnings() {}
+
+  /** The record, with what is to be told. */
+  static ClusterRecord of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    if (record.deletion() != null) {
+      return record; // Nobody is left to whom the wish would matter.
+    }
+    ClusterRecord told = record;
+    for (OperatorConstraint constraint : record.constraints()) {
+      Instant until = constraint.until();
+      boolean ban = constraint.kind() == Kind.BAN;
+      boolean speaks = ban || constraint.kind() == Kind.PREFER;
+      if (!speaks || until == null || until.isAfter(now.plus(Incidents.AHEAD))) {
+        continue;
+      }
+      if (Incidents.isKnown(
+          told, Incidents.ofConstraint(constraint.group(), constraint.node(), until))) {
+        continue;
+      }
+      String next = nodeWithout(record, constraint, verdicts, now);
+      String goesTo =
+          next == null || next.equals(record.group(constraint.group()).owner()) ? null : next;
+      if (ban || goesTo != null) {
+        told =
+            told.withEvent(
+                now,
+                new ClusterEvent.ConstraintExpiring(
+                    constraint.group(), constraint.node(), ban, until, goesTo));
+      }
+    }
+    return told;
+  }
+
+  /** Where the group would be if the wish were over. */
+  private static @Nullable String nodeWithout(
+      ClusterRecord record,
+      OperatorConstraint constraint,
+      Map<String, Verdict> verdicts,
+      Instant now) {
+    List<OperatorConstraint> left =
+        record.constraints().stream().filter(other -> !other.equals(constraint)).toList();
+    ClusterRecord over = Moves.inForce(record.withConstraints(left), verdicts, now);
+    return Placement.place(PlacementInput.of(over, verdicts, now))
+        .unit(constraint.group())
+        .flatMap(UnitPlacement::node)
+        .orElse(null);
+  }
+}

@@ -1,0 +1,193 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Failures;
+import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Takes over into the record what the beats say: who came and went, and what failed. */
+final class NodeStatusUpdate {
+
+  /** News of one evaluation: a record that tells of more at once might not fit into its store. */
+  private static final int MAX_EVENTS = 100;
+
+  private final ClusterRecord record;
+  private final Instant now;
+  private final List<ClusterEvent> events = new ArrayList<>();
+
+  private NodeStatusUpdate(ClusterRecord record, Instant now) {
+    this.record = record;
+    this.now = now;
+  }
+
+  static ClusterRecord apply(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    NodeStatusUpdate update = new NodeStatusUpdate(record, now);
+    Map<String, NodeRecord> nodes = new TreeMap<>();
+    verdicts.forEach(
+        (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
+    ClusterRecord next = record.withNodes(nodes);
+    if (isUnseen(record) && !isUnseen(next)) {
+      next = next.graceSince(now); // The first start waits for the others from here.
+    }
+    for (ClusterEvent happening : update.events) {
+      next = next.withEvent(now, happening);
+    }
+    return next;
+  }
+
+  private static boolean isUnseen(ClusterRecord record) {
+    return record.nodes().values().stream().allMatch(node -> node.presence() == Presence.UNSEEN);
+  }
+
+  private NodeRecord node(String name, NodeRecord known, Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Alive alive -> heard(known, alive.beat(), Presence.PRESENT);
+      case Verdict.Suspect suspect -> heard(known, suspect.beat(), Presence.PRESENT);
+      case Verdict.Left left -> {
+        if (known.presence() == Presence.PRESENT) {
+          events.add(new ClusterEvent.NodeLeft(left.beat().node()));
+        }
+        yield heard(known, left.beat(), Presence.LEFT);
+      }
+      case Verdict.Silent silent -> {
+        if (known.presence() != Presence.SILENT) {
+          events.add(new ClusterEvent.NodeSilent(name, silent.silentFor()));
+        }
+        Beat last = silent.beat();
+        yield last == null
+            ? known.present(Presence.SILENT).withLastBeat(malformed(known, silent.instead()))
+            : heard(known, last, Presence.SILENT);
+      }
+      case Verdict.NeverHeard _, Verdict.Unreadable _ -> known;
+    };
+  }
+
+  private LastBeat malformed(NodeRecord known, String text) {
+    LastBeat before = known.lastBeat();
+    return before != null && before.isMalformed(text) ? before : LastBeat.ofMalformed(text, now);
+  }
+
+  private NodeRecord heard(NodeRecord known, Beat beat, Presence presence) {
+    LastBeat before = known.lastBeat();
+    boolean newBoot = before == null || !before.boot().equals(beat.boot());
+    boolean back = newBoot || known.presence() != Presence.PRESENT || isMissedStill(before, beat);
+    if (presence == Presence.PRESENT && back) {
+      events.add(new ClusterEvent.NodeReturned(beat.node()));
+    }
+    LastBeat newest =
+        before != null && before.isOf(beat.boot(), beat.sequence())
+            ? before
+            : new LastBeat(beat.boot(), beat.sequence(), now);
+    Map<String, Failures> failures = newBoot ? Map.of() : known.failures();
+    return known.present(presence).withLastBeat(newest).withFailures(failures(failures, beat));
+  }
+
+  /** After a hold a node counts as present at once; people wait to hear that it beats again. */
+  private boolean isMissedStill(@Nullable LastBeat before, Beat beat) {
+    return before != null
+        && !before.isOf(beat.boot(), beat.sequence())
+        && record.incident(Incidents.ofNode(beat.node())).isPresent();
+  }
+
+  private Map<String, Failures> failures(Map<String, Failures> known, Beat beat) {
+    Map<String, Failures> next = new TreeMap<>();
+    Set<String> seen = new HashSet<>();
+    for (ResourceReport report : beat.resources()) {
+      Optional<GroupSpec> group = record.spec().groupOf(report.resource());
+      if (group.isEmpty() || !seen.add(report.resource())) {
+        continue; // The node has not taken over the newest plan yet, or says everything twice.
+      }
+      Meta meta = group.get().options(report.resource()).meta();
+      Failures before = known.getOrDefault(report.resource(), Failures.NONE);
+      // In maintenance people stop services by hand, and no cluster counts that against a node.
+      Failures reported =
+          record.maintenance()
+              ? before.disregarding(report.failures())
+              : before.reporting(report.failures(), report.detail(), now);
+      Failures after = reported.asking(report.aftermath());
+      if (after.count() > before.count()) {
+        if (events.size() >= MAX_EVENTS) {
+          next.put(report.resource(), before);
+          continue; // The next evaluation takes it in.
+        }
+        events.add(failed(beat, report, before, after, meta));
+      }
+      recovered(beat, report, after, meta).ifPresent(events::add);
+      after = expire(after, meta.failureTimeout());
+      if (!after.equals(Failures.NONE)) {
+        next.put(report.resource(), after);
+      }
+    }
+    return next;
+  }
+
+  /** A service that people know to have failed here runs, and no failure asks for a person. */
+  private Optional<ClusterEvent> recovered(
+      Beat beat, ResourceReport report, Failures after, Meta meta) {
+    if (report.state() != State.RUNNING || after.onFail() != null || events.size() >= MAX_EVENTS) {
+      return Optional.empty();
+    }
+    int threshold = meta.migrationThreshold().value();
+    Optional<Duration> lasted =
+        record
+            .incident(Incidents.ofResource(report.resource(), beat.node()))
+            .map(incident -> positive(Duration.between(incident.since(), now)))
+            .or(() -> hasJustFailed(report, beat) ? Optional.of(Duration.ZERO) : Optional.empty());
+    return lasted.map(time ->
+        new ClusterEvent.ResourceRecovered(
+            report.resource(), beat.node(), after.count(), threshold, time));
+  }
+
+  /** Whether the same beat tells of the failure and of its end. */
+  private boolean hasJustFailed(ResourceReport report, Beat beat) {
+    return !events.isEmpty()
+        && events.getLast() instanceof ClusterEvent.ResourceFailed failed
+        && failed.resource().equals(report.resource())
+        && failed.node().equals(beat.node())
+        && Incidents.waits(failed);
+  }
+
+  private static Duration positive(Duration duration) {
+    return duration.isNegative() ? Duration.ZERO : duration;
+  }
+
+  private static ClusterEvent failed(
+      Beat beat, ResourceReport report, Failures before, Failures after, Meta meta) {
+    boolean asks = after.onFail() != null && !Objects.equals(before.aftermath(), after.aftermath());
+    return new ClusterEvent.ResourceFailed(
+        report.resource(),
+        beat.node(),
+        after.count(),
+        meta.migrationThreshold().value(),
+        report.detail(),
+        asks ? after.onFail() : null);
+  }
+
+  /**
+   * At exactly the timeout failures still count, as in Pacemaker; those that block never expire.
+   */
+  private Failures expire(Failures failures, Duration timeout) {
+    @Nullable Instant end = failures.expiry(timeout);
+    return end != null && now.isAfter(end) ? failures.forgive() : failures;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.handoff.controller.operation;
+
+import dev.handoff.controller.decision.PlacementPreview;
+import dev.handoff.controller.operation.Ruling.Granted;
+import dev.handoff.controller.operation.Ruling.Refused;
+import dev.handoff.controller.operation.Ruling.Unchanged;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Deletion;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.DeletionPolicy;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Forgetting a cluster, and taking that back. */
+final class DeleteCluster {
+
+  private final Request request;
+
+  DeleteCluster(Request request) {
+    this.request = request;
+  }
+
+  Ruling destroy(OperatorCommand.Destroy destroy) {
+    DeletionPolicy policy =
+        Objects.requireNonNullElseGet(destroy.addresses(), DeletionPolicy.Keep::new);
+    Deletion present = request.record().deletion();
+    if (present != null && present.policy().equals(policy)) {
+      return new Unchanged("the cluster is being destroyed already: " + policy.inWords());
+    }
+    if (request.record().maintenance() && !(policy instanceof DeletionPolicy.Keep)) {
+      return new Refused("maintenance is on, and nothing is moved or stopped before it is off");
+    }
+    ClusterRecord next = request.record();
+    if (policy instanceof DeletionPolicy.MoveTo(String node)) {
+      if (!request.knows(node)) {
+        return request.unknownNode(node);
+      }
+      next = leading(next, node);
+      List<String> unable = unable(next, node);
+      if (request.preview().isKnown() && !unable.isEmpty()) {
+        return new Refused(String.join(", ", unable));
+      }
+    }
+    ClusterRecord closing =
+        next.deletion(Deletion.of(policy, request.by()))
+            .withEvent(
+                request.now(), new ClusterEvent.OperatorActed(request.command(), request.by()));
+    return new Granted(
+        closing,
+        "cluster %s is being destroyed: %s; until that is done, 'handoff apply' takes it back"
+            .formatted(next.spec().cluster(), policy.inWords()));
+  }
+
+  /** Every managed group is moved, whatever has been said of it before. */
+  private static ClusterRecord leading(ClusterRecord record, String node) {
+    List<OperatorConstraint> constraints = new ArrayList<>();
+    record.constraints().stream()
+        .filter(b -> b.kind() == Kind.START_FAILED)
+        .forEach(constraints::add);
+    record.spec().groups().stream()
+        .filter(GroupSpec::managed)
+        .forEach(
+            group -> constraints.add(new OperatorConstraint(group.name(), node, Kind.MOVE, null)));
+    return record.withConstraints(constraints);
+  }
+
+  private List<String> unable(ClusterRecord next, String node) {
+    PlacementPreview after = request.preview().with(next);
+    return next.spec().groups().stream()
+        .filter(GroupSpec::managed)
+        .map(GroupSpec::name)
+        .filter(group -> after.node(group).filter(node::equals).isEmpty())
+        .map(group ->
+            "%s cannot run %s now: %s"
+                .formatted(node, group, String.join("; ", after.obstacles(group, node))))
+        .toList();
+  }
+
+  /** What may be asked of a cluster that is being destroyed: only what helps it come about. */
+  static boolean allows(OperatorCommand command) {
+    return switch (command) {
+      case OperatorCommand.Apply _,
+          OperatorCommand.Destroy _,
+          OperatorCommand.Cleanup _,
+          OperatorCommand.Online _ ->
+          true;
+      case OperatorCommand.Maintenance maintenance -> !maintenance.on();
+      case OperatorCommand.Move _,
+          OperatorCommand.Ban _,
+          OperatorCommand.Clear _,
+          OperatorCommand.Standby _ ->
+          false;
+    };
+  }
+
+  /** The record as it is once nobody wants the cluster destroyed any more. */
+  static ClusterRecord takenBack(ClusterRecord record) {
+    if (record.deletion() == null) {
+      return record;
+    }
+    boolean led = record.deletion().policy() instanceof DeletionPolicy.MoveTo;
+    List<OperatorConstraint> left =
+        record.constraints().stream()
+            .filter(constraint -> !led || constraint.kind() == Kind.START_FAILED)
+            .toList();
+    return record.withConstraints(left).deletion(null);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.handoff.dispatch;
+
+import dev.handoff.controller.Outcome;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.ClusterEvent.OwnerChanged;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one invocation has to tell of one cluster in numbers.
+ *
+ * @param evaluations by the schedule or a beat that ran to their end
+ * @param conflicts how often somebody else had changed the record first
+ * @param silentNodes nodes whose beats have stopped, as the evaluation left the record
+ * @param moves handovers that were completed
+ */
+public record ClusterMetrics(
+    String cluster, int evaluations, int conflicts, int silentNodes, List<Move> moves) {
+
+  public ClusterMetrics {
+    moves = List.copyOf(moves);
+  }
+
+  /**
+   * A completed handover.
+   *
+   * @param detect from the failure to the decision, as far as it can be known; null: nothing had
+   *     failed
+   * @param move from the decision until the cloud showed every address at the new owner
+   */
+  public record Move(@Nullable Duration detect, Duration move) {}
+
+  static ClusterMetrics conflict(String cluster) {
+    return new ClusterMetrics(cluster, 0, 1, 0, List.of());
+  }
+
+  static ClusterMetrics moved(String cluster, OwnerChanged changed) {
+    Duration detect = changed.cause().isUnplanned() ? changed.detect() : null;
+    return new ClusterMetrics(cluster, 0, 0, 0, List.of(new Move(detect, changed.move())));
+  }
+
+  /** Of an evaluation that did not run to its end there is nothing to tell. */
+  static ClusterMetrics of(String cluster, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Evaluated evaluated ->
+          new ClusterMetrics(cluster, 1, 0, silent(evaluated.record()), List.of());
+      case Outcome.Destroyed _ -> new ClusterMetrics(cluster, 1, 0, 0, List.of());
+      case Outcome.NoCluster _, Outcome.Overtaken _, Outcome.TooLarge _, Outcome.Unavailable _ ->
+          new ClusterMetrics(cluster, 0, 0, 0, List.of());
+    };
+  }
+
+  private static int silent(ClusterRecord record) {
+    return Math.toIntExact(
+        record.nodes().values().stream()
+            .filter(node -> node.presence() == Presence.SILENT)
+            .count());
+  }
+
+  /** Both together; at most one of them may come of an evaluation. */
+  ClusterMetrics and(ClusterMetrics other) {
+    return new ClusterMetrics(
+        cluster,
+        evaluations + other.evaluations,
+        conflicts + other.conflicts,
+        silentNodes + other.silentNodes,
+        Stream.concat(moves.stream(), other.moves.stream()).toList());
+  }
+
+  /** Whether there is nothing to tell. */
+  boolean isEmpty() {
+    return evaluations == 0 && conflicts == 0 && silentNodes == 0 && moves.isEmpty();
+  }
+}

@@ -1,0 +1,49 @@
+package dev.handoff.simulation.replay;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Whether all that a journal has told the beginning of has ended: handovers and failures. */
+final class Quiescence {
+
+  private final Set<String> moving = new HashSet<>();
+  private final Set<String> failed = new HashSet<>();
+
+  private Quiescence() {}
+
+  static boolean isAtTheEndOf(List<JournalEntry> entries) {
+    Quiescence order = new Quiescence();
+    entries.forEach(entry -> order.take(entry.happening()));
+    return order.moving.isEmpty() && order.failed.isEmpty();
+  }
+
+  private void take(ClusterEvent happening) {
+    switch (happening) {
+      case ClusterEvent.HandoverBegun h -> moving.add(h.group());
+      case ClusterEvent.OwnerChanged h -> ended(h.group());
+      case ClusterEvent.GroupStopped h -> ended(h.group());
+      case ClusterEvent.GroupPartiallyActive h -> ended(h.group());
+      case ClusterEvent.ResourceFailed h -> failed.add(h.resource() + " " + h.node());
+      case ClusterEvent.ResourceRecovered h -> failed.remove(h.resource() + " " + h.node());
+      case ClusterEvent.NodeSilent h -> forget(h.node());
+      case ClusterEvent.NodeLeft h -> forget(h.node());
+      default -> {}
+    }
+  }
+
+  /**
+   * What a group left behind has not to recover. The journal does not say of which group a failed
+   * service is, so all are forgotten: at most the world is waited for where it need not be.
+   */
+  private void ended(String group) {
+    moving.remove(group);
+    failed.clear();
+  }
+
+  private void forget(String node) {
+    failed.removeIf(failure -> failure.endsWith(" " + node));
+  }
+}

@@ -1,0 +1,29 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Each planted bug is reported by the checker of the promise that it breaks. */
+class PlantedBugTest {
+
+  private static final int SEEDS = 60;
+
+  @ParameterizedTest
+  @EnumSource(PlantedBug.class)
+  void isReportedByItsCheckerWithinAFewSeeds(PlantedBug bug) {
+    Report report = new Chaos(Set.of(bug), 1).run(1, SEEDS, result -> !names(result, bug));
+
+    assertTrue(
+        report.broken().stream().anyMatch(result -> names(result, bug)),
+        () ->
+            "%s: %s did not report it in %d seeds, only %s did"
+                .formatted(bug, bug.promise(), SEEDS, report.violations()));
+  }
+
+  private static boolean names(Result result, PlantedBug bug) {
+    return result.violations().stream().anyMatch(v -> v.promise().equals(bug.promise()));
+  }
+}
