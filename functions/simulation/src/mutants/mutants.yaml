@@ -2,106 +2,148 @@
 # `becomes`. Each has to be caught, by the simulation or by a test; see docs/mutants.md.
 #   name: what the broken code does
 controller/handover/Handovers:
-  - name: moves although a late call of an earlier attempt may still land
-    was: "if (late != null && s.now().isBefore(late)) {"
-    becomes: "if (false) {"
-  - name: takes from a silent node without powering it off first
-    was: "if (s.cluster().fence() == Fencing.STOP && !leftInOrder) {"
-    becomes: "if (false) {"
+  - name: takes from an unclean node without powering it off
+    was: "if (!unclean.isEmpty()) {"
+    becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.NONE) {"
+  - name: continues although the old owner could not stop
+    was: "if (!unclean.isEmpty()) {"
+    becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.STOP) {"
   - name: does not wait until the old owner has stopped
-    was: "if (!gone && !late && !stopFailed) {"
+    was: "if (!Clearance.holders(c, now, Clearance.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
-  - name: goes on although the old owner could not stop
-    was: "if (!gone && s.cluster().isolation().action() != Isolation.Action.IGNORE) {"
+  - name: orders the start while another node holds the group
+    was: "if (!now.phase().ordersStart() && !now.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
-  - name: takes an accepted call for a move that is verified
-    was: "if (s.allAt(owner)) {"
-    becomes: "if (s.mine()) {"
-  - name: tells nobody that the cloud refuses
-    was: "if (!objections.isEmpty()) {"
+  - name: overlaps while another node holds the group
+    was: "if (c.group().overlap() && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
-  - name: forgets that a call without an answer may land late
-    was: "s.mine() && s.results().values().stream().noneMatch(Moved.Unknown.class::isInstance);"
-    becomes: "s.mine();"
-  - name: does not notice that the owner has rebooted
-    was: "&& s.beat(s.assignment().owner()).filter(beat -> !beat.boot().equals(boot)).isPresent();"
-    becomes: "&& false;"
-  - name: goes on moving to a node that is gone, or may not have the group any more
-    was: "return rebooted(s) || !s.choice().ownerAllowed();"
-    becomes: "return rebooted(s);"
-  - name: gives up a start before its time is over
-    was: "Patience.isOver(s, phase) && !s.triesAgain(owner) && !blocked;"
-    becomes: "!s.triesAgain(owner) && !blocked;"
+  - name: starts services before the address has moved
+    was: "new Phase.Moving(handover, null, c.group().overlap())"
+    becomes: "new Phase.Moving(handover, null, true)"
+  - name: ignores a holder that returns during the move
+    was: "!phase.ordersStart() && "
+    becomes: "false && "
+  - name: gives up a start before its deadline
+    was: " && !c.now().isBefore(phase.deadline())"
+    becomes: ""
   - name: never gives up a start
-    was: "if (failed || (late && !isServing(s, now))) {"
+    was: "if (failure != null) {"
     becomes: "if (false) {"
-  - name: says that it serves before the new owner does
-    was: "return s.group().exclusiveServices().isEmpty() || acknowledges(s, now.owner(), Progress.ACTIVE);"
-    becomes: "return true;"
-controller/handover/Patience:
-  - name: blames a node that has not been told to start
-    was: "!s.now().isBefore(phase.deadline()) && isTold(s);"
-    becomes: "!s.now().isBefore(phase.deadline());"
-  - name: gives a node that has been told to start more and more time
-    was: "if (isTold(s) || justMoved || enough) {"
-    becomes: "if (justMoved || enough) {"
-controller/handover/Drift:
-  - name: leaves an address where somebody else has put it
-    was: "if (events.isEmpty()) {\n      return Optional.empty();"
-    becomes: "if (true) {\n      return Optional.empty();"
-controller/handover/PlacementDecision:
+  - name: reports a start before the owner does
+    was: "return c.group().exclusiveServices().isEmpty()"
+    becomes: "return true"
+  - name: blames an owner that has no start order
+    was: "sent && !serving"
+    becomes: "!serving"
+  - name: extends the deadline of an owner that has its order
+    was: "sent ? phase.deadline() : "
+    becomes: ""
   - name: takes a part of a group for the whole
-    was: "return inactive.isEmpty();"
-    becomes: "return true;"
-controller/handover/Beginning:
-  - name: the epoch does not grow
-    was: "s.epochs().next(),"
-    becomes: "s.assignment().epoch(),"
-  - name: one move too many in a window
-    was: "recent.size() >= s.cluster().limits().maxMoves()"
-    becomes: "recent.size() > s.cluster().limits().maxMoves()"
+    was: "if (off.isEmpty()) {"
+    becomes: "if (true) {"
+controller/handover/AddressMove:
+  - name: moves although an earlier call may still take effect
+    was: "if (late == null || !c.now().isBefore(late)) {"
+    becomes: "if (true) {"
+  - name: takes an accepted call for a verified move
+    was: "if (addresses.stream().allMatch("
+    becomes: "if (c.ownMove() || addresses.stream().allMatch("
+  - name: one address at the owner is enough
+    was: "addresses.stream().allMatch("
+    becomes: "addresses.isEmpty() || addresses.stream().anyMatch("
+  - name: does not report that the cloud refuses
+    was: "if (c.ownMove() && !refusals.isEmpty()) {"
+    becomes: "if (false) {"
+  - name: forgets that an unanswered call may take effect later
+    was: "return definite ?"
+    becomes: "return c.ownMove() ?"
+  - name: does not move a drifted address back
+    was: "if (events.isEmpty()) {"
+    becomes: "if (true) {"
+controller/handover/HandoverStart:
+  - name: does not notice that the owner has rebooted
+    was: " || rebooted) {"
+    becomes: ") {"
+  - name: continues a handover to a node that may not have the group
+    was: "if (!best.equals(now.owner()) ||"
+    becomes: "if ((now.phase().handoverUnderWay() == null && !best.equals(now.owner())) ||"
+  - name: allows one move too many in a window
+    was: "moves.size() >= limits.maxMoves()"
+    becomes: "moves.size() > limits.maxMoves()"
   - name: does not count moves
-    was: "recent.add(s.now());"
+    was: "moves.add(c.now());"
     becomes: ""
-  - name: forgets an outstanding call when a new handover begins
-    was: "s.assignment().callsMayLandUntil(),"
-    becomes: "null,"
-  - name: asks no living owner to stop
-    was: "return !s.isGone(from) || s.cluster().fence() == Fencing.STOP;"
-    becomes: "return s.cluster().fence() == Fencing.STOP;"
-  - name: takes the old owner to have stopped when it has only begun to
-    was: "case Phase.Releasing releasing -> releasing.handover().from();"
-    becomes: "case Phase.Releasing releasing -> null;"
-  - name: a stop has no time
-    was: "s.group().stopTime().plus("
-    becomes: "java.time.Duration.ZERO.plus("
-  - name: parks a group that is to stay after all, and is stopped
-    was: "to.equals(releasing.handover().from());"
-    becomes: "to.isEmpty();"
-controller/handover/Epochs:
-  - name: trusts nodes once the first has been waited for after a restore
-    was: "return areOutdated() || trusted() < assignment.epoch() - 1;"
-    becomes: "return areOutdated();"
-  - name: forgets what was forgotten as soon as a handover begins
-    was: "? underWay.trusted()"
-    becomes: "? assignment.epoch()"
-controller/handover/Word:
+  - name: gives a stop no time
+    was: "c.deadline(c.group().stopTime())"
+    becomes: "c.deadline(Duration.ZERO)"
+  - name: counts a return to the former owner as a move
+    was: "&& !to.equals(former)"
+    becomes: ""
+  - name: lets the owner restart beside another holder
+    was: "grows || wouldStartBesideHolder(c, now)"
+    becomes: "grows"
+controller/handover/Holders:
+  - name: does not notice a restore
+    was: "if (unknown > 0) {"
+    becomes: "if (false) {"
+  - name: accepts a start order that the record has not given
+    was: "(start && !expected ? 0 : 1)"
+    becomes: "1"
+  - name: ignores a node that runs the group without an order
+    was: "unseen && report.runsGroup()"
+    becomes: "false"
+controller/handover/Clearance:
+  - name: accepts a report that is older than the standby order
+    was: "rebooted || report.epoch() > holder.epoch()"
+    becomes: "rebooted || report.epoch() >= holder.epoch()"
+  - name: clears a node whose start order is still stored
+    was: "return revoked ? CLEAR : STOPPED;"
+    becomes: "return CLEAR;"
+  - name: trusts a failure under a partial order
+    was: " && !holder.partial()"
+    becomes: ""
+  - name: clears an offline node that left a service running
+    was: "leftRunning ? STOPPING : STOPPED"
+    becomes: "STOPPED"
+  - name: clears a node that cannot be read
+    was: "case Verdict.Unreadable _ -> STOPPING;"
+    becomes: "case Verdict.Unreadable _ -> STOPPED;"
+controller/handover/ReportedState:
   - name: takes stopping for stopped
-    was: "case STANDBY, FAILED -> true;\n              case STARTING, ACTIVE, STOPPING, STOP_FAILED, UNMANAGED -> false;"
-    becomes: "case STANDBY, FAILED, STOPPING -> true;\n              case STARTING, ACTIVE, STOP_FAILED, UNMANAGED -> false;"
-controller/handover/HandoverContext:
-  - name: takes a node's word for stopped that is older than its orders
-    was: "|| beat(node).filter(this::hasItsOrders).isPresent());"
-    becomes: "|| beat(node).isPresent());"
-  - name: takes an acknowledgement of an older epoch for one of this
-    was: ".filter(report -> report.epoch() == assignment.epoch())"
-    becomes: ""
-  - name: takes the group's word although services still run
-    was: "word.saysStopped() && word.servicesAreDown()"
-    becomes: "word.saysStopped()"
-  - name: one address at its place is enough
-    was: ".allMatch(address -> new Place.AtNode(node).equals(places.get(address.name())));"
-    becomes: ".anyMatch(address -> new Place.AtNode(node).equals(places.get(address.name())));"
+    was: "progress() == Progress.STANDBY || onlyUnmanaged"
+    becomes: "true"
+  - name: trusts the group's report although services still run
+    was: "onlyUnmanaged) && !runsGroup()"
+    becomes: "onlyUnmanaged)"
+controller/record/Assignment:
+  - name: the epoch does not grow
+    was: "Math::max) + 1;"
+    becomes: "Math::max);"
+  - name: forgets an outstanding call when a new handover begins
+    was: "first,\n        callsMayLandUntil,"
+    becomes: "first, null,"
+  - name: does not record the owner as a holder
+    was: "if (owner != null && phase.ordersStart()) {"
+    becomes: "if (false) {"
+controller/record/Phase:
+  - name: the new owner starts while the old one still stops
+    was: "case Stopped _, Releasing _ -> false;"
+    becomes: "case Stopped _, Releasing _ -> true;"
+controller/CloudCalls:
+  - name: does not check the record before a call
+    was: "now -> now.hasSameDecisionsAs(record)"
+    becomes: "now -> true"
+controller/OrderSender:
+  - name: sends orders to each node only once
+    was: "if (stored == null || (stored.revision() < wanted.revision() && !stored.sameAs(wanted))) {"
+    becomes: "if (stored != null) { return; } else if (true) {"
+  - name: does not revoke the orders of a node whose beat is malformed
+    was: "} else if (stored != null) {"
+    becomes: "} else if (false) {"
+controller/decision/ConstraintsInForce:
+  - name: takes a node that cannot be read for one without attributes
+    was: "ofReadableNodes(by.rule())"
+    becomes: "by.rule()"
 controller/record/NodeRecord:
   - name: takes a node that was never seen for one that is gone
     was: "case SILENT, LEFT -> true;\n      case UNSEEN, PRESENT -> false;"
@@ -162,9 +204,6 @@ controller/decision/Controller:
     was: "record.maintenance() || unreadable(verdicts)"
     becomes: "unreadable(verdicts)"
 controller/decision/PlacementInput:
-  - name: takes a node that cannot be read for one without attributes
-    was: "ofReadableNodes(by.rule())"
-    becomes: "by.rule()"
   - name: moves a group for a better node while its own cannot be read
     was: "if (isUnreadable(assignment.owner())) {"
     becomes: "if (false) {"
@@ -186,26 +225,17 @@ controller/decision/NodeOrders:
   - name: a rebooted owner is told to go on
     was: "&& boot.equals(assignment.ownerBoot())"
     becomes: ""
-  - name: services start before the address is there
-    was: "group.overlap() || moving.handover().cause() instanceof Cause.Drift;"
-    becomes: "true;"
-  - name: the new owner starts while the old one still stops
-    was: "case Phase.Stopped _, Phase.Releasing _ -> false;"
-    becomes: "case Phase.Stopped _ -> false;\n      case Phase.Releasing _ -> true;"
 controller/record/Failures:
   - name: a cleanup forgives nothing
     was: "reported - forgiven, 0"
     becomes: "reported, 0"
 controller/EvaluationRun:
   - name: acts although it has lost the race
-    was: "return ++conflicts > MAX_CONFLICTS ? new Outcome.Overtaken() : overtaken();"
+    was: "return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;"
     becomes: "version = found.version();"
   - name: acts although it does not know whether its commit took effect
     was: "return new Outcome.Unavailable(unknown.detail());\n        }\n      }\n    }\n    knownVersion"
     becomes: "version = found.version();\n        }\n      }\n    }\n    knownVersion"
-  - name: does not look again before a call
-    was: "return ports.store().read(cluster) instanceof Reading.Found found\n        && found.record().hasSameDecisionsAs(known);"
-    becomes: "return true;"
   - name: moves before it has committed
     was: "boolean worthIt = changed &&"
     becomes: "act(next, version, decision, readings);\n    boolean worthIt = changed &&"
@@ -219,16 +249,6 @@ controller/OutboxRelay:
   - name: sends mail although the journal has nothing of it
     was: "troubles.add(\"journal: \" + e.getMessage());\n      return;"
     becomes: "troubles.add(\"journal: \" + e.getMessage());"
-controller/OrderSender:
-  - name: tells each node only once
-    was: "told == null || (told.revision() < wanted.revision() && !told.sameAs(wanted))"
-    becomes: "told == null"
-  - name: tells one to start whatever lies there for the former owner
-    was: "notTaken.addAll(letter.takesAway());"
-    becomes: ""
-  - name: leaves a node that left nonsense what it was told
-    was: "NodeOrders.without(given, told, wanted)"
-    becomes: "told"
 controller/placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
@@ -246,8 +266,8 @@ controller/placement/DependentScores:
     becomes: "true"
 controller/placement/LocalScores:
   - name: one failure more than the threshold
-    was: "&& failCount.count() >= threshold"
-    becomes: "&& failCount.count() > threshold"
+    was: "failCount.count(), threshold"
+    becomes: "failCount.count() - 1, threshold"
   - name: stickiness of one does not count
     was: "&& stickiness >= 1"
     becomes: "&& stickiness > 1"
@@ -295,7 +315,7 @@ beacon/loop/Group:
     was: "&& dependentsAreDown(i)\n        && !isHeldUp(i)) {"
     becomes: "&& !isHeldUp(i)) {"
   - name: never gives up
-    was: "return threshold > 0 && faults.count() >= threshold;"
+    was: "return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());"
     becomes: "return false;"
 beacon/loop/BeatRhythm:
   - name: a beat without an answer blocks all others

@@ -23,9 +23,6 @@ public sealed interface Hold {
   /** The cluster's record does not fit into its store, so nothing can be decided on. */
   record RecordTooLarge(String detail) implements Hold {}
 
-  /** Maintenance is on. */
-  record Maintenance() implements Hold {}
-
   /** What the person who reads this has to know. */
   default String inWords() {
     return switch (this) {
@@ -48,7 +45,6 @@ public sealed interface Hold {
               + "), so its group must not start elsewhere";
       case RecordTooLarge h ->
           "nothing can be written down (" + h.detail + "), so nothing is moved";
-      case Maintenance h -> "maintenance is on, so nothing is moved";
     };
   }
 }

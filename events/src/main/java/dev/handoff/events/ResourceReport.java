@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,11 @@ public record ResourceReport(
   public ResourceReport {
     failures = Math.max(0, failures);
     detail = detail == null ? null : PlainText.line(detail, LONGEST_DETAIL);
+  }
+
+  /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */
+  public @Nullable OnFail onFail(long forgiven) {
+    return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
   }
 
   /** What a failed start adds to the counter: Pacemaker's INFINITY. */

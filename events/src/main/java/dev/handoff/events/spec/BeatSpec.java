@@ -11,4 +11,12 @@ import java.time.Duration;
 public record BeatSpec(Duration interval, Duration timeout) {
 
   public static final BeatSpec DEFAULT = new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8));
+
+  /**
+   * Returns the time that a node has from an order until its report: the work itself, one beat to
+   * fetch the order, one to report, and two seconds for the calls.
+   */
+  public Duration timeToReport(Duration work) {
+    return work.plus(interval.multipliedBy(2)).plusSeconds(2);
+  }
 }

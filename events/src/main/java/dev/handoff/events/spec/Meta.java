@@ -16,4 +16,14 @@ public record Meta(
 
   /** Pacemaker's own defaults. */
   public static final Meta DEFAULT = new Meta(0, Score.ZERO, Score.INFINITY, Duration.ZERO);
+
+  /** Whether this fail-count bans a node from running the resource. */
+  public boolean isAtThreshold(long failCount) {
+    return isAtThreshold(failCount, migrationThreshold.value());
+  }
+
+  /** Whether a fail-count has reached a migration-threshold. As in Pacemaker, zero means never. */
+  public static boolean isAtThreshold(long failCount, int threshold) {
+    return threshold > 0 && failCount >= threshold;
+  }
 }

@@ -29,8 +29,8 @@ public final class Evaluation {
   }
 
   /**
-   * Runs one evaluation; takes at most {@link EvaluationRun#STAY} plus the time of the calls under
-   * way.
+   * Runs one evaluation; takes at most {@link EvaluationRun#TIME_BUDGET} plus the time of the calls
+   * under way.
    */
   public Outcome run(String cluster, Trigger trigger) {
     EvaluationRun round = new EvaluationRun(ports, plans, cluster, trigger);

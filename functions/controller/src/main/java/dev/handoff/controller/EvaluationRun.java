@@ -6,31 +6,19 @@ import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.StaleBeats;
-import dev.handoff.controller.port.Addresses.Located;
-import dev.handoff.controller.port.Addresses.Moved;
-import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
-import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.Fleet.Losses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Deletion;
-import dev.handoff.controller.record.Phase;
-import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +36,6 @@ final class EvaluationRun {
   /** What takes longer is left to the event that ends it, or to the schedule. */
   private static final Duration WORTH_WAITING = Duration.ofSeconds(10);
 
-  private static final int MAX_CONFLICTS = 5;
-
   /** A handover takes about five rounds; many more would mean that decisions go in a circle. */
   private static final int MAX_ROUNDS = 100;
 
@@ -62,11 +48,7 @@ final class EvaluationRun {
   private final long start;
 
   private final Map<String, NodeReading> firstLook = new HashMap<>();
-  private final Map<String, Place> places = new HashMap<>();
-  private final Map<String, Moved> results = new HashMap<>();
-  private final Map<String, Moved> releases = new HashMap<>();
-  private final Map<String, Fenced> fences = new HashMap<>();
-  private final Map<String, Claim> mine = new HashMap<>();
+  private final CloudCalls cloud;
   private final List<String> troubles = new ArrayList<>();
 
   /**
@@ -79,15 +61,9 @@ final class EvaluationRun {
 
   private long lookedAt;
   private long knownVersion;
-  private boolean surveyed;
+
   private int conflicts;
   private int rounds;
-
-  /**
-   * The mark under which this evaluation has made calls for a group. It outlasts a lost race: the
-   * calls were made all the same, and only who made them knows what came of them.
-   */
-  private record Claim(long epoch, @Nullable Instant lateUntil) {}
 
   EvaluationRun(Ports ports, PlanCache plans, String cluster, Trigger trigger) {
     this.ports = ports;
@@ -96,6 +72,7 @@ final class EvaluationRun {
     this.relay = new OutboxRelay(ports, troubles);
     this.orders = new OrderSender(ports.channel(), plans, troubles);
     this.flush = new OutboxFlush(ports, cluster, relay, troubles);
+    this.cloud = new CloudCalls(ports, trigger, troubles);
     this.start = ports.time().nanos();
   }
 
@@ -103,13 +80,13 @@ final class EvaluationRun {
   @Nullable Outcome play(Reading.Found found) {
     ClusterRecord record = found.record();
     if (found.version() != knownVersion) {
-      places.clear(); // Somebody else has gone on: where addresses were says nothing now.
+      cloud.forgetPlaces(); // Somebody else has gone on: where addresses were says nothing now.
     }
     lookedAt = ports.time().nanos();
     Map<String, NodeReading> readings =
         StaleBeats.asMalformed(record, ports.channel().read(record.spec()));
     look(record, readings);
-    locate(record);
+    cloud.locate(record);
     Decision decision = decide(record, readings);
     ClusterRecord next = decision.next().delivered(relay.delivered());
 
@@ -120,7 +97,8 @@ final class EvaluationRun {
       switch (ports.store().commit(cluster, version, next)) {
         case Commit.Committed committed -> version = committed.version();
         case Commit.Conflict _ -> {
-          return ++conflicts > MAX_CONFLICTS ? new Outcome.Overtaken() : overtaken();
+          cloud.locateAllAgain();
+          return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;
         }
         case Commit.TooLarge tooLarge -> {
           return flush.holdAsTooLarge(found, tooLarge.detail());
@@ -138,7 +116,10 @@ final class EvaluationRun {
 
   /** A loss is only believed when not too many other clusters have one too. */
   private Decision decide(ClusterRecord record, Map<String, NodeReading> readings) {
-    Snapshot snapshot = snapshot(record, readings);
+    Snapshot snapshot =
+        cloud.snapshot(
+            new Evidence(
+                record, readings, firstLook, sinceFirstLook(lookedAt), ports.time().now()));
     Decision decision = Controller.decide(snapshot);
     if (!decision.losesNodes(record)) {
       return decision;
@@ -151,13 +132,6 @@ final class EvaluationRun {
       troubles.add("not known what other clusters lose: " + e.getMessage());
       return decision;
     }
-  }
-
-  /** The winner acts on what it has committed; what this evaluation was about to do is void. */
-  private @Nullable Outcome overtaken() {
-    places.clear();
-    surveyed = false;
-    return null;
   }
 
   private void look(ClusterRecord record, Map<String, NodeReading> readings) {
@@ -180,49 +154,6 @@ final class EvaluationRun {
             node -> !Objects.equals(record.node(node).lastBeat(), then.node(node).lastBeat()));
   }
 
-  /**
-   * The schedule asks for every address once, because a cloud that answers now with the old and now
-   * with the new would have this evaluation run in circles. What moves is looked at again.
-   */
-  private void locate(ClusterRecord record) {
-    List<Address> wanted = new ArrayList<>();
-    boolean nothingKnown = places.isEmpty();
-    boolean survey = trigger == Trigger.SCHEDULE && !surveyed;
-    for (GroupSpec group : record.spec().groups()) {
-      Assignment assignment = record.group(group.name());
-      boolean moving = assignment.phase() instanceof Phase.Moving;
-      boolean others = assignment.owner() != null && (moving ? nothingKnown : survey);
-      if (isMine(group.name(), assignment) ? moving : others) {
-        wanted.addAll(assignment.addresses(group));
-      }
-    }
-    surveyed = true;
-    if (!wanted.isEmpty()) {
-      for (Located located : ports.addresses().locate(record.spec(), wanted)) {
-        places.put(located.address().name(), located.place());
-      }
-    }
-  }
-
-  private boolean isMine(String group, Assignment assignment) {
-    return new Claim(assignment.epoch(), assignment.callsMayLandUntil()).equals(mine.get(group));
-  }
-
-  private Snapshot snapshot(ClusterRecord record, Map<String, NodeReading> readings) {
-    Set<String> own = new HashSet<>();
-    record
-        .groups()
-        .forEach((name, group) -> {
-          if (isMine(name, group)) {
-            own.add(name);
-          }
-        });
-    Evidence evidence =
-        new Evidence(record, readings, firstLook, sinceFirstLook(lookedAt), ports.time().now());
-    return new Snapshot(
-        evidence, places, results, own, fences, null, releases, ports.addresses().lateBound());
-  }
-
   private Duration sinceFirstLook(long nanos) {
     return Duration.ofNanos(Math.max(0, nanos - firstLookAt));
   }
@@ -233,80 +164,11 @@ final class EvaluationRun {
       return; // Whoever comes late must not write anew what is about to be forgotten.
     }
     orders.send(record, version, readings, () -> isNewest(version));
-    if (decision.deletionStep() instanceof DeletionStep.Release(List<String> groups)) {
-      release(record, groups);
-    }
-    for (String node : decision.powerOffs()) {
-      record.spec().node(node).ifPresent(n -> fences.put(node, ports.fence().powerOff(n)));
-    }
-    for (String group : decision.moves()) {
-      move(record, group);
-    }
-  }
-
-  private void move(ClusterRecord record, String name) {
-    ClusterSpec spec = record.spec();
-    Assignment assignment = record.group(name);
-    GroupSpec group = spec.group(name).orElseThrow();
-    String owner = assignment.owner();
-    if (owner == null) {
-      throw new IllegalStateException(name + " moves to nobody");
-    }
-    mine.put(name, new Claim(assignment.epoch(), assignment.callsMayLandUntil()));
-    List<Moved> moved =
-        ports
-            .addresses()
-            .move(
-                spec,
-                assignment.addresses(group),
-                spec.node(owner).orElseThrow(),
-                () -> isCurrent(record));
-    for (Moved result : moved) {
-      results.put(result.address().name(), result);
-      places.remove(result.address().name());
-      switch (result) {
-        case Moved.Refused refused -> troubles.add(name + ": " + refused.detail());
-        case Moved.Unknown unknown -> troubles.add(name + ": " + unknown.detail());
-        case Moved.Accepted _, Moved.NotCurrent _ -> {}
-      }
-    }
+    cloud.carryOut(record, decision);
   }
 
   private boolean isNewest(long version) {
     return ports.store().read(cluster) instanceof Reading.Found found && found.version() == version;
-  }
-
-  /** Takes the addresses of stopped groups off, of a cluster that is being destroyed. */
-  private void release(ClusterRecord record, List<String> groups) {
-    List<Address> addresses =
-        groups.stream()
-            .flatMap(group -> record.spec().group(group).orElseThrow().addresses().stream())
-            .toList();
-    List<Moved> released =
-        ports.addresses().release(record.spec(), addresses, () -> isClosing(record.deletion()));
-    for (Moved result : released) {
-      releases.put(result.address().name(), result);
-      switch (result) {
-        case Moved.Refused refused -> troubles.add(refused.detail());
-        case Moved.Unknown unknown -> troubles.add(unknown.detail());
-        case Moved.Accepted _, Moved.NotCurrent _ -> {}
-      }
-    }
-  }
-
-  private boolean isClosing(@Nullable Deletion intent) {
-    return ports.store().read(cluster) instanceof Reading.Found found
-        && Objects.equals(found.record().deletion(), intent);
-  }
-
-  /**
-   * Asked before each call: a function that was frozen must not act on what it once knew, nor may
-   * one go on that was told to keep still while it tried again and again, or whose node was lost or
-   * forbidden meanwhile.
-   */
-  private boolean isCurrent(ClusterRecord known) {
-    return ports.store().read(cluster) instanceof Reading.Found found
-        && found.record().hasSameDecisionsAs(known);
   }
 
   private boolean again(ClusterRecord record, Decision decision) {
@@ -329,8 +191,7 @@ final class EvaluationRun {
     }
     relay.deliver(record);
     ports.time().pause(wait);
-    places.clear();
-    fences.values().removeIf(Fenced.NotYet.class::isInstance); // to be asked again
+    cloud.afterPause();
     return true;
   }
 

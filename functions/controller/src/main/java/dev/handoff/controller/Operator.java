@@ -5,6 +5,7 @@ import dev.handoff.controller.operation.Admission;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.operation.Ruling;
 import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * takes effect at once.
  */
 public final class Operator {
-
-  private static final int MAX_CONFLICTS = 5;
 
   private final Ports ports;
   private final Evaluation evaluation;
@@ -51,7 +50,7 @@ public final class Operator {
     if (objection.isPresent()) {
       return new Reply.Refused(objection.get());
     }
-    for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
+    for (int attempt = 0; attempt < ClusterStore.MAX_CONFLICTS; attempt++) {
       switch (ports.store().read(cluster)) {
         case Reading.Unreadable unreadable -> {
           return new Reply.Unavailable(unreadable.detail());

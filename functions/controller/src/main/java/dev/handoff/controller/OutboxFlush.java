@@ -1,6 +1,7 @@
 package dev.handoff.controller;
 
 import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.Sent;
@@ -14,8 +15,6 @@ import java.util.Objects;
 
 /** What is left to do once an evaluation has nothing more to act on: to tell, and to forget. */
 final class OutboxFlush {
-
-  private static final int MAX_CONFLICTS = 5;
 
   private final Ports ports;
   private final String cluster;
@@ -65,7 +64,7 @@ final class OutboxFlush {
     if (isOver(present)) {
       return forget(present, presentVersion, decision);
     }
-    for (int attempt = 0; attempt <= MAX_CONFLICTS; attempt++) {
+    for (int attempt = 0; attempt <= ClusterStore.MAX_CONFLICTS; attempt++) {
       ClusterRecord struck = present.delivered(relay.delivered());
       if (struck.equals(present)) {
         break;

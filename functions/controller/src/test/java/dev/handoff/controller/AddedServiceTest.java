@@ -81,6 +81,28 @@ class AddedServiceTest {
     assertTrue(namesWorker("node-a"));
   }
 
+  @Test
+  void addedServiceWaitsWhileItRunsOnAnotherNode() {
+    stage.apply(BEFORE);
+    stage.node("node-b").cannotStop("web");
+    stage.play(2);
+
+    stage.apply(AFTER);
+
+    assertFalse(namesWorker("node-a"));
+  }
+
+  @Test
+  void addedServiceWaitsForANodeThatShutDownWithItRunning() {
+    stage.apply(BEFORE);
+    stage.node("node-b").cannotStop("web");
+    stage.node("node-b").leaveEverythingRunning();
+
+    stage.apply(AFTER);
+
+    assertFalse(namesWorker("node-a"));
+  }
+
   /** node-b is slow to take over the plan that names the new service. */
   private void addWorkerWhileNodeBIsSlow() {
     stage.apply(BEFORE);

@@ -54,7 +54,7 @@ class EvaluationTest {
     stage.apply(stage.spec);
     stage.play(20);
     assertEquals(
-        new Phase.Stopped(List.of("node-b has not told yet whether httpd runs there")),
+        new Phase.Stopped(List.of("node-b has not reported yet whether httpd runs there")),
         stage.phase());
 
     stage.node("node-b").knowsNoPlan(false);

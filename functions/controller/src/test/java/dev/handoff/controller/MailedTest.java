@@ -70,7 +70,6 @@ class MailedTest {
   void everyKindOfHoldIsBroughtAboutByAScene() {
     Set<String> holds =
         Arrays.stream(Hold.class.getPermittedSubclasses())
-            .filter(hold -> hold != Hold.Maintenance.class) // an operator's, and no news
             .map(Kebab::of)
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> seen =

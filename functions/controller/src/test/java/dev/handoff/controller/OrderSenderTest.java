@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
@@ -13,11 +12,8 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,7 +87,7 @@ class OrderSenderTest {
   }
 
   @Test
-  void whatLiesUnderNonsenseStaysUntilAnotherIsToRunTheGroup() {
+  void ownerWithAMalformedBeatStaysAHolderUntilItIsFenced() {
     Stage fencing = Stage.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
     fencing.fence.refuse("node-a", "not allowed");
     fencing.node("node-a").die();
@@ -102,7 +98,7 @@ class OrderSenderTest {
     fencing.evaluate(Trigger.SCHEDULE);
 
     assertEquals("node-b", fencing.owner());
-    assertEquals(Role.ACTIVE, fencing.orders("node-a").of("web").orElseThrow().role());
+    assertEquals(List.of("node-a"), fencing.group().otherHolders());
     assertEquals(Role.STANDBY, fencing.orders("node-b").of("web").orElseThrow().role());
   }
 
@@ -139,20 +135,20 @@ class OrderSenderTest {
   }
 
   @Test
-  void nobodyIsToldToStartWhatLiesThereForANodeThatLeftNonsenseUnderALaterEpoch() {
-    Map<String, NodeReading> readings = new HashMap<>(stage.channel.read(stage.spec));
-    Orders later =
-        new Orders("boot-1", 1, "a plan", List.of(new Order("web", 9, Role.ACTIVE, Map.of())));
-    readings.put("node-b", new NodeReading.Malformed("{", "no beat", later));
-    readings.computeIfPresent(
-        "node-a", (_, heard) -> new NodeReading.Heard(((NodeReading.Heard) heard).beat(), null));
-    NodeSpec owner = stage.spec.node("node-a").orElseThrow();
-    stage.channel.forget(stage.spec, owner);
+  void laterStartOrderBehindAMalformedBeatKeepsTheOwnerFromStarting() {
+    NodeSpec other = stage.spec.node("node-b").orElseThrow();
+    Order start = new Order("web", 9, Role.ACTIVE, Map.of());
+    stage.channel.send(
+        stage.spec,
+        other,
+        new Orders("boot-1", stage.orders("node-b").revision() + 1, "a plan", List.of(start)));
+    stage.node("node-b").die();
+    stage.channel.poisonBeat(stage.spec, other, "{");
+    stage.channel.deaf("node-b", true);
 
-    new OrderSender(stage.channel, new PlanCache(), new ArrayList<>())
-        .send(stage.record(), 1000, readings, () -> true);
+    stage.schedule();
 
-    assertEquals(Optional.empty(), stage.channel.orders(stage.spec, owner));
+    assertEquals(Role.STANDBY, role("node-a"));
   }
 
   /** The node dies, and nonsense lies where its beat was. */

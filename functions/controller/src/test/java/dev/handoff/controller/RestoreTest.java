@@ -87,9 +87,8 @@ class RestoreTest {
 
     stage.evaluate(Trigger.SCHEDULE);
 
-    Phase.Handover handover = stage.phase().handoverUnderWay();
     assertTrue(stage.phase() instanceof Phase.Releasing, () -> stage.group().toString());
-    assertEquals("node-b", Objects.requireNonNull(handover).from());
+    assertEquals(List.of("node-b"), stage.group().otherHolders());
     assertEquals(10, stage.group().epoch());
   }
 
@@ -98,7 +97,10 @@ class RestoreTest {
     orderToStart("an earlier boot");
 
     stage.evaluate(Trigger.SCHEDULE);
+    assertEquals(Role.STANDBY, stage.orders("node-b").of("web").orElseThrow().role());
+    stage.play(3);
 
+    assertEquals("node-a", stage.owner());
     assertTrue(stage.phase() instanceof Phase.Settled, () -> stage.group().toString());
   }
 

@@ -200,8 +200,7 @@ final class Group {
     if (faults.count() == 0) {
       return false; // Whatever the threshold is.
     }
-    int threshold = spec.options(member.spec().name()).meta().migrationThreshold().value();
-    return threshold > 0 && faults.count() >= threshold;
+    return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());
   }
 
   private boolean isBlocked() {

@@ -166,7 +166,7 @@ final class Survey {
       case Phase.Settled _ -> null;
       case Phase.Releasing releasing ->
           "waits for "
-              + releasing.handover().from()
+              + String.join(", ", assignment.otherHolders())
               + " to let go: "
               + releasing.handover().cause().inWords();
       case Phase.Moving moving -> "its addresses move: " + moving.handover().cause().inWords();
@@ -210,7 +210,7 @@ final class Survey {
     boolean tells = told.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();
     if (!tells && isPresent(node)) {
       return Stream.of(
-          "%s waits: %s has not told yet whether it runs there".formatted(service, node));
+          "%s waits: %s has not reported yet whether it runs there".formatted(service, node));
     }
     return told.filter(state -> tells && state != ResourceReport.State.STOPPED).stream()
         .map(state -> "%s waits: it is %s on %s".formatted(service, Kebab.of(state), node));

@@ -44,7 +44,7 @@ final class ScenarioPlayerTest {
 
   @Test
   void tellsActiveStoppedMovingAndHeldApart() {
-    stage.owned(1, "n1", new Phase.Settled(), new Hold.Maintenance());
+    stage.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
     assertTrue(play(group("n1", State.HELD, 1)));
     assertFalse(play(group("n1", State.STOPPED, 1)));
 
@@ -57,8 +57,8 @@ final class ScenarioPlayerTest {
     assertFalse(play(group("n1", State.STOPPED, 1)));
 
     Phase.Handover handover =
-        new Phase.Handover(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO, 0);
-    stage.owned(1, "n1", new Phase.Moving(handover, null), null);
+        new Phase.Handover(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
+    stage.owned(1, "n1", new Phase.Moving(handover, null, false), null);
     assertTrue(play(group("n1", State.MOVING, 1)));
   }
 

@@ -48,9 +48,10 @@ class SurveyTest {
 
     assertEquals("active", front.state());
     assertEquals(
-        List.of("worker waits: node-b has not told yet whether it runs there"), front.reasons());
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
+        front.reasons());
     assertEquals(
-        List.of("worker waits: node-b has not told yet whether it runs there"),
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
         front(Presence.PRESENT, beat(State.UNKNOWN)).reasons());
   }
 
@@ -60,7 +61,7 @@ class SurveyTest {
 
     assertEquals(Health.Level.DEGRADED, Health.of(view).level());
     assertEquals(
-        "front: worker waits: node-b has not told yet whether it runs there",
+        "front: worker waits: node-b has not reported yet whether it runs there",
         Health.of(view).troubles().getFirst().words());
   }
 

@@ -59,10 +59,10 @@ final class JsonLinesTest {
         Arguments.of(
             new ClusterEvent.NodeReturned("a"), "\"event\":\"node-returned\",\"node\":\"a\""),
         Arguments.of(
-            new ClusterEvent.Held("front", new Hold.Maintenance()),
+            new ClusterEvent.Held("front", new Hold.AllSilent()),
             """
             "event":"held","group":"front",\
-            "reason":"maintenance is on, so nothing is moved\"\
+            "reason":"every node is silent, so nothing is moved until one is heard again\"\
             """));
   }
 

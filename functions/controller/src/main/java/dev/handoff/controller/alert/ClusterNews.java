@@ -105,7 +105,6 @@ final class ClusterNews {
       case Hold.StopFailed h -> h.node() + " could not stop it";
       case Hold.FenceRefused h -> h.node() + " could not be powered off";
       case Hold.RecordTooLarge _ -> "nothing can be written down";
-      case Hold.Maintenance _ -> "maintenance is on";
     };
   }
 
@@ -135,7 +134,6 @@ final class ClusterNews {
           };
       case Hold.RecordTooLarge _ ->
           new Command[] {new Command("history", "what there is so much to tell of")};
-      case Hold.Maintenance _ -> new Command[] {new Command("maintenance off", "ends it")};
     };
   }
 

@@ -12,6 +12,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Instant;
@@ -88,8 +89,8 @@ final class ClusterSummary {
     String state =
         switch (assignment.phase()) {
           case Phase.Stopped _ -> "stopped";
-          case Phase.Releasing releasing ->
-              "waits for " + releasing.handover().from() + " to stop it";
+          case Phase.Releasing _ ->
+              "waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
           case Phase.Moving _ -> "its addresses are on their way to " + owner;
           case Phase.Starting _ -> "starts on " + owner;
           case Phase.Settled _ when record.hold() != null ->
@@ -157,7 +158,7 @@ final class ClusterSummary {
   private boolean isWornOut(GroupSpec group, Resource resource, String node) {
     int threshold = group.options(resource.name()).meta().migrationThreshold().value();
     var failures = record.node(node).failures(resource.name());
-    return failures.onFail() != null || (threshold > 0 && failures.count() >= threshold);
+    return failures.onFail() != null || Meta.isAtThreshold(failures.count(), threshold);
   }
 
   private Optional<String> degraded(NodeSpec node) {

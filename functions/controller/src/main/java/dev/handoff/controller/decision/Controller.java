@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.HandoverContext;
 import dev.handoff.controller.handover.Handovers;
-import dev.handoff.controller.handover.Newcomers;
+import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
@@ -15,7 +15,6 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
@@ -30,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The decision function: what was read in, what is to be committed and done out. The same code runs
@@ -51,29 +48,36 @@ public final class Controller {
   /** Decides about one cluster. */
   public static Decision decide(Snapshot snapshot) {
     Map<String, Verdict> verdicts = Liveness.judge(snapshot.evidence());
-    Deletion deletion = snapshot.record().deletion();
+    ClusterRecord read = snapshot.record();
+    ClusterRecord record =
+        read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
+    Deletion deletion = record.deletion();
     boolean leading = deletion != null && deletion.policy() instanceof DeletionPolicy.MoveTo;
     if (deletion != null && (deletion.done() || !leading)) {
-      return DeletionSteps.next(snapshot, verdicts, deletion);
+      return DeletionSteps.next(snapshot, record, verdicts, deletion);
     }
     if (allSilent(verdicts)) {
-      return new Decision(hold(snapshot, new Hold.AllSilent()), verdicts, Map.of());
+      return new Decision(hold(record, snapshot.now(), new Hold.AllSilent()), verdicts, Map.of());
     }
     if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {
       Hold ours =
           new Hold.SelfPreservation(snapshot.losses().losing(), snapshot.losses().clusters());
-      return new Decision(hold(snapshot, ours), verdicts, Map.of());
+      return new Decision(hold(record, snapshot.now(), ours), verdicts, Map.of());
     }
-    if (snapshot.record().hold() != null && noneAlive(verdicts)) {
-      return new Decision(snapshot.record(), verdicts, Map.of());
+    Hold hold = record.hold();
+    if (hold != null) {
+      if (noneAlive(verdicts)) {
+        return new Decision(record, verdicts, Map.of());
+      }
+      record = leaveHold(record, snapshot.now(), hold);
+      verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
-    ClusterRecord record = leaveHold(snapshot, verdicts);
     record = NodeStatusUpdate.apply(record, verdicts, snapshot.now());
     record = Moves.withoutExpired(record, snapshot.now());
     if (record.maintenance() || unreadable(verdicts)) {
       return new Decision(record, verdicts, Map.of());
     }
-    record = Newcomers.told(record, verdicts);
+
     record = ExpiryWarnings.of(record, verdicts, snapshot.now());
     Map<String, PlacementDecision> choices =
         TargetSelection.choose(record, verdicts, snapshot.now());
@@ -119,88 +123,53 @@ public final class Controller {
       Map<String, Verdict> verdicts,
       GroupSpec group,
       PlacementDecision choice) {
-    Assignment assignment = record.group(group.name());
-    if (assignment.epoch() == 0) {
-      Duration wait = FirstStart.remainingWait(record, verdicts, snapshot.now());
-      if (wait.isPositive()) {
-        return new Step.RequeueAfter(assignment, wait);
-      }
-      List<String> unasked = FirstStart.unasked(record, group, verdicts);
-      if (group.isManaged() && !unasked.isEmpty()) {
-        return new Step.RequeueAfter(
-            assignment.in(new Phase.Stopped(unasked)), record.spec().beat().interval());
-      }
-      Optional<Step> adopted = Adoption.of(record.spec(), group, verdicts, snapshot.now());
-      if (adopted.isPresent()) {
-        return adopted.get();
+    if (record.group(group.name()).epoch() == 0) {
+      Optional<Step> first = FirstStart.step(record, group, verdicts, snapshot.now());
+      if (first.isPresent()) {
+        return first.get();
       }
     }
-    Step next =
-        Handovers.advance(
-            new HandoverContext(
-                record.spec(),
-                group,
-                assignment,
-                choice,
-                verdicts,
-                told(snapshot, record, group),
-                ordered(snapshot, group),
-                snapshot.places(),
-                snapshot.results(),
-                snapshot.ownMoves().contains(group.name()),
-                snapshot.fences(),
-                snapshot.lateBound(),
-                snapshot.now()));
-    // Given up once, and still there: something holds the group on that node.
+    HandoverContext context =
+        new HandoverContext(
+            record.spec(),
+            group,
+            choice,
+            verdicts,
+            storedOrders(snapshot, record, group),
+            snapshot.places(),
+            snapshot.results(),
+            snapshot.ownMoves().contains(group.name()),
+            snapshot.fences(),
+            snapshot.lateBound(),
+            snapshot.now());
+    Step next = Handovers.advance(context, PendingProbes.update(record, group, verdicts));
+    // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up && record.constraints().contains(given(group, up));
     if (again) {
       return new Step.WaitForNode(next.next());
     }
-    return next instanceof Step.NoChange && Newcomers.isAnswerDue(assignment, verdicts)
+    return next instanceof Step.NoChange && PendingProbes.isReportOnItsWay(next.next(), verdicts)
         ? new Step.RequeueAfter(next.next(), record.spec().beat().interval())
         : next;
   }
 
-  /**
-   * Orders for an earlier boot of a node are void. What the record has forgiven since another
-   * evaluation may send at any moment.
-   */
-  private static Map<String, Order> told(Snapshot snapshot, ClusterRecord record, GroupSpec group) {
-    Map<String, Order> told = new TreeMap<>();
-    snapshot
-        .evidence()
-        .readings()
-        .forEach((node, reading) -> {
-          Orders orders = orders(reading);
-          if (orders != null && !isVoid(orders, reading)) {
-            Map<String, Long> forgiven = NodeOrders.forgiven(record.node(node), group);
-            orders.of(group.name()).ifPresent(order -> told.put(node, order.forgiving(forgiven)));
-          }
-        });
-    return told;
-  }
-
-  private static boolean isVoid(Orders orders, NodeReading reading) {
-    return reading instanceof NodeReading.Heard(Beat beat, _) && !orders.boot().equals(beat.boot());
-  }
-
-  /** The highest epoch in all orders of this group, also void ones. */
-  private static long ordered(Snapshot snapshot, GroupSpec group) {
-    return snapshot.evidence().readings().values().stream()
-        .flatMap(reading -> Stream.ofNullable(orders(reading)))
-        .flatMap(orders -> orders.of(group.name()).stream())
-        .mapToLong(Order::epoch)
-        .max()
-        .orElse(0);
-  }
-
-  private static @Nullable Orders orders(NodeReading reading) {
-    return switch (reading) {
-      case NodeReading.Heard(_, Orders orders) -> orders;
-      case NodeReading.Malformed(_, _, Orders orders, _) -> orders;
-      case NodeReading.NotHeard _, NodeReading.Unreadable _ -> null;
-    };
+  /** Returns each node's stored order. Another evaluation may send what the record has forgiven. */
+  private static Map<String, Order> storedOrders(
+      Snapshot snapshot, ClusterRecord record, GroupSpec group) {
+    Map<String, Order> stored = new TreeMap<>();
+    Map<String, NodeReading> readings = snapshot.evidence().readings();
+    readings.forEach((node, reading) -> {
+      Orders orders = reading.orders();
+      if (orders == null
+          || (reading instanceof NodeReading.Heard(Beat beat, _)
+              && !orders.boot().equals(beat.boot()))) {
+        return; // Orders for an earlier boot are void.
+      }
+      Map<String, Long> forgiven = NodeOrders.forgiven(record.node(node), group);
+      orders.of(group.name()).ifPresent(order -> stored.put(node, order.forgiving(forgiven)));
+    });
+    return stored;
   }
 
   /** A node that could not start the group is left alone until somebody has cleaned up there. */
@@ -224,26 +193,16 @@ public final class Controller {
     return verdicts.values().stream().allMatch(Verdict.Unreadable.class::isInstance);
   }
 
-  private static ClusterRecord hold(Snapshot snapshot, Hold hold) {
-    ClusterRecord record = snapshot.record();
+  private static ClusterRecord hold(ClusterRecord record, Instant now, Hold hold) {
     boolean sameKind = record.hold() != null && record.hold().getClass() == hold.getClass();
-    return sameKind
-        ? record
-        : record.held(hold).withEvent(snapshot.now(), new ClusterEvent.Held(null, hold));
+    return sameKind ? record : record.held(hold).withEvent(now, new ClusterEvent.Held(null, hold));
   }
 
   /** On leaving a hold every node gets a fresh window: the silence so far may have been ours. */
-  private static ClusterRecord leaveHold(Snapshot snapshot, Map<String, Verdict> verdicts) {
-    ClusterRecord record = snapshot.record();
-    Hold hold = record.hold();
-    if (hold == null) {
-      return record;
-    }
-    Instant now = snapshot.now();
+  private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record.nodes().forEach((name, node) -> nodes.put(name, freshened(node, now)));
     ClusterRecord fresh = record.withNodes(nodes).graceSince(now).held(null);
-    verdicts.replaceAll((_, verdict) -> unproven(verdict));
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 

@@ -118,7 +118,12 @@ public record Decision(
   public Optional<Duration> lookAgain(Duration looked) {
     Stream<Duration> suspects =
         suspects().map(need -> need.compareTo(looked) > 0 ? need.minus(looked) : need);
-    Stream<Duration> groups = steps.values().stream().map(Step::again).filter(d -> d != null);
+    Stream<Duration> groups =
+        steps.values().stream()
+            .flatMap(step ->
+                step instanceof Step.RequeueAfter(_, Duration wait)
+                    ? Stream.of(wait)
+                    : Stream.of());
     Stream<Duration> farewells =
         deletionStep instanceof DeletionStep.Await(Duration lookAgain)
             ? Stream.of(lookAgain)

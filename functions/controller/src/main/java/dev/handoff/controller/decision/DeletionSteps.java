@@ -1,6 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.decision.Decision.DeletionStep;
+import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.Addresses.Moved;
@@ -18,7 +19,6 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,18 +46,18 @@ import org.jspecify.annotations.Nullable;
 final class DeletionSteps {
 
   private static final String DESTROY = "destroy";
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(300);
 
   private DeletionSteps() {}
 
   /** The next step to keep, or to release. */
-  static Decision next(Snapshot snapshot, Map<String, Verdict> verdicts, Deletion deletion) {
-    ClusterRecord record = snapshot.record();
+  static Decision next(
+      Snapshot snapshot, ClusterRecord record, Map<String, Verdict> verdicts, Deletion deletion) {
+
     if (deletion.done()) {
       return new Decision(record, verdicts, Map.of(), new DeletionStep.Done());
     }
     return switch (deletion.policy()) {
-      case DeletionPolicy.Release _ -> release(snapshot, verdicts, deletion);
+      case DeletionPolicy.Release _ -> release(snapshot, record, verdicts, deletion);
       case DeletionPolicy.Keep _, DeletionPolicy.MoveTo _ ->
           done(new Decision(record, verdicts, Map.of()), deletion, snapshot.now());
     };
@@ -77,9 +77,9 @@ final class DeletionSteps {
   }
 
   private static Decision release(
-      Snapshot snapshot, Map<String, Verdict> verdicts, Deletion deletion) {
+      Snapshot snapshot, ClusterRecord read, Map<String, Verdict> verdicts, Deletion deletion) {
     Instant now = snapshot.now();
-    ClusterRecord record = NodeStatusUpdate.apply(snapshot.record().held(null), verdicts, now);
+    ClusterRecord record = NodeStatusUpdate.apply(read.held(null), verdicts, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
     Set<String> waiting = waiting(record);
     for (GroupSpec group : record.spec().groups()) {
@@ -98,8 +98,7 @@ final class DeletionSteps {
         stays == null
             ? group.resources().stream().map(Resource::name).toList()
             : assignment.inactive();
-    return new PlacementDecision(
-        stays, stopped, stays != null, new Cause.Operator(DESTROY), List.of());
+    return new PlacementDecision(stays, stopped, new Cause.Operator(DESTROY), List.of());
   }
 
   /** Groups that others were started after, and that therefore stop after those. */
@@ -149,7 +148,7 @@ final class DeletionSteps {
     }
     Duration late = late(decision.next(), deletion, snapshot);
     if (late.isPositive()) {
-      Duration wait = results.isEmpty() ? late : LOOK_AGAIN;
+      Duration wait = results.isEmpty() ? late : Handovers.LOOK_AGAIN;
       return with(decision, decision.next(), new DeletionStep.Await(wait));
     }
     ClusterRecord marked =
@@ -178,18 +177,9 @@ final class DeletionSteps {
   }
 
   private static List<ClusterEvent> objections(ClusterSpec spec, Map<String, Moved> results) {
-    List<ClusterEvent> events = new ArrayList<>();
-    managed(spec)
-        .forEach(group ->
-            group.addresses().stream()
-                .map(address -> results.get(address.name()))
-                .filter(Moved.Refused.class::isInstance)
-                .map(Moved.Refused.class::cast)
-                .forEach(refused ->
-                    events.add(
-                        new ClusterEvent.AddressMoveRefused(
-                            group.name(), refused.address().shown(), refused.detail()))));
-    return events;
+    return managed(spec)
+        .flatMap(group -> Moved.refusals(group.name(), group.addresses(), results).stream())
+        .toList();
   }
 
   private static Decision stuck(

@@ -1,10 +1,18 @@
 package dev.handoff.controller.decision;
 
+import dev.handoff.controller.handover.ReportedState;
+import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -12,15 +20,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The first start of a group waits until every node has been heard, has told what its probes
- * measured, and has brought up what it should run at any time: so that the place of the first start
- * is the spec's choice and not that of whoever booted first; but no longer than a beat timeout,
- * because a node that is not there yet must not keep the others from serving. The wait begins when
- * the spec is stored, and anew when the first node is heard: machines are often set up long after
- * the spec, and together.
+ * The first start of a group waits until every node has sent a beat, published its probes, and
+ * started the services that run everywhere. So the spec chooses the first owner, and not the order
+ * in which the nodes boot. The wait lasts at most one beat timeout. It begins when a spec is
+ * applied, and again at the cluster's first beat: machines are often set up much later.
  */
 final class FirstStart {
 
@@ -29,9 +36,45 @@ final class FirstStart {
 
   private FirstStart() {}
 
+  /** Returns the step of a group that has never had an owner; empty: a normal handover begins. */
+  static Optional<Step> step(
+      ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts, Instant now) {
+    Assignment assignment = record.group(group.name());
+    Duration wait = remainingWait(record, verdicts, now);
+    if (wait.isPositive()) {
+      return Optional.of(new Step.RequeueAfter(assignment, wait));
+    }
+    List<String> missing = missingProbes(record, group, verdicts);
+    BeatSpec beat = record.spec().beat();
+    if (!missing.isEmpty()) {
+      return Optional.of(
+          new Step.RequeueAfter(assignment.in(new Phase.Stopped(missing)), beat.interval()));
+    }
+    List<ReportedState> running =
+        verdicts.values().stream()
+            .filter(Verdict::canTakeGroups)
+            .map(verdict -> new ReportedState(verdict.heard().orElseThrow(), group))
+            .filter(ReportedState::runsGroup)
+            .toList();
+    if (!group.managed()
+        || running.size() != 1
+        || running.getFirst().progress() != Progress.ACTIVE) {
+      return Optional.empty();
+    }
+    // One node already serves the group, as after 'destroy' and 'apply'. It is not interrupted.
+    Beat owner = running.getFirst().beat();
+    Handover first = new Handover(null, new Cause.FirstStart(), now, Duration.ZERO);
+    Phase starting = new Phase.Starting(first, now, now.plus(beat.timeToReport(group.startTime())));
+    Assignment next = assignment.handedTo(owner.node(), owner.boot(), starting);
+    var begun =
+        new ClusterEvent.HandoverBegun(
+            group.name(), null, owner.node(), next.epoch(), first.cause());
+    return Optional.of(new Step.Advance(next, begun));
+  }
+
   /** How long to wait yet; zero or negative: not at all. */
   static Duration remainingWait(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
-    Instant begun = record.graceSince();
+    Instant begun = record.firstStartSince();
     if (begun == null
         || verdicts.values().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
       return Duration.ZERO;
@@ -50,37 +93,19 @@ final class FirstStart {
     };
   }
 
-  /**
-   * What has not been told yet of services that may run anywhere already: because the node goes by
-   * an older plan, which does not name them, because it has not looked yet, or because it cannot be
-   * read at present. As Pacemaker does before it starts a resource for the first time, every node
-   * that is there is asked; this wait has no end of its own.
-   *
-   * @return a line for people for each node; empty: all is known
-   */
-  static List<String> unasked(
+  /** Returns a line for each node that has yet to probe a service. This wait has no time limit. */
+  static List<String> missingProbes(
       ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts) {
     List<String> lines = new ArrayList<>();
     verdicts.forEach((node, verdict) ->
         group.controlledServices().stream()
-            .filter(service -> !isTold(record.node(node), verdict, service))
+            .filter(service -> PendingProbes.isDue(record.node(node), verdict, service.name()))
             .findFirst()
             .ifPresent(service ->
                 lines.add(
-                    "%s has not told yet whether %s runs there".formatted(node, service.name()))));
+                    "%s has not reported yet whether %s runs there"
+                        .formatted(node, service.name()))));
     return lines;
-  }
-
-  private static boolean isTold(NodeRecord known, Verdict verdict, Service service) {
-    return verdict instanceof Verdict.Unreadable
-        ? known.isKnownToBeGone()
-        : verdict.heard().map(beat -> isTold(beat, service)).orElse(true);
-  }
-
-  private static boolean isTold(Beat beat, Service service) {
-    return beat.resource(service.name())
-        .filter(report -> report.state() != ResourceReport.State.UNKNOWN)
-        .isPresent();
   }
 
   private static boolean measuresYet(ClusterRecord record, Beat beat) {

@@ -3,8 +3,6 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
-import dev.handoff.controller.record.Phase;
-import dev.handoff.events.Cause;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
@@ -13,7 +11,6 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -62,23 +59,20 @@ public final class NodeOrders {
   }
 
   /**
-   * What lies there for a node, but that it is to run none of these groups, unless it was told so
-   * under a later epoch.
-   *
-   * @param wanted what the record wants of the node; all else of it does not matter
+   * Returns the stored orders of a node whose beat is malformed, with the newer standby orders of
+   * the record. Its boot is unknown, so it is not ordered to start anything.
    */
-  public static Orders without(Set<String> groups, Orders told, Orders wanted) {
+  public static Orders revoked(ClusterRecord record, long version, String node, Orders stored) {
+    Orders wanted = of(record, version, node, stored.boot(), stored.planVersion());
     List<Order> orders =
-        told.orders().stream()
-            .map(order ->
-                order.role() == Role.ACTIVE && groups.contains(order.group())
-                    ? wanted
-                        .of(order.group())
-                        .filter(newer -> newer.epoch() >= order.epoch())
-                        .orElse(order)
-                    : order)
+        stored.orders().stream()
+            .map(old ->
+                wanted
+                    .of(old.group())
+                    .filter(order -> order.role() == Role.STANDBY && order.epoch() > old.epoch())
+                    .orElse(old))
             .toList();
-    return new Orders(told.boot(), wanted.revision(), told.planVersion(), orders);
+    return new Orders(stored.boot(), version, stored.planVersion(), orders);
   }
 
   private static Order standby(Order order, long epoch) {
@@ -87,7 +81,7 @@ public final class NodeOrders {
 
   private static Order order(ClusterRecord record, String node, String boot, GroupSpec group) {
     Assignment assignment = record.group(group.name());
-    boolean active = isActive(assignment, node, boot, group);
+    boolean active = isActive(assignment, node, boot);
     return new Order(
         group.name(),
         assignment.epoch(),
@@ -106,27 +100,17 @@ public final class NodeOrders {
             .spec()
             .with(group -> {
               Assignment assignment = record.group(group.name());
-              return isActive(assignment, node, boot, group)
+              return isActive(assignment, node, boot)
                   ? group.without(assignment.awaitingProbes())
                   : group;
             });
   }
 
-  private static boolean isActive(
-      Assignment assignment, String node, String boot, GroupSpec group) {
+  private static boolean isActive(Assignment assignment, String node, String boot) {
     return node.equals(assignment.owner())
         && boot.equals(assignment.ownerBoot())
-        && mayRun(assignment.phase(), group);
-  }
-
-  private static boolean mayRun(Phase phase, GroupSpec group) {
-    return switch (phase) {
-      case Phase.Stopped _, Phase.Releasing _ -> false;
-      // When a stray address is brought back the owner has been serving all along.
-      case Phase.Moving moving ->
-          group.overlap() || moving.handover().cause() instanceof Cause.Drift;
-      case Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ -> true;
-    };
+        && assignment.phase().ordersStart()
+        && !assignment.isRestored();
   }
 
   /** The part of each failure counter that counts no more, by resource. */

@@ -47,7 +47,7 @@ final class NodeStatusUpdate {
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
     ClusterRecord next = record.withNodes(nodes);
     if (isUnseen(record) && !isUnseen(next)) {
-      next = next.graceSince(now); // The first start waits for the others from here.
+      next = next.firstStartSince(now); // The first start waits for the others from here.
     }
     for (ClusterEvent happening : update.events) {
       next = next.withEvent(now, happening);

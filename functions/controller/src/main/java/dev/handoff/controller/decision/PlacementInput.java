@@ -5,25 +5,21 @@ import dev.handoff.controller.placement.Candidate;
 import dev.handoff.controller.placement.Candidate.Availability;
 import dev.handoff.controller.placement.Member;
 import dev.handoff.controller.placement.Member.Stay;
-import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.controller.placement.PlacementProblem;
 import dev.handoff.controller.placement.Policy;
 import dev.handoff.controller.placement.Unit;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
-import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import java.time.Instant;
@@ -51,15 +47,15 @@ final class PlacementInput {
   }
 
   static PlacementProblem of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
-    PlacementInput problems = new PlacementInput(record, verdicts);
+    PlacementInput input = new PlacementInput(record, verdicts);
     Policy policy =
         new Policy(record.spec().symmetric(), false, record.spec().stopsAll(), Policy.Quorum.HELD);
     return new PlacementProblem(
         now,
         policy,
-        record.spec().nodes().stream().map(problems::candidate).toList(),
-        record.spec().groups().stream().map(problems::unit).toList(),
-        problems.wishes());
+        record.spec().nodes().stream().map(input::candidate).toList(),
+        record.spec().groups().stream().map(input::unit).toList(),
+        new ConstraintsInForce(record, verdicts).all());
   }
 
   private Candidate candidate(NodeSpec node) {
@@ -187,7 +183,7 @@ final class PlacementInput {
     List<String> nodes =
         record.spec().nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> isRunning(beat(verdicts.get(node)), service))
+            .filter(node -> state(verdicts.get(node), service).orElse(null) == State.RUNNING)
             .toList();
     String owner = assignment.owner();
     return nodes.size() > 1 && owner != null && nodes.contains(owner) ? List.of(owner) : nodes;
@@ -209,128 +205,9 @@ final class PlacementInput {
     return assignment.inactive().contains(resource.name()) ? List.of() : List.of(owner);
   }
 
-  private static boolean isRunning(@Nullable Beat beat, String service) {
-    return state(beat, service).filter(state -> state == State.RUNNING).isPresent();
-  }
-
-  private static Optional<State> state(@Nullable Beat beat, String service) {
-    return Optional.ofNullable(beat).flatMap(b -> b.resource(service)).map(ResourceReport::state);
-  }
-
-  private List<PlacementConstraint> wishes() {
-    List<PlacementConstraint> wishes = new ArrayList<>();
-    List<Constraint> constraints = record.spec().constraints();
-    for (int i = 0; i < constraints.size(); i++) {
-      wishes.add(wish("constraint-" + (i + 1), constraints.get(i)));
-    }
-    record.constraints().forEach(constraint -> wishes.add(wish(constraint)));
-    for (GroupSpec group : record.spec().groups()) {
-      for (NodeSpec node : record.spec().nodes()) {
-        notReady(group, node.name()).ifPresent(wishes::add);
-      }
-    }
-    return wishes;
-  }
-
-  /** By default a follower that is not critical moves nothing. */
-  private boolean influence(Constraint.Colocation colocation) {
-    Boolean said = colocation.influence();
-    return said != null
-        ? said
-        : record
-            .spec()
-            .groupOf(colocation.group())
-            .map(group -> group.options(colocation.group()).critical())
-            .orElse(true);
-  }
-
-  private PlacementConstraint wish(String id, Constraint constraint) {
-    return switch (constraint) {
-      case Constraint.OnNode on ->
-          new PlacementConstraint.OnNode(id, on.group(), on.node(), on.score());
-      case Constraint.ByRule by ->
-          new PlacementConstraint.ByRule(id, by.group(), ofReadableNodes(by.rule()), by.score());
-      case Constraint.Colocation c ->
-          new PlacementConstraint.Colocation(id, c.group(), c.with(), c.score(), influence(c));
-      case Constraint.Order o ->
-          new PlacementConstraint.Order(id, o.first(), o.then(), o.mandatory(), o.bothWays());
-    };
-  }
-
-  /** An attribute that cannot be read is not one that is undefined. */
-  private Rule ofReadableNodes(Rule rule) {
-    List<Rule> all = new ArrayList<>(List.of(rule));
-    for (NodeSpec node : record.spec().nodes()) {
-      if (isUnreadable(node.name())) {
-        all.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
-      }
-    }
-    return all.size() == 1 ? rule : new Rule.All(all);
-  }
-
-  private static PlacementConstraint wish(OperatorConstraint constraint) {
-    String end = constraint.group() + "-on-" + constraint.node();
-    return switch (constraint.kind()) {
-      case PREFER, MOVE ->
-          new PlacementConstraint.OnNode(
-              "cli-prefer-" + end,
-              constraint.group(),
-              constraint.node(),
-              Score.INFINITY,
-              PlacementConstraint.Origin.PREFER,
-              constraint.until());
-      case BAN -> banned("cli-ban-" + end, constraint, PlacementConstraint.Origin.BAN);
-      case AWAY -> banned("cli-away-" + end, constraint, PlacementConstraint.Origin.AWAY);
-      case START_FAILED ->
-          banned("start-failed-" + end, constraint, PlacementConstraint.Origin.START_FAILED);
-    };
-  }
-
-  private static PlacementConstraint banned(
-      String id, OperatorConstraint constraint, PlacementConstraint.Origin origin) {
-    return new PlacementConstraint.OnNode(
-        id,
-        constraint.group(),
-        constraint.node(),
-        Score.MINUS_INFINITY,
-        origin,
-        constraint.until());
-  }
-
-  /**
-   * A group is not brought to a node whose beat cannot be read, nor to one where a service that
-   * should already run there does not: a new node must not take the address before it is healthy.
-   */
-  private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
-    if (node.equals(record.group(group.name()).owner())) {
-      return Optional.empty();
-    }
-    Verdict verdict = verdicts.get(node);
-    Beat beat = beat(verdict);
-    boolean ready =
-        !(verdict instanceof Verdict.Unreadable)
-            && group.services().stream()
-                .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-                .allMatch(service -> mayServe(service, state(beat, service.name())));
-    return ready
-        ? Optional.empty()
-        : Optional.of(
-            new PlacementConstraint.OnNode(
-                "not-ready-" + group.name() + "-on-" + node,
-                group.name(),
-                node,
-                Score.MINUS_INFINITY,
-                PlacementConstraint.Origin.NOT_READY,
-                null));
-  }
-
-  /** A failure that is to be ignored is none here either. */
-  private static boolean mayServe(Service service, Optional<State> state) {
-    boolean ignored =
-        !service.monitors().isEmpty()
-            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
-    return state
-        .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
-        .isPresent();
+  static Optional<State> state(@Nullable Verdict node, String service) {
+    return Optional.ofNullable(beat(node))
+        .flatMap(b -> b.resource(service))
+        .map(ResourceReport::state);
   }
 }

@@ -7,6 +7,7 @@ import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Resource;
 import java.util.Map;
@@ -103,7 +104,7 @@ final class Reasons {
     for (Resource resource : group.resources()) {
       int threshold = group.options(resource.name()).meta().migrationThreshold().value();
       int count = record.node(node).failures(resource.name()).count();
-      if (threshold > 0 && count >= threshold) {
+      if (Meta.isAtThreshold(count, threshold)) {
         return Optional.of(new Cause.ServiceFailed(resource.name(), node, count, threshold));
       }
     }

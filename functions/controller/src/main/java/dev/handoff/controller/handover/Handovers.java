@@ -1,7 +1,5 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
@@ -10,377 +8,212 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
+import dev.handoff.events.Order;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handover state machine: one step of one group. The diagram is at {@link Phase}. Every step
- * depends only on what is in the record and what was read in this evaluation, so whoever comes next
- * can go on where a dead evaluation stopped.
+ * The handover state machine; see {@link Phase} and docs/explanation/handover.md. It keeps one
+ * rule: <em>no node is ordered to start a group while another node holds it</em>.
+ *
+ * <p>A step depends only on the record and on what this evaluation has read. So any evaluation can
+ * continue the work of one that died.
  */
 public final class Handovers {
 
-  /** How soon the cloud is asked again whether a move has taken effect. */
-  static final Duration LOOK_AGAIN = Duration.ofMillis(300);
+  /** How soon the cloud is asked again whether a call has taken effect. */
+  public static final Duration LOOK_AGAIN = Duration.ofMillis(300);
 
   private Handovers() {}
 
-  /** The next step of a group. */
-  public static Step advance(HandoverContext read) {
-    if (!read.group().isManaged()) {
-      return new Step.NoChange(read.assignment());
+  /** Returns the next step of a group. */
+  public static Step advance(HandoverContext c, Assignment stored) {
+    if (!c.group().isManaged()) {
+      return new Step.NoChange(stored);
     }
-    boolean underWay = read.assignment().phase() instanceof Phase.Moving;
-    // While it moves the mark also keeps others from doubling the calls.
-    HandoverContext calm = underWay ? read : read.with(settledCalls(read, read.assignment()));
-    HandoverContext s = calm.with(asChosen(calm));
-    if (s.epochs().areOutdated() && !(s.assignment().phase() instanceof Phase.Stopped)) {
-      return renewed(s); // No node obeys a lower epoch than one that it knows.
+    // During a move, the mark also keeps other evaluations from repeating the calls.
+    Assignment now =
+        stored.phase() instanceof Phase.Moving ? stored : AddressMove.answered(c, stored);
+    now = now.isRestored() ? now : Clearance.withoutClear(c, now);
+    Optional<Cause> cause = HandoverStart.cause(c, now);
+    if (cause.isPresent()) {
+      return HandoverStart.begin(c, now, cause.get());
     }
-    return switch (s.assignment().phase()) {
-      case Phase.Stopped _ -> stopped(s);
-      case Phase.Releasing releasing -> releasing(s, releasing);
-      case Phase.Moving moving -> moving(s, moving);
-      case Phase.Starting starting -> starting(s, starting);
-      case Phase.Settled _ -> settled(s);
-      case Phase.PartiallyActive _ -> stranded(s);
+    Assignment placed = now.owner() == null ? now : now.withInactive(c.placement().inactive());
+    return switch (now.phase()) {
+      case Phase.Stopped _ -> new Step.NoChange(now);
+      case Phase.Releasing releasing -> release(c, placed, releasing.handover());
+      case Phase.Moving moving -> moving(c, placed, moving);
+      case Phase.Starting starting -> starting(c, placed, starting);
+      case Phase.Settled _, Phase.PartiallyActive _ ->
+          now.inactive().containsAll(placed.inactive()) ? active(c, now) : settle(c, placed);
     };
   }
 
-  /** The record was restored from a backup: it goes on under an epoch that is the highest. */
-  private static Step renewed(HandoverContext read) {
-    HandoverContext s = read.with(Newcomers.unknown(read));
-    String best = s.choice().node();
-    return Beginning.of(s, best, best == null ? s.choice().cause() : eligible(best));
-  }
-
-  /** What is stopped of a group may change while it is handed over, too. */
-  private static Assignment asChosen(HandoverContext s) {
-    Assignment now = s.assignment();
-    boolean underWay = now.phase().handoverUnderWay() != null;
-    String owner = now.owner();
-    return underWay && owner != null && owner.equals(s.choice().node())
-        ? now.withInactive(s.choice().inactive())
-        : now;
-  }
-
-  private static Step stopped(HandoverContext s) {
-    String best = s.choice().node();
-    if (best == null) {
-      boolean concerned = s.assignment().epoch() > 0 || s.isAnyoneConcerned();
-      return s.epochs().areOutdated() && concerned ? renewed(s) : new Step.NoChange(s.assignment());
+  /** Waits for the other holders or fences them, and then moves the addresses. */
+  static Step release(HandoverContext c, Assignment now, Handover handover) {
+    List<String> unclean = Clearance.holders(c, now, Clearance.UNCLEAN);
+    if (!unclean.isEmpty()) {
+      return fence(c, now, unclean.getFirst());
     }
-    Cause cause =
-        s.assignment().epoch() == 0 ? new Cause.FirstStart() : new Cause.NodeEligible(best);
-    return Beginning.of(s, best, cause);
-  }
-
-  private static Step stranded(HandoverContext s) {
-    String owner = s.assignment().owner();
-    String best = s.choice().node();
-    if (best == null || !best.equals(owner) || rebooted(s)) {
-      Cause cause = best != null && s.choice().whole() ? eligible(best) : s.choice().cause();
-      return Beginning.of(s, best, cause);
-    }
-    List<String> stopped = s.assignment().inactive();
-    if (s.choice().whole() || !s.choice().inactive().containsAll(stopped)) {
-      // Under a new epoch it is known when that which starts has started.
-      return Beginning.of(s, best, eligible(best));
-    }
-    if (!stopped.containsAll(s.choice().inactive())) {
-      return incomplete(s, s.assignment());
-    }
-    Assignment same = s.assignment().in(new Phase.PartiallyActive(s.choice().reasons()));
-    return Drift.found(s, best).orElseGet(() -> new Step.NoChange(same));
-  }
-
-  private static Cause eligible(String node) {
-    return new Cause.NodeEligible(node);
-  }
-
-  /** The owner goes on with a part of the group, and people are told. */
-  private static Step incomplete(HandoverContext s, Assignment now) {
-    Assignment next =
-        now.withInactive(s.choice().inactive()).in(new Phase.PartiallyActive(s.choice().reasons()));
-    return new Step.Advance(next, told(s, next));
-  }
-
-  private static ClusterEvent told(HandoverContext s, Assignment incomplete) {
-    GroupSpec group = s.group();
-    List<String> stopped = incomplete.inactive();
-    boolean wanted =
-        stopped.stream().anyMatch(r -> group.options(r).targetRole() == TargetRole.STOPPED);
-    return new ClusterEvent.GroupPartiallyActive(
-        group.name(),
-        Objects.requireNonNull(incomplete.owner()),
-        incomplete.epoch(),
-        group.resources().stream().map(Resource::name).filter(r -> !stopped.contains(r)).toList(),
-        stopped,
-        wanted ? new Cause.TargetRoleStopped() : new Cause.NoEligibleNode(),
-        s.choice().reasons());
-  }
-
-  private static Step settled(HandoverContext s) {
-    Assignment now = s.assignment();
-    String best = s.choice().node();
-    if (best == null || !best.equals(now.owner()) || rebooted(s)) {
-      return Beginning.of(s, best, s.choice().cause());
-    }
-    if (!s.choice().whole()) {
-      return incomplete(s, now);
-    }
-    if (s.mayStart(best) && (s.strayBeside(best) != null || s.isUpBeside(best))) {
-      // Nothing may start here before it has stopped there.
-      return Beginning.of(s, best, eligible(best));
-    }
-    return Drift.found(s, best).orElseGet(() -> unparkedInTime(s));
-  }
-
-  private static Step releasing(HandoverContext s, Phase.Releasing phase) {
-    Assignment now = s.assignment();
-    String to = now.owner();
-    String from = phase.handover().from();
-    if (to == null && s.choice().node() != null) {
-      return Beginning.of(s, s.choice().node(), new Cause.NodeEligible(s.choice().node()));
-    }
-    if (to != null && lost(s)) {
-      return Beginning.of(s, s.choice().node(), s.choice().cause());
-    }
-    if (from == null
-        || s.isOutOfTheSpec(from)
-        || s.hasStopped(from)
-        || acknowledges(s, from, Progress.STANDBY)) {
-      return released(s, phase.handover());
-    }
-    boolean gone = s.isGone(from);
-    boolean late = !s.now().isBefore(phase.deadline());
-    boolean stopFailed = acknowledges(s, from, Progress.STOP_FAILED);
-    if (!gone && !late && !stopFailed) {
+    if (!Clearance.holders(c, now, Clearance.STOPPING).isEmpty()) {
       return new Step.WaitForNode(now);
     }
-    boolean leftInOrder = gone && s.verdict(from) instanceof Verdict.Left;
-    if (s.cluster().fence() == Fencing.STOP && !leftInOrder) {
-      return fence(s, phase.handover(), from);
+    Assignment next = now.held(null);
+    if (next.owner() == null) {
+      List<String> reasons = c.placement().reasons();
+      return new Step.Advance(
+          next.in(new Phase.Stopped(reasons)),
+          new ClusterEvent.GroupStopped(c.group().name(), now.epoch(), handover.cause(), reasons));
     }
-    if (!gone && s.cluster().isolation().action() != Isolation.Action.IGNORE) {
-      return hold(s, new Hold.StopFailed(from));
+    if (c.group().overlap() && !next.otherHolders().isEmpty()) {
+      return awaitRevocation(next);
     }
-    return released(s, phase.handover());
+    next = next.in(new Phase.Moving(handover, null, c.group().overlap()));
+    return next.addresses(c.group()).isEmpty()
+        ? start(c, next, handover)
+        : AddressMove.call(c, next);
   }
 
-  private static Step fence(HandoverContext s, Handover handover, String from) {
-    return switch (s.fences().get(from)) {
-      case null -> new Step.PowerOff(s.assignment(), from);
-      case Fenced.Off _ -> released(s, handover);
-      case Fenced.NotYet _ -> new Step.RequeueAfter(s.assignment(), LOOK_AGAIN);
-      case Fenced.Refused refused -> hold(s, new Hold.FenceRefused(from, refused.detail()));
+  private static Step fence(HandoverContext c, Assignment now, String node) {
+    if (c.cluster().fence() == Fencing.NONE) {
+      return c.hold(now, new Hold.StopFailed(node));
+    }
+    return switch (c.fences().get(node)) {
+      case null -> new Step.PowerOff(now, node);
+      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(now, LOOK_AGAIN);
+      case Fenced.Refused refused -> c.hold(now, new Hold.FenceRefused(node, refused.detail()));
     };
   }
 
-  private static Step released(HandoverContext s, Handover handover) {
-    Assignment now = s.assignment().held(null);
-    String owner = now.owner();
-    String stray = s.strayBeside(owner);
-    if (owner != null && stray != null && !stray.equals(handover.from())) {
-      // Somebody else runs it as well, as after a restore from a backup. One that is gone hears of
-      // no new epoch, and that it is off is known in this evaluation only: the move comes next.
-      return s.isGone(stray) ? fence(s, handover, stray) : Beginning.of(s, owner, eligible(owner));
-    }
-    if (owner == null) {
-      return new Step.Advance(
-          now.in(new Phase.Stopped(s.choice().reasons())),
-          new ClusterEvent.GroupStopped(
-              s.group().name(), now.epoch(), handover.cause(), s.choice().reasons()));
-    }
-    String running = s.holdoutBeside(owner, handover.from());
-    String holdout = running != null ? running : s.forgottenBeside(owner, handover.from());
-    if (holdout != null && s.cluster().isolation().action() != Isolation.Action.IGNORE) {
-      Handover longer =
-          new Handover(
-              holdout, handover.cause(), handover.begun(), handover.detect(), handover.trusted());
-      return new Step.Advance(now.in(Beginning.releasing(s, longer)));
-    }
-    return move(s, now, handover, null);
+  /** Each round sends the standby orders again, and the next round reads whether they arrived. */
+  private static Step awaitRevocation(Assignment now) {
+    return new Step.RequeueAfter(now, Duration.ofSeconds(1));
   }
 
-  /** Moves, or waits until no call of an earlier attempt can come between. */
-  static Step move(HandoverContext s, Assignment now, Handover handover, @Nullable String stuck) {
-    Assignment moving = now.in(new Phase.Moving(handover, stuck));
-    if (now.addresses(s.group()).isEmpty()) {
-      return moved(s, moving, handover);
+  private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
+    if (!phase.ordersStart() && !Clearance.holders(c, now, Clearance.UNCLEAN).isEmpty()) {
+      // A holder that counted as stopped is back.
+      return new Step.Advance(now.in(HandoverStart.releasing(c, phase.handover())));
     }
-    if (!s.verdict(now.owner()).canTakeGroups()) {
-      return s.verdict(now.owner()) instanceof Verdict.Suspect suspect
-          ? new Step.RequeueAfter(moving, suspect.lookAgain())
-          : new Step.WaitForNode(moving);
-    }
-    Instant late = now.callsMayLandUntil();
-    if (late != null && s.now().isBefore(late)) {
-      Duration left = Duration.between(s.now(), late);
-      return left.compareTo(s.lateBound()) <= 0
-          ? new Step.RequeueAfter(moving, left)
-          // Written by a clock that was wrong: from now on, no call can be later than that.
-          : new Step.RequeueAfter(moving.late(s.now().plus(s.lateBound())), s.lateBound());
-    }
-    return new Step.Move(moving.late(s.now().plus(s.lateBound())), List.of());
+    return AddressMove.pending(c, now, phase)
+        .orElseGet(() -> start(c, AddressMove.answered(c, now), phase.handover()));
   }
 
-  private static Step moving(HandoverContext s, Phase.Moving phase) {
-    Assignment now = s.assignment();
-    String owner = now.owner();
-    if (owner == null || lost(s)) {
-      return Beginning.of(s, s.choice().node(), s.choice().cause());
+  /** Orders the owner to start, once no other node holds the group. */
+  private static Step start(HandoverContext c, Assignment now, Handover handover) {
+    if (!now.phase().ordersStart() && !now.otherHolders().isEmpty()) {
+      return awaitRevocation(now);
     }
-    if (mustWaitFirst(s, owner, phase.handover().from())) {
-      return Beginning.of(s, owner, eligible(owner));
-    }
-    if (s.allAt(owner)) {
-      return moved(s, settledCalls(s, now), phase.handover());
-    }
-    if (!s.mine()) {
-      return move(s, now, phase.handover(), phase.stuck());
-    }
-    List<ClusterEvent> objections = objections(s);
-    if (!objections.isEmpty()) {
-      Assignment told =
-          settledCalls(s, now).in(new Phase.Moving(phase.handover(), objections.toString()));
-      return phase.stuck() == null ? new Step.Hold(told, objections) : new Step.NoChange(told);
-    }
-    Instant late = now.callsMayLandUntil();
-    return late == null || !s.now().isBefore(late)
-        ? move(s, now, phase.handover(), phase.stuck())
-        : new Step.RequeueAfter(now, LOOK_AGAIN);
+    Phase.Starting phase = new Phase.Starting(handover, c.now(), c.deadline(c.group().startTime()));
+    return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.in(phase));
   }
 
-  /**
-   * Whether the owner has not begun, and somebody else runs the group, or is about to, who had been
-   * passed over: a node that was silent, and is back. Where silent nodes are powered off none can
-   * come back so.
-   */
-  private static boolean mustWaitFirst(HandoverContext s, String owner, @Nullable String from) {
-    return s.cluster().fence() == Fencing.NONE
-        && s.cluster().isolation().action() != Isolation.Action.IGNORE
-        && s.isDown(owner)
-        && (s.holdoutBeside(owner, null) != null || s.goesByOlderOrders(from));
+  private static Step starting(HandoverContext c, Assignment now, Phase.Starting phase) {
+    String owner = Objects.requireNonNull(now.owner());
+    Order order = c.orders().get(owner);
+    boolean sent = order != null && order.role() == Role.ACTIVE && order.epoch() == now.epoch();
+    boolean serving = isServing(c, now);
+    String failure = startFailure(c, now, sent && !serving && !c.now().isBefore(phase.deadline()));
+    if (failure != null) {
+      var failed = new ClusterEvent.StartFailed(c.group().name(), owner, now.epoch(), failure);
+      return new Step.GiveUp(now, owner, List.of(failed));
+    }
+    if (serving) {
+      return started(c, now, phase);
+    }
+    // The owner's time runs only once its order is stored.
+    Instant deadline = sent ? phase.deadline() : c.deadline(c.group().startTime());
+    Assignment next = now.in(new Phase.Starting(phase.handover(), phase.moved(), deadline));
+    return AddressMove.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
   }
 
-  /** Once every call of this evaluation has had a definite answer, none can land late. */
-  private static Assignment settledCalls(HandoverContext s, Assignment now) {
-    boolean definite =
-        s.mine() && s.results().values().stream().noneMatch(Moved.Unknown.class::isInstance);
-    return definite ? now.late(null) : now;
-  }
-
-  private static List<ClusterEvent> objections(HandoverContext s) {
-    List<ClusterEvent> events = new ArrayList<>();
-    for (Address address : s.addresses()) {
-      if (s.results().get(address.name()) instanceof Moved.Refused refused) {
-        events.add(
-            new ClusterEvent.AddressMoveRefused(
-                s.group().name(), address.shown(), refused.detail()));
+  /** Returns why the start has failed; null: it has not, or it waits for a person. */
+  private static @Nullable String startFailure(HandoverContext c, Assignment now, boolean overdue) {
+    ReportedState report = c.report(now.owner()).orElse(null);
+    if (report != null && report.isBlocked(Map.of())) {
+      return null;
+    }
+    if (report != null && report.epoch() == now.epoch()) {
+      Stream<ResourceReport> services = report.reports(c.group().services());
+      if (report.progress() == Progress.FAILED) {
+        return services
+            .flatMap(s -> Stream.ofNullable(s.detail()))
+            .findFirst()
+            .orElse("the node gave no reason");
+      }
+      boolean retries =
+          !c.cluster().startFailureIsFatal() && report.progress() == Progress.STARTING;
+      if (retries && services.anyMatch(service -> service.failures() > 0)) {
+        return null; // The fail-count decides.
       }
     }
-    return events;
+    return overdue ? "did not report it started in time" : null;
   }
 
-  private static Step moved(HandoverContext s, Assignment now, Handover handover) {
-    Assignment starting = now.in(Patience.begins(s, handover));
-    return isServing(s, starting)
-        ? settle(s, starting, handover, s.now())
-        : new Step.Advance(starting);
+  private static boolean isServing(HandoverContext c, Assignment now) {
+    return c.group().exclusiveServices().isEmpty()
+        || c.report(now.owner())
+            .filter(r -> r.epoch() == now.epoch() && r.progress() == Progress.ACTIVE)
+            .isPresent();
   }
 
-  private static Step starting(HandoverContext s, Phase.Starting phase) {
-    Assignment now = s.assignment();
-    String owner = now.owner();
-    if (owner == null) {
-      return Beginning.of(s, s.choice().node(), s.choice().cause());
-    }
-    if (lost(s)) {
-      return Beginning.of(s, s.choice().node(), s.choice().cause());
-    }
-    if (mustWaitFirst(s, owner, phase.handover().from())) {
-      return Beginning.of(s, owner, eligible(owner));
-    }
-    boolean blocked = s.isBlocked(owner);
-    boolean failed = acknowledges(s, owner, Progress.FAILED) && !blocked;
-    boolean late = Patience.isOver(s, phase) && !s.triesAgain(owner) && !blocked;
-    if (failed || (late && !isServing(s, now))) {
-      String detail = failed ? s.whyNotStarted(owner) : "did not report it started in time";
-      return new Step.GiveUp(
-          now,
-          owner,
-          List.of(new ClusterEvent.StartFailed(s.group().name(), owner, now.epoch(), detail)));
-    }
-    if (isServing(s, now)) {
-      return settle(s, now, phase.handover(), phase.moved());
-    }
-    return Drift.found(s, owner).orElseGet(() -> Patience.goesOn(s, phase));
-  }
-
-  private static Step settle(HandoverContext s, Assignment now, Handover handover, Instant moved) {
-    String owner = Objects.requireNonNull(now.owner());
-    boolean whole = now.inactive().isEmpty();
-    Phase rest = whole ? new Phase.Settled() : new Phase.PartiallyActive(s.choice().reasons());
-    Assignment next = now.in(rest).held(null);
+  private static Step started(HandoverContext c, Assignment now, Phase.Starting phase) {
+    Handover handover = phase.handover();
     ClusterEvent changed =
         new ClusterEvent.OwnerChanged(
-            s.group().name(),
+            c.group().name(),
             handover.from(),
-            owner,
+            Objects.requireNonNull(now.owner()),
             now.epoch(),
             handover.cause(),
-            now.addresses(s.group()).stream().map(Address::shown).toList(),
+            now.addresses(c.group()).stream().map(Address::shown).toList(),
             handover.detect(),
-            Duration.between(handover.begun(), moved),
-            Duration.between(handover.begun(), s.now()));
-    return whole ? new Step.Advance(next, changed) : new Step.Advance(next, changed, told(s, next));
+            Duration.between(handover.begun(), phase.moved()),
+            Duration.between(handover.begun(), c.now()));
+    return settle(c, now.held(null)).after(List.of(changed));
   }
 
-  private static boolean isServing(HandoverContext s, Assignment now) {
-    return s.group().exclusiveServices().isEmpty() || acknowledges(s, now.owner(), Progress.ACTIVE);
+  /** Brings the group to rest, and reports it if only a part runs. */
+  private static Step settle(HandoverContext c, Assignment now) {
+    List<String> off = now.inactive();
+    if (off.isEmpty()) {
+      return new Step.Advance(now.in(new Phase.Settled()));
+    }
+    GroupSpec group = c.group();
+    boolean bySpec =
+        off.stream().anyMatch(r -> group.options(r).targetRole() == TargetRole.STOPPED);
+    return new Step.Advance(
+        now.in(new Phase.PartiallyActive(c.placement().reasons())),
+        new ClusterEvent.GroupPartiallyActive(
+            group.name(),
+            Objects.requireNonNull(now.owner()),
+            now.epoch(),
+            group.resources().stream().map(Resource::name).filter(r -> !off.contains(r)).toList(),
+            off,
+            bySpec ? new Cause.TargetRoleStopped() : new Cause.NoEligibleNode(),
+            c.placement().reasons()));
   }
 
-  private static boolean acknowledges(HandoverContext s, @Nullable String node, Progress progress) {
-    return s.progress(node).filter(progress::equals).isPresent();
-  }
-
-  /**
-   * Whether the new owner cannot have the group after all: one that is gone may not have it either.
-   * A better node alone is no reason.
-   */
-  private static boolean lost(HandoverContext s) {
-    return rebooted(s) || !s.choice().ownerAllowed();
-  }
-
-  private static boolean rebooted(HandoverContext s) {
-    String boot = s.assignment().ownerBoot();
-    return boot != null
-        && s.beat(s.assignment().owner()).filter(beat -> !beat.boot().equals(boot)).isPresent();
-  }
-
-  private static Step unparkedInTime(HandoverContext s) {
-    Hold hold = s.assignment().hold();
-    return hold instanceof Hold.MoveLimitReached parked && !s.now().isBefore(parked.until())
-        ? new Step.Advance(
-            s.assignment().held(null), new ClusterEvent.HoldEnded(s.group().name(), hold))
-        : new Step.NoChange(s.assignment());
-  }
-
-  static Step hold(HandoverContext s, Hold hold) {
-    return hold.equals(s.assignment().hold())
-        ? new Step.NoChange(s.assignment())
-        : new Step.Hold(
-            s.assignment().held(hold), List.of(new ClusterEvent.Held(s.group().name(), hold)));
+  private static Step active(HandoverContext c, Assignment now) {
+    if (now.hold() instanceof Hold.MoveLimitReached limit && !c.now().isBefore(limit.until())) {
+      return new Step.Advance(now.held(null), new ClusterEvent.HoldEnded(c.group().name(), limit));
+    }
+    Assignment next =
+        now.inactive().isEmpty() ? now : now.in(new Phase.PartiallyActive(c.placement().reasons()));
+    return AddressMove.ofDrift(c, now).orElseGet(() -> new Step.NoChange(next));
   }
 }

@@ -5,28 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What placement says about one group.
+ * The result of placement for one group.
  *
- * @param node the best node for it; null: it may run nowhere
- * @param inactive those of its resources that may not run there, or are not wanted
- * @param ownerAllowed whether the present owner may run it at all, best or not
- * @param cause why the present owner is not the best any more; meaningless while it is
- * @param reasons for each node why it was not chosen, for people
+ * @param node the best node; null: the group may run nowhere
+ * @param inactive the resources that may not run there, or that the spec stops
+ * @param cause why the present owner is no longer the best node; meaningless while it is
+ * @param reasons why no node may run the whole group, one line for each node
  */
 public record PlacementDecision(
-    @Nullable String node,
-    List<String> inactive,
-    boolean ownerAllowed,
-    Cause cause,
-    List<String> reasons) {
-
-  public PlacementDecision {
-    inactive = List.copyOf(inactive);
-    reasons = List.copyOf(reasons);
-  }
-
-  /** Whether all of its resources may run there. */
-  boolean whole() {
-    return inactive.isEmpty();
-  }
-}
+    @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {}

@@ -61,6 +61,15 @@ public sealed interface Verdict {
     };
   }
 
+  /** Returns the newest beat, also of a node that is offline. */
+  default Optional<Beat> lastBeat() {
+    return switch (this) {
+      case Silent silent -> Optional.ofNullable(silent.beat());
+      case Left left -> Optional.of(left.beat());
+      case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heard();
+    };
+  }
+
   /** Whether a group may be given to this node. */
   default boolean canTakeGroups() {
     return this instanceof Alive;

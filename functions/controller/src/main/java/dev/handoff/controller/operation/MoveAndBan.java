@@ -177,9 +177,7 @@ final class MoveAndBan {
             node == null ? new Phase.Stopped(List.of()) : new Phase.Settled(),
             null,
             List.of(),
-            null,
-            List.of(),
-            now.awaitingProbes()));
+            null));
     return record.withGroups(groups);
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.handover.Newcomers;
+import dev.handoff.controller.decision.PendingProbes;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Ruling.Granted;
 import dev.handoff.controller.operation.Ruling.Refused;
@@ -9,8 +9,8 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
@@ -98,10 +98,12 @@ public final class Operations {
             "%s still has %s; run 'handoff standby %s' first and apply again when it has left"
                 .formatted(owner, group.getKey(), owner));
       }
-      String from = stillStopping(group.getValue());
-      if (from != null && spec.node(from).isEmpty()) {
-        return new Refused(
-            "%s has still to stop %s; apply again when it has".formatted(from, group.getKey()));
+      for (String holder : group.getValue().otherHolders()) {
+        // An operator who removes an offline holder confirms that it runs nothing.
+        if (spec.node(holder).isEmpty() && record.node(holder).presence() == Presence.PRESENT) {
+          return new Refused(
+              "%s has still to stop %s; apply again when it has".formatted(holder, group.getKey()));
+        }
       }
     }
     Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
@@ -109,7 +111,9 @@ public final class Operations {
     ClusterRecord wanted = DeleteCluster.takenBack(record);
     ClusterRecord next =
         wanted
-            .withGroups(Newcomers.under(spec, record.spec(), kept(wanted.groups(), groups)))
+            .withSpec(spec)
+            .withEachGroup(group -> PendingProbes.afterApply(record, group))
+            .firstStartSince(request.now())
             .withNodes(kept(wanted.nodes(), nodes))
             .withConstraints(
                 wanted.constraints().stream()
@@ -124,18 +128,8 @@ public final class Operations {
       changes.addAll(SpecChanges.between(record.spec(), spec));
     }
     return new Granted(
-        next.withSpec(spec)
-            .withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by())),
+        next.withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by())),
         "applied: " + String.join(", ", changes));
-  }
-
-  /** Of one that is lost nobody knows more than the person who takes it out of the spec. */
-  private @Nullable String stillStopping(Assignment group) {
-    return group.phase() instanceof Phase.Releasing(Phase.Handover handover, _)
-            && handover.from() != null
-            && record.node(handover.from()).presence() == NodeRecord.Presence.PRESENT
-        ? handover.from()
-        : null;
   }
 
   private static <V> Map<String, V> kept(Map<String, V> all, Set<String> names) {

@@ -113,7 +113,8 @@ final class Request {
   /** An operator at work on a group: past moves are no flapping any more. */
   ClusterRecord touch(String group) {
     Map<String, Assignment> groups = new TreeMap<>(record().groups());
-    groups.computeIfPresent(group, (name, assignment) -> assignment.unparked());
+    groups.computeIfPresent(
+        group, (name, assignment) -> assignment.withMoves(List.of()).held(null));
     ClusterRecord touched = record().withGroups(groups);
     return record().group(group).hold() instanceof Hold.MoveLimitReached parked
         ? touched.withEvent(now(), new ClusterEvent.HoldEnded(group, parked))

@@ -132,8 +132,7 @@ final class LocalScores {
   /** Whether the fail-count has reached the threshold and has not expired. */
   static boolean bans(Member member, FailCount failCount, Instant now) {
     int threshold = member.settings().meta().migrationThreshold().value();
-    return threshold > 0
-        && failCount.count() >= threshold
+    return Meta.isAtThreshold(failCount.count(), threshold)
         && failCount.count() > 0
         && !hasExpired(member, failCount, now);
   }

@@ -153,4 +153,21 @@ final class Steps {
     }
     return true;
   }
+
+  /** Returns the steps of the members that a step of a group consists of, or the step itself. */
+  int[] parts(int step) {
+    if (!isOfGroup(step)) {
+      return new int[] {step};
+    }
+    int unit = unit(step);
+    int[] parts = new int[table.firstOf[unit + 1] - table.firstOf[unit]];
+    int count = 0;
+    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
+      int part = part(step, member);
+      if (exists[part]) {
+        parts[count++] = part;
+      }
+    }
+    return Arrays.copyOf(parts, count);
+  }
 }

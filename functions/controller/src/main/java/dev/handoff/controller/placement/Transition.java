@@ -225,7 +225,7 @@ final class Transition {
 
   /** An asymmetrical order does not touch what is already where it should be. */
   private void afterUnrunnable(int first, int then) {
-    for (int step : parts(then)) {
+    for (int step : steps.parts(then)) {
       int member = steps.member(step);
       boolean inPlace =
           table.current[member] >= 0
@@ -239,28 +239,12 @@ final class Transition {
     }
   }
 
-  private int[] parts(int step) {
-    if (!steps.isOfGroup(step)) {
-      return new int[] {step};
-    }
-    int unit = steps.unit(step);
-    int[] parts = new int[table.firstOf[unit + 1] - table.firstOf[unit]];
-    int count = 0;
-    for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
-      int part = steps.part(step, member);
-      if (steps.exists[part]) {
-        parts[count++] = part;
-      }
-    }
-    return Arrays.copyOf(parts, count);
-  }
-
   private void require(int step) {
     if (steps.require(step)) {
       note(step);
     }
     if (steps.isOfGroup(step) && steps.isShared(step)) {
-      for (int part : parts(step)) {
+      for (int part : steps.parts(step)) {
         require(part);
       }
     }
@@ -280,7 +264,7 @@ final class Transition {
   private void forbid(int step, int because) {
     forbidAlone(step, because);
     if (steps.isOfGroup(step) && steps.isShared(step)) {
-      for (int part : parts(step)) {
+      for (int part : steps.parts(step)) {
         forbid(part, because);
       }
     }

@@ -1,10 +1,13 @@
 package dev.handoff.controller.port;
 
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Where the cloud leads each address, and the calls that change it. */
@@ -64,6 +67,18 @@ public interface Addresses {
 
   /** What moving one address came to. None of them spares the caller from looking again. */
   sealed interface Moved {
+
+    /** Returns an event for each of a group's addresses whose call the cloud has refused. */
+    static List<ClusterEvent> refusals(
+        String group, List<Address> addresses, Map<String, Moved> results) {
+      List<ClusterEvent> events = new ArrayList<>();
+      for (Address address : addresses) {
+        if (results.get(address.name()) instanceof Refused refused) {
+          events.add(new ClusterEvent.AddressMoveRefused(group, address.shown(), refused.detail()));
+        }
+      }
+      return events;
+    }
 
     Address address();
 

@@ -8,6 +8,9 @@ import java.util.List;
 /** Keeps the record of each cluster, with compare-and-swap on its version. */
 public interface ClusterStore {
 
+  /** How often a caller repeats a compare-and-swap that it has lost. */
+  int MAX_CONFLICTS = 5;
+
   /** Reads strongly consistently. */
   Reading read(String cluster);
 

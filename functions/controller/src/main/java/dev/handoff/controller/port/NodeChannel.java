@@ -36,6 +36,11 @@ public interface NodeChannel {
   /** What was read of a node. */
   sealed interface NodeReading {
 
+    /** Returns the node's stored orders; null: there are none, or they could not be read. */
+    default @Nullable Orders orders() {
+      return null;
+    }
+
     /**
      * What the text is worth that lies where this node's beats do.
      *

@@ -4,26 +4,27 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns a group.
+ * Who owns a group, and who may still run it.
  *
- * @param epoch grows by one at each change of owner: the fencing token
- * @param owner null when the group is to be stopped
- * @param ownerBoot boot of the owner that the group was given to; the same node after a reboot is
- *     not the owner any more until it is told so
+ * @param epoch grows with each handover: the fencing token
+ * @param owner the node that is to run the group; null: the group is to be stopped
+ * @param ownerBoot the boot of the owner that got the group; a reboot needs a new handover
  * @param phase how far the handover to that owner is
- * @param callsMayLandUntil until then a call to move this group's addresses may still take effect.
- *     No other evaluation makes one before that: neither to help the one that is at work, nor to
- *     follow it with a newer move that a late call could undo. Null: none is outstanding
- * @param moves when unattended moves of the last window began, oldest first
- * @param hold why this group is not touched, if it is not
- * @param inactive resources of the group that the owner is not to run; empty: it runs all of it
- * @param awaitingProbes services that a spec has added to the group since it was first started, and
- *     that may run on other nodes as far as is known: the owner's plan names them once all have
- *     told
+ * @param callsMayLandUntil until then a call to move the addresses may still take effect, so no
+ *     other evaluation makes one; null: no call is outstanding
+ * @param moves when the automatic moves of the last window began, oldest first
+ * @param hold why the controller does not act on this group; null: it does
+ * @param inactive resources that the owner is not to run; empty: it runs the whole group
+ * @param awaitingProbes new services that may run on another node; the owner's plan omits them
+ * @param holders the nodes that may run the group, by name. The constructor adds the owner in every
+ *     phase that orders it to start, so a holder is always committed before its order is sent
  */
 public record Assignment(
     long epoch,
@@ -34,7 +35,8 @@ public record Assignment(
     List<Instant> moves,
     @Nullable Hold hold,
     List<String> inactive,
-    List<String> awaitingProbes) {
+    List<String> awaitingProbes,
+    Map<String, Holder> holders) {
 
   public static final Assignment NONE =
       new Assignment(0, null, null, new Phase.Stopped(List.of()), null, List.of(), null);
@@ -43,65 +45,94 @@ public record Assignment(
     moves = List.copyOf(moves);
     inactive = List.copyOf(inactive);
     awaitingProbes = List.copyOf(awaitingProbes);
+    Map<String, Holder> all = new TreeMap<>(holders);
+    if (owner != null && phase.ordersStart()) {
+      all.merge(owner, new Holder(epoch, ownerBoot, !inactive.isEmpty()), Holder::merge);
+    }
+    holders = Collections.unmodifiableMap(all);
   }
 
-  /** Of a group that runs as a whole. */
+  /** Creates the assignment of a whole group that no node but the owner holds. */
   public Assignment(
       long epoch,
       @Nullable String owner,
-      @Nullable String ownerBoot,
+      @Nullable String boot,
       Phase phase,
-      @Nullable Instant callsMayLandUntil,
+      @Nullable Instant late,
       List<Instant> moves,
       @Nullable Hold hold) {
-    this(epoch, owner, ownerBoot, phase, callsMayLandUntil, moves, hold, List.of(), List.of());
+    this(epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of());
   }
 
-  public Assignment in(Phase next) {
+  /** Returns the assignment to a new owner, under an epoch above all that any holder may have. */
+  public Assignment handedTo(@Nullable String node, @Nullable String boot, Phase first) {
+    long next = holders.values().stream().mapToLong(Holder::epoch).reduce(epoch, Math::max) + 1;
     return new Assignment(
-        epoch, owner, ownerBoot, next, callsMayLandUntil, moves, hold, inactive, awaitingProbes);
-  }
-
-  public Assignment held(@Nullable Hold reason) {
-    return new Assignment(
-        epoch, owner, ownerBoot, phase, callsMayLandUntil, moves, reason, inactive, awaitingProbes);
-  }
-
-  public Assignment late(@Nullable Instant until) {
-    return new Assignment(
-        epoch, owner, ownerBoot, phase, until, moves, hold, inactive, awaitingProbes);
-  }
-
-  /** As it is after an operator has intervened: past moves do not count, and nothing is held. */
-  public Assignment unparked() {
-    return new Assignment(
-        epoch,
-        owner,
-        ownerBoot,
-        phase,
+        next,
+        node,
+        boot,
+        first,
         callsMayLandUntil,
-        List.of(),
+        moves,
         null,
-        inactive,
-        awaitingProbes);
+        List.of(),
+        awaitingProbes,
+        holders);
   }
 
-  /** The same, with these resources stopped. */
-  public Assignment withInactive(List<String> resources) {
-    return new Assignment(
-        epoch, owner, ownerBoot, phase, callsMayLandUntil, moves, hold, resources, awaitingProbes);
+  /** Whether nodes have orders that this record does not know. The next handover ends that. */
+  public boolean isRestored() {
+    return holders.values().stream().anyMatch(h -> h.boot() == null && h.epoch() >= epoch);
   }
 
-  /** The same, with these services unknown to the owner until other nodes have told of them. */
-  public Assignment withAwaitingProbes(List<String> services) {
-    return new Assignment(
-        epoch, owner, ownerBoot, phase, callsMayLandUntil, moves, hold, inactive, services);
+  /** Returns the holders except the owner, sorted by name. */
+  public List<String> otherHolders() {
+    return holders.keySet().stream().filter(node -> !node.equals(owner)).toList();
   }
 
-  /** The addresses that are to lead to the owner: all that run and that may be touched. */
+  /** Returns the addresses that are to point to the owner: the active and managed ones. */
   public List<Address> addresses(GroupSpec group) {
     return group.addresses().stream()
         .filter(a -> !inactive.contains(a.name()) && group.options(a.name()).managed())
         .toList();
+  }
+
+  public Assignment in(Phase next) {
+    return with(next, callsMayLandUntil, moves, hold);
+  }
+
+  public Assignment late(@Nullable Instant until) {
+    return with(phase, until, moves, hold);
+  }
+
+  public Assignment withMoves(List<Instant> recent) {
+    return with(phase, callsMayLandUntil, recent, hold);
+  }
+
+  public Assignment held(@Nullable Hold reason) {
+    return with(phase, callsMayLandUntil, moves, reason);
+  }
+
+  public Assignment withInactive(List<String> resources) {
+    return with(resources, awaitingProbes, holders);
+  }
+
+  public Assignment withAwaitingProbes(List<String> services) {
+    return with(inactive, services, holders);
+  }
+
+  public Assignment withHolders(Map<String, Holder> nodes) {
+    return with(inactive, awaitingProbes, nodes);
+  }
+
+  private Assignment with(
+      Phase next, @Nullable Instant late, List<Instant> recent, @Nullable Hold reason) {
+    return new Assignment(
+        epoch, owner, ownerBoot, next, late, recent, reason, inactive, awaitingProbes, holders);
+  }
+
+  private Assignment with(List<String> off, List<String> probes, Map<String, Holder> nodes) {
+    return new Assignment(
+        epoch, owner, ownerBoot, phase, callsMayLandUntil, moves, hold, off, probes, nodes);
   }
 }

@@ -6,6 +6,7 @@ import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.SortedCopy;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold why the whole cluster is on hold, if it is
  * @param graceSince when the last hold ended: no node counts as silent before a whole timeout has
  *     passed since
+ * @param firstStartSince when new groups began to wait for nodes that have not reported yet
  * @param nextEntry number of the next journal entry
  * @param outbox journal entries that may not have reached the journal and the notifier yet. They
  *     are committed with the change that they tell of, and removed once both have them
@@ -42,6 +45,7 @@ public record ClusterRecord(
     boolean maintenance,
     @Nullable Hold hold,
     @Nullable Instant graceSince,
+    @Nullable Instant firstStartSince,
     long nextEntry,
     List<JournalEntry> outbox,
     @Nullable Deletion deletion,
@@ -65,6 +69,7 @@ public record ClusterRecord(
         constraints,
         maintenance,
         hold,
+        graceSince,
         graceSince,
         nextEntry,
         outbox,
@@ -96,6 +101,13 @@ public record ClusterRecord(
     return but(draft -> draft.groups = next);
   }
 
+  /** Returns the record with an assignment for each group of the spec, and for no other. */
+  public ClusterRecord withEachGroup(Function<GroupSpec, Assignment> assignment) {
+    Map<String, Assignment> next = new TreeMap<>();
+    spec.groups().forEach(group -> next.put(group.name(), assignment.apply(group)));
+    return withGroups(next);
+  }
+
   public ClusterRecord withConstraints(List<OperatorConstraint> next) {
     return but(draft -> draft.constraints = next);
   }
@@ -110,6 +122,10 @@ public record ClusterRecord(
 
   public ClusterRecord held(@Nullable Hold reason) {
     return but(draft -> draft.hold = reason);
+  }
+
+  public ClusterRecord firstStartSince(Instant since) {
+    return but(draft -> draft.firstStartSince = since);
   }
 
   public ClusterRecord graceSince(Instant since) {
@@ -175,6 +191,7 @@ public record ClusterRecord(
     private boolean maintenance;
     private @Nullable Hold hold;
     private @Nullable Instant graceSince;
+    private @Nullable Instant firstStartSince;
     private long nextEntry;
     private List<JournalEntry> outbox;
     private @Nullable Deletion deletion;
@@ -188,6 +205,7 @@ public record ClusterRecord(
       maintenance = from.maintenance;
       hold = from.hold;
       graceSince = from.graceSince;
+      firstStartSince = from.firstStartSince;
       nextEntry = from.nextEntry;
       outbox = from.outbox;
       deletion = from.deletion;
@@ -203,6 +221,7 @@ public record ClusterRecord(
           maintenance,
           hold,
           graceSince,
+          firstStartSince,
           nextEntry,
           outbox,
           deletion,

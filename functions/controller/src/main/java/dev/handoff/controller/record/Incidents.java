@@ -8,6 +8,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,7 +158,7 @@ public final class Incidents {
    * leaves, which is another story.
    */
   public static boolean waits(ClusterEvent.ResourceFailed failed) {
-    boolean leaves = failed.threshold() > 0 && failed.failCount() >= failed.threshold();
+    boolean leaves = Meta.isAtThreshold(failed.failCount(), failed.threshold());
     boolean given = failed.failCount() >= ResourceReport.FATAL;
     return failed.onFail() != null || (!leaves && !given);
   }

@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.Beat;
 import dev.handoff.events.SortedCopy;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,11 @@ public record NodeRecord(
 
   public Failures failures(String resource) {
     return failures.getOrDefault(resource, Failures.NONE);
+  }
+
+  /** Whether this is the beat that the record has seen last. */
+  public boolean hasSeen(Beat beat) {
+    return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence());
   }
 
   public NodeRecord present(Presence now) {

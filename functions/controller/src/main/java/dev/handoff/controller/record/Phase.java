@@ -7,25 +7,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the handover of a group is. The old owner is asked to stop, the addresses move, the new
- * owner starts:
+ * How far the handover of a group is. A new handover may begin in every phase.
  *
  * <pre>
- *   Stopped ──► Releasing ──► Moving ──► Starting ──► Settled
- *                   │  ▲        ▲                        │
- *                   │  └────────┼────────────────────────┤ the owner is lost, failed, or not the best
- *                   ▼           └────────────────────────┘ an address is found elsewhere
- *                Stopped
+ *   new epoch ──► Releasing ◄──► Moving ──► Starting ──► Settled ──► PartiallyActive
+ *                     │             ▲           │           │              │
+ *                     ▼             └───────────┴───────────┴──────────────┘
+ *                  Stopped                an address is found elsewhere
  * </pre>
- *
- * A new handover may begin from every phase when the new owner is lost on the way.
  */
 public sealed interface Phase {
 
   /**
-   * Nobody is to run the group.
+   * No node is to run the group.
    *
-   * @param reasons why, one for each node, for people
+   * @param reasons why, one line for each node
    */
   record Stopped(List<String> reasons) implements Phase {
     public Stopped {
@@ -33,26 +29,27 @@ public sealed interface Phase {
     }
   }
 
-  /** The old owner has been asked to stop; over at its ack, its silence, or the deadline. */
+  /** The other holders are ordered to stop. After the deadline they count as unable to. */
   record Releasing(Handover handover, Instant deadline) implements Phase {}
 
   /**
-   * The addresses are being moved; over when the cloud shows all of them at the owner.
+   * The addresses move. The phase ends when the cloud shows all of them at the owner.
    *
-   * @param stuck what the cloud objected to, if people have been told of it; null otherwise
+   * @param refusal the cloud's objection, once it has been alerted; otherwise null
+   * @param overlap whether the owner runs the services meanwhile
    */
-  record Moving(Handover handover, @Nullable String stuck) implements Phase {}
+  record Moving(Handover handover, @Nullable String refusal, boolean overlap) implements Phase {}
 
-  /** The owner has been told to start; over at its ack, its failure, or the deadline. */
+  /** The owner is ordered to start. The phase ends with its report, or at the deadline. */
   record Starting(Handover handover, Instant moved, Instant deadline) implements Phase {}
 
   /** The owner serves. */
   record Settled() implements Phase {}
 
   /**
-   * The owner runs a part of the group; no node may run the whole of it, or not all is wanted.
+   * The owner runs a part of the group: no node may run all of it, or the spec stops the rest.
    *
-   * @param reasons why, one for each node, for people
+   * @param reasons why, one line for each node
    */
   record PartiallyActive(List<String> reasons) implements Phase {
     public PartiallyActive {
@@ -61,24 +58,27 @@ public sealed interface Phase {
   }
 
   /**
-   * What the phases of one handover share.
+   * What the journal reports about a handover.
    *
-   * @param from the old owner, null when there was none
-   * @param begun when it was committed
-   * @param detect how long the failure had lasted by then, as far as it can be known
-   * @param trusted the epoch up to which the record knows what nodes were told: the one before this
-   *     handover's; an earlier one if it was restored from a backup, and no handover has ended
-   *     since
+   * @param from the node that the group leaves; null: none
+   * @param begun when the handover was committed
+   * @param detect how long the failure had lasted by then, as far as that is known
    */
-  record Handover(
-      @Nullable String from, Cause cause, Instant begun, Duration detect, long trusted) {}
+  record Handover(@Nullable String from, Cause cause, Instant begun, Duration detect) {}
 
-  /** The handover under way, or null. */
+  /** Whether the owner's order in this phase is to run the group. */
+  default boolean ordersStart() {
+    return switch (this) {
+      case Stopped _, Releasing _ -> false;
+      case Moving moving -> moving.overlap();
+      case Starting _, Settled _, PartiallyActive _ -> true;
+    };
+  }
+
+  /** Returns the handover in progress, or null. */
   default @Nullable Handover handoverUnderWay() {
     return switch (this) {
-      case Stopped s -> null;
-      case Settled s -> null;
-      case PartiallyActive s -> null;
+      case Stopped _, Settled _, PartiallyActive _ -> null;
       case Releasing r -> r.handover();
       case Moving m -> m.handover();
       case Starting s -> s.handover();

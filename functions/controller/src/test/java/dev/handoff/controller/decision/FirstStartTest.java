@@ -3,9 +3,13 @@ package dev.handoff.controller.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.operation.Ruling;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
@@ -88,12 +92,12 @@ class FirstStartTest {
 
   @Test
   void aGroupIsNotStartedBeforeEveryNodeHasToldOfItsServices() {
-    String line = "b has not told yet whether httpd runs there";
+    String line = "b has not reported yet whether httpd runs there";
 
-    assertEquals(List.of(line), unasked(alive("b", Map.of())));
-    assertEquals(List.of(line), unasked(alive("b", Map.of(), reports(State.UNKNOWN))));
-    assertEquals(List.of(), unasked(alive("b", Map.of(), reports(State.STOPPED))));
-    assertEquals(List.of(), unasked(alive("b", Map.of(), reports(State.RUNNING))));
+    assertEquals(List.of(line), missingProbes(alive("b", Map.of())));
+    assertEquals(List.of(line), missingProbes(alive("b", Map.of(), reports(State.UNKNOWN))));
+    assertEquals(List.of(), missingProbes(alive("b", Map.of(), reports(State.STOPPED))));
+    assertEquals(List.of(), missingProbes(alive("b", Map.of(), reports(State.RUNNING))));
   }
 
   @Test
@@ -102,9 +106,9 @@ class FirstStartTest {
         NodeStatusUpdate.apply(
             RECORD, Map.of("b", new Verdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
 
-    assertEquals(List.of(), unasked(new Verdict.NeverHeard()));
-    assertEquals(List.of(), unasked(new Verdict.Silent(null, "{", TIMEOUT)));
-    assertEquals(List.of(), unasked(gone, new Verdict.Unreadable("throttled")));
+    assertEquals(List.of(), missingProbes(new Verdict.NeverHeard()));
+    assertEquals(List.of(), missingProbes(new Verdict.Silent(null, "{", TIMEOUT)));
+    assertEquals(List.of(), missingProbes(gone, new Verdict.Unreadable("throttled")));
   }
 
   @Test
@@ -112,7 +116,7 @@ class FirstStartTest {
     ClusterRecord seen =
         NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
-    assertEquals(1, unasked(seen, new Verdict.Unreadable("throttled")).size());
+    assertEquals(1, missingProbes(seen, new Verdict.Unreadable("throttled")).size());
   }
 
   /** Seed 215657: it ran on there since a cluster of that name was destroyed. */
@@ -122,15 +126,29 @@ class FirstStartTest {
     Map<String, Verdict> verdicts = Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
-    assertEquals(1, unasked(unread).size());
+    assertEquals(1, missingProbes(unread).size());
   }
 
-  private static List<String> unasked(Verdict b) {
-    return unasked(RECORD, b);
+  @Test
+  void waitsForANodeThatALaterSpecAdds() {
+    ClusterSpec spec = RECORD.spec();
+    Instant later = Samples.NOON.plus(Duration.ofDays(1));
+    ClusterRecord oneNode = RECORD.withSpec(spec.with(spec.nodes().subList(0, 1), List.of()));
+    Evidence evidence = new Evidence(oneNode, Map.of(), Map.of(), Duration.ZERO, later);
+
+    Ruling ruling = Operations.rule(evidence, new OperatorCommand.Apply(spec), null);
+
+    ClusterRecord applied = assertInstanceOf(Ruling.Granted.class, ruling).next();
+    assertEquals(
+        TIMEOUT, FirstStart.remainingWait(applied, Map.of("b", new Verdict.NeverHeard()), later));
   }
 
-  private static List<String> unasked(ClusterRecord record, Verdict b) {
-    return FirstStart.unasked(
+  private static List<String> missingProbes(Verdict b) {
+    return missingProbes(RECORD, b);
+  }
+
+  private static List<String> missingProbes(ClusterRecord record, Verdict b) {
+    return FirstStart.missingProbes(
         record,
         record.spec().group("front").orElseThrow(),
         Map.of("a", alive("a", Map.of(), reports(State.STOPPED)), "b", b));

@@ -46,7 +46,7 @@ class ForgivenTest {
 
   @Test
   void aNodeThatHasFailedForGoodIsNotWaitedFor() {
-    assertInstanceOf(Phase.Starting.class, phaseAfter(0));
+    assertInstanceOf(Phase.Moving.class, phaseAfter(0));
   }
 
   @Test
@@ -94,7 +94,7 @@ class ForgivenTest {
             Map.of(),
             Duration.ofMinutes(1));
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);
-    PlacementDecision other = new PlacementDecision("n2", List.of(), false, cause, List.of());
+    PlacementDecision other = new PlacementDecision("n2", List.of(), cause, List.of());
     Decision decision =
         Controller.advance(
             snapshot,

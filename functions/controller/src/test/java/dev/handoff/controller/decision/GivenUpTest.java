@@ -47,7 +47,7 @@ class GivenUpTest {
 
   private static Decision decide(List<OperatorConstraint> constraints) {
     Phase.Handover handover =
-        new Phase.Handover("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO, 0);
+        new Phase.Handover("n2", new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
     Phase starting =
         new Phase.Starting(handover, Samples.NOON, Samples.NOON.plus(Duration.ofHours(1)));
     ClusterRecord record =
@@ -74,7 +74,7 @@ class GivenUpTest {
             Map.of(),
             Duration.ofMinutes(1));
     PlacementDecision held =
-        new PlacementDecision("n1", List.of(), true, new Cause.FirstStart(), List.of());
+        new PlacementDecision("n1", List.of(), new Cause.FirstStart(), List.of());
     return Controller.advance(snapshot, record, verdicts, Map.of("front", held));
   }
 

@@ -11,11 +11,9 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What nodes are told of a group that belongs to the first boot of n1. */
@@ -51,18 +49,6 @@ class NodeOrdersTest {
         NodeOrders.noOlderThan(orders("boot-1", 7, Role.ACTIVE), orders("boot-2", 6, Role.ACTIVE)));
   }
 
-  @Test
-  void whatAnotherIsToRunIsTakenOutOfWhatLiesThere() {
-    Orders told = orders("boot-1", 6, Role.ACTIVE);
-    Orders wanted = orders("boot-1", 7, Role.STANDBY);
-
-    assertEquals(wanted, NodeOrders.without(Set.of("front"), told, wanted));
-    assertEquals(told, NodeOrders.without(Set.of("back"), told, wanted));
-    assertEquals(
-        orders("boot-1", 8, Role.ACTIVE),
-        NodeOrders.without(Set.of("front"), orders("boot-1", 8, Role.ACTIVE), wanted));
-  }
-
   private static Orders orders(String boot, long epoch, Role role) {
     return new Orders(boot, 1, "1", List.of(new Order("front", epoch, role, Map.of())));
   }
@@ -80,30 +66,15 @@ class NodeOrdersTest {
 
   @Test
   void aNewOwnerWaitsForItsAddresses() {
-    assertEquals(Role.STANDBY, told("n1", "boot-1", new Phase.Moving(handover(failed()), null)));
+    assertEquals(
+        Role.STANDBY, told("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
   }
 
   @Test
   void anOwnerServesOnWhileAStrayAddressIsBroughtBack() {
     assertEquals(
-        Role.ACTIVE, told("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null)));
-  }
-
-  @Test
-  void anOwnerThatNeedsNoAddressToStartDoesNotWaitForIt() {
-    ClusterSpec spec = Samples.spec("c", 2);
-    GroupSpec front = spec.groups().getFirst();
-    GroupSpec overlapping =
-        new GroupSpec(
-            "front", front.resources(), front.meta(), front.targetRole(), front.managed(), true);
-
-    assertEquals(
         Role.ACTIVE,
-        told(
-            spec.with(spec.nodes(), List.of(overlapping)),
-            "n1",
-            "boot-1",
-            new Phase.Moving(handover(failed()), null)));
+        told("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));
   }
 
   private static Cause failed() {
@@ -111,7 +82,7 @@ class NodeOrdersTest {
   }
 
   private static Phase.Handover handover(Cause cause) {
-    return new Phase.Handover("n2", cause, Samples.NOON, Duration.ZERO, 0);
+    return new Phase.Handover("n2", cause, Samples.NOON, Duration.ZERO);
   }
 
   private static Role told(String node, String boot, Phase phase) {

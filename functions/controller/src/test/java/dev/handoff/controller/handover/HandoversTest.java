@@ -24,7 +24,6 @@ import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
-import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +34,7 @@ class HandoversTest {
 
   private static final Cause BETTER = new Cause.BetterNode("node-b");
   private static final Cause UNWANTED = new Cause.TargetRoleStopped();
-  private static final Phase MOVING = new Phase.Moving(AWAY, null);
+  private static final Phase MOVING = new Phase.Moving(AWAY, null, false);
   private static final Phase STARTING = new Phase.Starting(AWAY, NOON, NOON.plusSeconds(9));
   private static final Phase STRANDED = new Phase.PartiallyActive(List.of());
 
@@ -69,7 +68,7 @@ class HandoversTest {
 
   @Test
   void aRecordThatKnowsLessThanItsNodesGoesOnAboveThem() {
-    scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
+    scene.restored().says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
     ClusterEvent.HandoverBegun begun = begun(scene.advance());
 
@@ -80,7 +79,10 @@ class HandoversTest {
 
   @Test
   void aRecordThatKnowsLessStopsWhatMayRunNowhere() {
-    scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED)).chosen(null, UNWANTED);
+    scene
+        .restored()
+        .says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
+        .chosen(null, UNWANTED);
 
     ClusterEvent.HandoverBegun begun = begun(scene.advance());
 
@@ -92,7 +94,7 @@ class HandoversTest {
   @Test
   void aRecordThatDoesNotKnowWhoRunsWhatIsToBeStoppedHasItStopped() {
     scene.ownedBy(null).in(new Phase.Stopped(List.of())).chosen(null, UNWANTED);
-    scene.says("node-a", web(9, Progress.ACTIVE), httpd(State.RUNNING));
+    scene.restored().says("node-a", web(9, Progress.ACTIVE), httpd(State.RUNNING));
 
     Step step = scene.advance();
 
@@ -100,32 +102,19 @@ class HandoversTest {
     assertEquals(10, begun(step).epoch());
     scene.record(now -> step.next());
     scene.says("node-a", web(10, Progress.STANDBY), httpd(State.STOPPED));
+    scene.says("node-b", web(10, Progress.STANDBY), httpd(State.STOPPED));
     assertInstanceOf(Phase.Stopped.class, scene.advance().next().phase());
     scene.record(now -> scene.advance().next());
     assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
-  void aGroupThatHasNeverBeenStartedGoesOnWaitingWhateverTheNodesKnow() {
-    scene.assignment = Assignment.NONE;
-    scene.chosen(null, UNWANTED).says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
-
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
-  }
-
-  @Test
   void aRecordOfBeforeTheFirstStartIsRenewedForANodeThatWasToldToStart() {
     scene.assignment = Assignment.NONE;
-    scene.chosen(null, UNWANTED).says("node-a", web(9, Progress.STARTING), httpd(State.STOPPED));
-
-    assertEquals(10, begun(scene.advance()).epoch());
-  }
-
-  @Test
-  void aRecordOfBeforeTheFirstStartIsRenewedForANodeThatHasToHearThatItIsForgiven() {
-    ResourceReport failed = new ResourceReport("httpd", State.FAILED, 1, "answered 503");
-    scene.assignment = Assignment.NONE;
-    scene.chosen(null, UNWANTED).says("node-a", web(9, Progress.STANDBY), failed);
+    scene
+        .chosen(null, UNWANTED)
+        .restored()
+        .says("node-a", web(9, Progress.STARTING), httpd(State.STOPPED));
 
     assertEquals(10, begun(scene.advance()).epoch());
   }
@@ -133,7 +122,7 @@ class HandoversTest {
   @Test
   void theFirstStartIsCalledSoWhateverTheNodesKnow() {
     scene.assignment = Assignment.NONE;
-    scene.says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
+    scene.restored().says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
     assertEquals(new Cause.FirstStart(), begun(scene.advance()).cause());
   }
@@ -149,7 +138,7 @@ class HandoversTest {
   @Test
   void aNodeThatShutDownWithTheGroupRunningIsPoweredOffAndOneThatHasStoppedItIsNot() {
     scene.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
-    scene.isolation = new Isolation(Duration.ofSeconds(3), Isolation.Action.STOP);
+    scene.isolating().heldBy("node-a", 4);
     scene.chosen("node-b", BETTER);
 
     scene.saidGoodBye("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
@@ -167,14 +156,6 @@ class HandoversTest {
     scene.chosen("node-a", BETTER, "httpd");
 
     assertEquals(List.of("httpd"), scene.advance().next().inactive());
-  }
-
-  @Test
-  void whatWouldBeStoppedElsewhereIsNotStoppedHere() {
-    scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
-    scene.chosen("node-b", BETTER, "httpd");
-
-    assertEquals(List.of(), scene.advance().next().inactive());
   }
 
   @Test
@@ -256,7 +237,7 @@ class HandoversTest {
 
   @Test
   void aGroupWhoseOwnerIsLostWhileItStartsGoesElsewhere() {
-    scene.in(STARTING).chosen("node-b", BETTER).ownerForbidden();
+    scene.in(STARTING).chosen("node-b", BETTER);
 
     assertEquals("node-b", begun(scene.advance()).to());
   }
@@ -266,14 +247,6 @@ class HandoversTest {
     scene.ownedBy(null).in(STARTING);
 
     assertEquals("node-a", begun(scene.advance()).to());
-  }
-
-  @Test
-  void aGroupWhoseOwnerIsNotTheBestAnyMoreGoesOnStartingThere() {
-    scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
-    scene.chosen("node-b", BETTER);
-
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
@@ -310,17 +283,12 @@ class HandoversTest {
   }
 
   @Test
-  void whoHasNotBeenToldToStartIsGivenAllOfItsTimeAndAsMuchAgain() {
+  void startTimeoutDoesNotRunBeforeTheOrderIsStored() {
     scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON));
     scene.says("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
-    Duration patience = Duration.ofSeconds(5 + 2 + 2);
 
-    Phase.Starting longer =
-        new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plus(patience.multipliedBy(2)));
-    assertEquals(new Step.Advance(scene.assignment.in(longer)), scene.advance());
-
-    scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plus(patience)));
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
+    Phase later = new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusSeconds(5 + 2 + 2));
+    assertEquals(new Step.WaitForNode(scene.assignment.in(later)), scene.advance());
   }
 
   @Test
@@ -328,14 +296,6 @@ class HandoversTest {
     scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusMillis(1)));
     scene.told("node-a", 5, Role.ACTIVE);
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
-
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
-  }
-
-  @Test
-  void whoIsToBeToldJustNowHasTheTimeItHas() {
-    scene.in(new Phase.Starting(AWAY, NOON.minusMillis(999), NOON.plusSeconds(5)));
-    scene.says("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
 
     assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }

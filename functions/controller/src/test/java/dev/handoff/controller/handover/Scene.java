@@ -7,6 +7,7 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Beat;
@@ -57,12 +58,12 @@ final class Scene {
   /** From node-a, whose silence had lasted four seconds. */
   static final Handover AWAY =
       new Handover(
-          "node-a", new Cause.NodeSilent("node-a"), NOON.minusSeconds(5), Duration.ofSeconds(4), 4);
+          "node-a", new Cause.NodeSilent("node-a"), NOON.minusSeconds(5), Duration.ofSeconds(4));
 
   Assignment assignment =
       new Assignment(5, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
   PlacementDecision choice =
-      new PlacementDecision("node-a", List.of(), true, new Cause.NoEligibleNode(), List.of());
+      new PlacementDecision("node-a", List.of(), new Cause.NoEligibleNode(), List.of());
   boolean mine;
   Fencing fence = Fencing.NONE;
   Isolation isolation = Isolation.IGNORE;
@@ -77,7 +78,7 @@ final class Scene {
   final Set<String> outOfTheSpec = new HashSet<>();
 
   final Map<String, Order> told = new HashMap<>();
-  long ordered;
+
   final Map<String, Place> places = new HashMap<>();
   final Map<String, Moved> results = new HashMap<>();
   final Map<String, Fenced> fences = new HashMap<>();
@@ -153,6 +154,28 @@ final class Scene {
     return this;
   }
 
+  /** The node may run the group under an order that the record does not know. */
+  Scene heldBy(String node, long epoch) {
+    return heldBy(node, Holder.inferred(epoch));
+  }
+
+  Scene heldBy(String node, Holder holder) {
+    Map<String, Holder> holders = new TreeMap<>(assignment.holders());
+    holders.put(node, holder);
+    return record(now -> now.withHolders(holders));
+  }
+
+  /** The record was restored, and nodes know epoch 9. */
+  Scene restored() {
+    verdicts.keySet().forEach(node -> heldBy(node, 9));
+    return this;
+  }
+
+  Scene isolating() {
+    isolation = new Isolation(Duration.ofSeconds(3), Isolation.Action.STOP);
+    return this;
+  }
+
   Scene fencing() {
     fence = Fencing.STOP;
     return this;
@@ -174,22 +197,8 @@ final class Scene {
             now.moves(),
             now.hold(),
             now.inactive(),
-            now.awaitingProbes()));
-  }
-
-  /** The record has come to that epoch. */
-  Scene under(long epoch) {
-    return record(now ->
-        new Assignment(
-            epoch,
-            now.owner(),
-            now.ownerBoot(),
-            now.phase(),
-            now.callsMayLandUntil(),
-            now.moves(),
-            now.hold(),
-            now.inactive(),
-            now.awaitingProbes()));
+            now.awaitingProbes(),
+            Map.of()));
   }
 
   Scene record(UnaryOperator<Assignment> change) {
@@ -199,20 +208,11 @@ final class Scene {
 
   /** Placement wants the group there, for this cause, without these resources. */
   Scene chosen(@Nullable String node, Cause cause, String... stopped) {
-    choice =
-        new PlacementDecision(node, List.of(stopped), choice.ownerAllowed(), cause, List.of("why"));
+    choice = new PlacementDecision(node, List.of(stopped), cause, List.of("why"));
     return this;
   }
 
-  /** Placement does not allow the present owner any more. */
-  Scene ownerForbidden() {
-    choice =
-        new PlacementDecision(
-            choice.node(), choice.inactive(), false, choice.cause(), choice.reasons());
-    return this;
-  }
-
-  HandoverContext situation() {
+  HandoverContext context() {
     GroupSpec group =
         new GroupSpec(
             "web", resources, Meta.DEFAULT, GroupSpec.TargetRole.STARTED, managed, overlap, own);
@@ -234,23 +234,11 @@ final class Scene {
             options,
             null);
     return new HandoverContext(
-        spec,
-        group,
-        assignment,
-        choice,
-        verdicts,
-        told,
-        ordered,
-        places,
-        results,
-        mine,
-        fences,
-        LATE_BOUND,
-        NOON);
+        spec, group, choice, verdicts, told, places, results, mine, fences, LATE_BOUND, NOON);
   }
 
   Step advance() {
-    return Handovers.advance(situation());
+    return Handovers.advance(context(), assignment);
   }
 
   /** The handover that a step begins. */

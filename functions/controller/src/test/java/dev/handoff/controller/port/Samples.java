@@ -107,12 +107,9 @@ public final class Samples {
     Phase moving =
         new Phase.Moving(
             new Phase.Handover(
-                "n1",
-                new Cause.ServiceFailed("httpd", "n1", 2, 2),
-                NOON,
-                Duration.ofMillis(312),
-                6),
-            null);
+                "n1", new Cause.ServiceFailed("httpd", "n1", 2, 2), NOON, Duration.ofMillis(312)),
+            null,
+            true);
     return new ClusterRecord(
         spec(cluster, 2),
         Map.of(

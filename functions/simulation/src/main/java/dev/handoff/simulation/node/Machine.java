@@ -92,10 +92,6 @@ public final class Machine {
     return on;
   }
 
-  public boolean isFrozen() {
-    return frozen;
-  }
-
   NodeTruth truth() {
     return truth;
   }
@@ -184,10 +180,6 @@ public final class Machine {
     beaconLife++;
     alarm = Long.MAX_VALUE;
     host.orphan();
-  }
-
-  boolean hasBeacon() {
-    return loop != null;
   }
 
   void freeze(boolean clockToo) {

@@ -57,7 +57,8 @@ public final class RecordStore {
     if (!matches && !(swapsBlindly && before != null)) {
       return false;
     }
-    Row row = new Row(version, taken(next, before == null ? null : before.record));
+    checkJson(next, before == null ? null : before.record);
+    Row row = new Row(version, next);
     rows.put(cluster, row);
     backUp(cluster, row);
     history.tell(
@@ -93,22 +94,19 @@ public final class RecordStore {
     history.tell(new Fact.Committed(cluster, old.version, before.record, old.record, 0));
   }
 
-  /**
-   * A record as it comes out again. One that differs from the last only in its sightings is not
-   * written out each time: its text would differ in a few digits.
-   */
-  private ClusterRecord taken(ClusterRecord next, @Nullable ClusterRecord before) {
+  /** Checks that a record survives its JSON. Parts that repeat are checked only now and then. */
+  private void checkJson(ClusterRecord next, @Nullable ClusterRecord before) {
     boolean routine = before != null && next.equalsIgnoringBeats(before);
     if (routine && ++routines % WRITTEN_OUT != 0) {
-      return next;
+      return;
     }
-    String text = Json.write(next);
+    boolean sameSpec = before != null && before.spec().equals(next.spec());
+    ClusterRecord written = sameSpec ? next.withSpec(next.spec().with(List.of(), List.of())) : next;
+    String text = Json.write(written);
     queue.note(text.hashCode());
-    ClusterRecord parsed = parsed(text);
-    if (!parsed.equals(next)) {
+    if (!parsed(text).equals(written)) {
       throw new IllegalStateException("a record changes in its text: " + text);
     }
-    return parsed;
   }
 
   private void backUp(String cluster, Row row) {

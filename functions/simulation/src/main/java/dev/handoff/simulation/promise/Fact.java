@@ -93,14 +93,16 @@ public sealed interface Fact {
                 || old.epoch() != group.epoch()
                 || !Objects.equals(old.owner(), group.owner())
                 || old.phase().getClass() != group.phase().getClass()
-                || !Objects.equals(old.hold(), group.hold())) {
+                || !Objects.equals(old.hold(), group.hold())
+                || !old.holders().keySet().equals(group.holders().keySet())) {
               parts.add(
-                  "%s epoch %d owner %s %s%s"
+                  "%s epoch %d owner %s %s, holders %s%s"
                       .formatted(
                           name,
                           group.epoch(),
                           group.owner(),
                           group.phase().getClass().getSimpleName(),
+                          group.holders().keySet(),
                           group.hold() == null ? "" : " held: " + group.hold().inWords()));
             }
           });

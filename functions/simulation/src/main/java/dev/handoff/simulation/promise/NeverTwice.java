@@ -10,13 +10,12 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Promise 4, by what truly runs on the machines. Excused is a machine that could not keep its word:
- * one that stood still, lost its beacon, or has a service that cannot even be killed; and longer
- * than that, where what ran on is blocked. With fencing such a machine is no excuse, because it is
- * powered off first. What a spec dropped while it was left alone runs on, and no machine tells of
- * it until a plan names it again.
+ * Promise 4, checked against what really runs on the machines. It has two exceptions: a node that
+ * was {@linkplain #wasUnresponsive unresponsive}, and a service that is {@linkplain #isUnmanaged
+ * unmanaged}.
  */
 final class NeverTwice implements Invariant {
 
@@ -41,18 +40,42 @@ final class NeverTwice implements Invariant {
             .map(NodeSpec::name)
             .filter(node -> !node.equals(changed.node()))
             .filter(node -> truth.node(node).runs(changed.service()))
-            .filter(node -> !truth.node(node).isDisowned(changed.service()))
             .toList();
-    boolean excused = isExcused(spec, truth, changed.node(), verdicts.now());
-    for (String other : others) {
-      if (excused || isExcused(spec, truth, other, verdicts.now())) {
-        truth.node(other).doubled(changed.service());
-        truth.node(changed.node()).doubled(changed.service());
-      } else if (!isHeldFast(record, truth, other, changed.service())) {
+    NodeTruth starter = truth.node(changed.node());
+    for (String name : others) {
+      NodeTruth other = truth.node(name);
+      if (Stream.of(starter, other).anyMatch(node -> wasUnresponsive(spec, node, verdicts.now()))) {
+        starter.doubled(changed.service());
+        other.doubled(changed.service());
+      } else if (!isUnmanaged(record, name, other, changed.service())) {
         verdicts.broken(
-            "%s runs on %s and on %s".formatted(changed.service(), other, changed.node()));
+            "%s runs on %s and on %s".formatted(changed.service(), name, changed.node()));
       }
     }
+  }
+
+  /**
+   * Whether a node recently could not follow the controller. Fencing covers a node that was paused,
+   * had no beacon or could not kill a service, but not one that the store has lost track of.
+   */
+  private static boolean wasUnresponsive(ClusterSpec spec, NodeTruth node, long now) {
+    Duration catchUp = spec.beat().timeout().multipliedBy(2).plus(stopTime(spec)).plusMinutes(1);
+    return node.isForgotten()
+        || (spec.fence() == Fencing.NONE && node.wasUnresponsiveSince(now - catchUp.toNanos()));
+  }
+
+  /**
+   * Whether the spec forbids a node to stop a service: it dropped the service while that was
+   * unmanaged, or {@code on-fail: block} keeps an instance that the first exception has excused.
+   */
+  private static boolean isUnmanaged(
+      ClusterRecord record, String name, NodeTruth node, String service) {
+    boolean blocked =
+        record.spec().groupOf(service).stream()
+            .flatMap(group -> group.services().stream())
+            .filter(s -> s.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
+            .anyMatch(s -> record.node(name).failures(s.name()).count() > 0);
+    return node.isDisowned(service) || (blocked && node.isDoubled(service));
   }
 
   private static boolean promisesToStop(ClusterSpec spec) {
@@ -65,34 +88,6 @@ final class NeverTwice implements Invariant {
         .flatMap(List::stream)
         .map(Service::name)
         .anyMatch(service::equals);
-  }
-
-  /**
-   * What had its place taken while its machine stood still, and is blocked there since, is left as
-   * it is until a person has looked; that does not keep the owner from starting its own again.
-   */
-  private static boolean isHeldFast(
-      ClusterRecord record, Truth truth, String node, String service) {
-    return truth.node(node).isDoubled(service)
-        && record.spec().groups().stream()
-            .map(GroupSpec::services)
-            .filter(group -> group.stream().anyMatch(s -> s.name().equals(service)))
-            .flatMap(List::stream)
-            .filter(s -> s.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
-            .anyMatch(s -> record.node(node).failures(s.name()).count() > 0);
-  }
-
-  /** A machine that went on after standing still needs a while to learn what it missed. */
-  private static boolean isExcused(ClusterSpec spec, Truth truth, String node, long now) {
-    if (truth.node(node).isForgotten()) {
-      return true; // It keeps what a destroyed cluster has left to it, until it hears of another.
-    }
-    if (spec.fence() == Fencing.STOP) {
-      return false;
-    }
-    Duration learning =
-        spec.beat().timeout().multipliedBy(2).plus(stopTime(spec)).plus(Duration.ofMinutes(1));
-    return truth.node(node).wasUnresponsiveSince(now - learning.toNanos());
   }
 
   private static Duration stopTime(ClusterSpec spec) {

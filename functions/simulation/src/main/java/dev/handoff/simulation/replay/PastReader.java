@@ -253,7 +253,7 @@ final class PastReader {
     switch (hold) {
       case Hold.SelfPreservation _, Hold.FenceRefused _, Hold.StopFailed _, Hold.RecordTooLarge _ ->
           gaps.heldBy(hold);
-      case Hold.AllSilent _, Hold.MoveLimitReached _, Hold.Maintenance _ -> {}
+      case Hold.AllSilent _, Hold.MoveLimitReached _ -> {}
     }
   }
 }

@@ -127,7 +127,7 @@ final class MutationRun {
     List<String> path = new ArrayList<>(List.of(broken.toString()));
     path.addAll(arguments.stream().filter(argument -> argument.contains(File.separator)).toList());
     path.add(classPath);
-    command.add(HOST_HEADERS);
+    command.addAll(List.of(HOST_HEADERS, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", String.join(File.pathSeparator, path), trial.getName()));
     command.addAll(arguments);
     Path said = broken.resolve("said.txt");

@@ -2,10 +2,12 @@ package dev.handoff.simulation.mutation;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -19,16 +21,26 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 final class TestTrial {
 
+  /** These tests take most of the time, so they run last. */
+  private static final String SLOW =
+      ".*(Exploration|RandomScenes|KillPoint|FaultTable|Purity|TooLarge|beacon[.](?!loop)).*";
+
   private TestTrial() {}
 
   /** The arguments are class folders. */
   public static void main(String[] folders) {
     Set<Path> roots = Arrays.stream(folders).map(Path::of).collect(Collectors.toSet());
-    LauncherDiscoveryRequest request =
-        LauncherDiscoveryRequestBuilder.request()
-            .selectors(DiscoverySelectors.selectClasspathRoots(roots))
-            .build();
-    LauncherFactory.create().execute(request, new FirstFailure());
+    for (ClassNameFilter filter :
+        List.of(
+            ClassNameFilter.excludeClassNamePatterns(SLOW),
+            ClassNameFilter.includeClassNamePatterns(SLOW))) {
+      LauncherDiscoveryRequest request =
+          LauncherDiscoveryRequestBuilder.request()
+              .selectors(DiscoverySelectors.selectClasspathRoots(roots))
+              .filters(filter)
+              .build();
+      LauncherFactory.create().execute(request, new FirstFailure());
+    }
     System.exit(0);
   }
 

@@ -83,8 +83,8 @@ final class CheckedCluster {
 
   /** A handover to this node that moves the address now. */
   static Phase moving(Cause cause) {
-    Phase.Handover handover = new Phase.Handover("node-a", cause, Instant.EPOCH, Duration.ZERO, 1);
-    return new Phase.Moving(handover, null);
+    Phase.Handover handover = new Phase.Handover("node-a", cause, Instant.EPOCH, Duration.ZERO);
+    return new Phase.Moving(handover, null, false);
   }
 
   CheckedCluster with(String node, NodeRecord known) {

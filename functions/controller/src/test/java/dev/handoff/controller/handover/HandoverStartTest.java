@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The first step of a handover from node-a to node-b. */
-class BeginningTest {
+class HandoverStartTest {
 
   private static final Cause BETTER = new Cause.BetterNode("node-b");
   private static final Duration WINDOW = Duration.ofHours(1);
@@ -43,41 +43,16 @@ class BeginningTest {
   void aNodeThatCannotBeReadIsGivenNothing() {
     scene.verdicts.put("node-b", new Verdict.Unreadable("no answer"));
 
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
-  }
-
-  @Test
-  void aRecordThatKnowsLessThanItsNodesWaitsUntilAllCanBeAsked() {
-    scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
-    scene.verdicts.put("node-c", new Verdict.Unreadable("no answer"));
-
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
-  }
-
-  @Test
-  void itWaitsForThatAlsoWhereOnlyOrdersOfABootThatIsOverTellOfALaterEpoch() {
-    scene.says("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
-    scene.verdicts.put("node-c", new Verdict.Unreadable("no answer"));
-    scene.ordered = 9;
-
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
-
-    scene.ordered = 5;
-    assertEquals(6, scene.advance().next().epoch());
-  }
-
-  @Test
-  void whatIsToStopButHasNoOwnerStaysAsItIs() {
-    scene.ownedBy(null).in(new Phase.Starting(AWAY, NOON, NOON.plusSeconds(5)));
-    scene.chosen(null, BETTER);
-
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
   void whatIsToStopIsStoppedUnderAnEpochThatItsNodesObey() {
     scene.ownedBy(null).in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)));
-    scene.says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED)).chosen(null, BETTER);
+    scene
+        .restored()
+        .says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
+        .chosen(null, BETTER);
 
     Assignment next = scene.advance().next();
 
@@ -102,21 +77,6 @@ class BeginningTest {
     scene.fencing().saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
-  }
-
-  @Test
-  void anOwnerThatRunsTheGroupIsStoppedBeforeAnyStray() {
-    scene.says("node-c", web(5, Progress.ACTIVE), httpd(State.RUNNING));
-
-    assertEquals("node-a", begun(scene.advance()).from());
-  }
-
-  @Test
-  void aStrayIsStoppedWhereTheOwnerIsGone() {
-    scene.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
-    scene.says("node-c", web(5, Progress.ACTIVE), httpd(State.RUNNING));
-
-    assertEquals("node-c", begun(scene.advance()).from());
   }
 
   @Test
@@ -164,17 +124,7 @@ class BeginningTest {
   }
 
   private void movedAt(Instant... moves) {
-    scene.record(now ->
-        new Assignment(
-            now.epoch(),
-            now.owner(),
-            now.ownerBoot(),
-            now.phase(),
-            null,
-            List.of(moves),
-            null,
-            now.inactive(),
-            now.awaitingProbes()));
+    scene.record(now -> now.withMoves(List.of(moves)));
   }
 
   /** node-a's word is of that time by its own clock. */

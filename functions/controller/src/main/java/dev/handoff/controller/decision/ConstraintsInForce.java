@@ -1,0 +1,142 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.placement.PlacementConstraint;
+import dev.handoff.controller.placement.PlacementConstraint.OnNode;
+import dev.handoff.controller.placement.PlacementConstraint.Origin;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Rule;
+import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.Service;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The constraints for placement: those of the spec, of operators, and of nodes that are not ready.
+ */
+record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
+
+  List<PlacementConstraint> all() {
+    List<PlacementConstraint> all = new ArrayList<>();
+    List<Constraint> constraints = record.spec().constraints();
+    for (int i = 0; i < constraints.size(); i++) {
+      all.add(convert("constraint-" + (i + 1), constraints.get(i)));
+    }
+    record.constraints().forEach(constraint -> all.add(convert(constraint)));
+    for (GroupSpec group : record.spec().groups()) {
+      for (NodeSpec node : record.spec().nodes()) {
+        notReady(group, node.name()).ifPresent(all::add);
+      }
+    }
+    return all;
+  }
+
+  /** By default a follower that is not critical moves nothing. */
+  private boolean influence(Constraint.Colocation colocation) {
+    Boolean said = colocation.influence();
+    return said != null
+        ? said
+        : record
+            .spec()
+            .groupOf(colocation.group())
+            .map(group -> group.options(colocation.group()).critical())
+            .orElse(true);
+  }
+
+  private PlacementConstraint convert(String id, Constraint constraint) {
+    return switch (constraint) {
+      case Constraint.OnNode on -> new OnNode(id, on.group(), on.node(), on.score());
+      case Constraint.ByRule by ->
+          new PlacementConstraint.ByRule(id, by.group(), ofReadableNodes(by.rule()), by.score());
+      case Constraint.Colocation c ->
+          new PlacementConstraint.Colocation(id, c.group(), c.with(), c.score(), influence(c));
+      case Constraint.Order o ->
+          new PlacementConstraint.Order(id, o.first(), o.then(), o.mandatory(), o.bothWays());
+    };
+  }
+
+  /** An attribute that cannot be read is not one that is undefined. */
+  private Rule ofReadableNodes(Rule rule) {
+    List<Rule> all = new ArrayList<>(List.of(rule));
+    for (NodeSpec node : record.spec().nodes()) {
+      if (verdicts.get(node.name()) instanceof Verdict.Unreadable) {
+        all.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
+      }
+    }
+    return all.size() == 1 ? rule : new Rule.All(all);
+  }
+
+  private static PlacementConstraint convert(OperatorConstraint constraint) {
+    String end = constraint.group() + "-on-" + constraint.node();
+    return switch (constraint.kind()) {
+      case PREFER, MOVE ->
+          new OnNode(
+              "cli-prefer-" + end,
+              constraint.group(),
+              constraint.node(),
+              Score.INFINITY,
+              Origin.PREFER,
+              constraint.until());
+      case BAN -> banned("cli-ban-" + end, constraint, Origin.BAN);
+      case AWAY -> banned("cli-away-" + end, constraint, Origin.AWAY);
+      case START_FAILED -> banned("start-failed-" + end, constraint, Origin.START_FAILED);
+    };
+  }
+
+  private static PlacementConstraint banned(
+      String id, OperatorConstraint constraint, Origin origin) {
+    return new OnNode(
+        id,
+        constraint.group(),
+        constraint.node(),
+        Score.MINUS_INFINITY,
+        origin,
+        constraint.until());
+  }
+
+  /**
+   * A group is not brought to a node whose beat cannot be read, nor to one where a service that
+   * should already run there does not: a new node must not take the address before it is healthy.
+   */
+  private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
+    if (node.equals(record.group(group.name()).owner())) {
+      return Optional.empty();
+    }
+    Verdict verdict = verdicts.get(node);
+
+    boolean ready =
+        !(verdict instanceof Verdict.Unreadable)
+            && group.services().stream()
+                .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+                .allMatch(
+                    service -> mayServe(service, PlacementInput.state(verdict, service.name())));
+    return ready
+        ? Optional.empty()
+        : Optional.of(
+            new OnNode(
+                "not-ready-" + group.name() + "-on-" + node,
+                group.name(),
+                node,
+                Score.MINUS_INFINITY,
+                Origin.NOT_READY,
+                null));
+  }
+
+  /** A failure that is to be ignored is none here either. */
+  private static boolean mayServe(Service service, Optional<State> state) {
+    boolean ignored =
+        !service.monitors().isEmpty()
+            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
+    return state
+        .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
+        .isPresent();
+  }
+}

@@ -1,0 +1,107 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.handover.Clearance;
+import dev.handoff.controller.handover.ReportedState;
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Services that are new to the cluster. They may already run on any node: started by hand, or left
+ * there by an earlier spec. Like Pacemaker, the controller has every node probe a service before
+ * its first start. The owner's plan omits it until each other node has reported it down.
+ */
+public final class PendingProbes {
+
+  private PendingProbes() {}
+
+  /** Returns the assignment of a group that a new spec defines, given the record before it. */
+  public static Assignment afterApply(ClusterRecord before, GroupSpec group) {
+    Assignment now = before.group(group.name());
+    List<String> controlled =
+        before.spec().group(group.name()).map(g -> names(g, _ -> true)).orElse(List.of());
+    if (now.epoch() == 0) {
+      return now; // FirstStart waits for the probes of a new group.
+    }
+    Predicate<String> added = service -> before.spec().groupOf(service).isEmpty();
+    Map<String, Holder> holders = new TreeMap<>(now.holders());
+    if (!controlled.containsAll(names(group, added.negate()))) {
+      // A service that was unmanaged, or in another group, may run on any node.
+      before
+          .nodes()
+          .forEach((name, node) -> {
+            if (node.presence() == Presence.PRESENT) {
+              holders.putIfAbsent(name, Holder.inferred(now.epoch() - 1));
+            }
+          });
+    }
+    return now.withHolders(holders)
+        .withAwaitingProbes(names(group, added.or(now.awaitingProbes()::contains)));
+  }
+
+  /** Returns the assignment with the services that still await a probe. */
+  static Assignment update(ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts) {
+    Assignment now = record.group(group.name());
+    Predicate<String> pending = now.awaitingProbes()::contains;
+    if (now.isRestored()) {
+      // The restored spec may name services that the nodes' plans do not.
+      return now.withAwaitingProbes(names(group, pending.or(s -> isUnreported(s, null, verdicts))));
+    }
+    Predicate<String> elsewhere =
+        service ->
+            verdicts.entrySet().stream()
+                .filter(node -> !node.getKey().equals(now.owner()))
+                .anyMatch(node ->
+                    isDue(record.node(node.getKey()), node.getValue(), service)
+                        || runs(record.spec(), group, node.getValue(), service));
+    return now.withAwaitingProbes(now.awaitingProbes().stream().filter(elsewhere).toList());
+  }
+
+  /** Whether a reachable node will soon report a new service. That beat is not urgent. */
+  static boolean isReportOnItsWay(Assignment now, Map<String, Verdict> verdicts) {
+    return now.awaitingProbes().stream()
+        .anyMatch(service -> isUnreported(service, now.owner(), verdicts));
+  }
+
+  private static boolean isUnreported(
+      String service, @Nullable String except, Map<String, Verdict> verdicts) {
+    return verdicts.values().stream()
+        .flatMap(verdict -> verdict.heard().stream())
+        .anyMatch(beat -> !beat.node().equals(except) && beat.resource(service).isEmpty());
+  }
+
+  /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */
+  static boolean isDue(NodeRecord node, Verdict verdict, String service) {
+    return verdict instanceof Verdict.Unreadable
+        ? !node.isKnownToBeGone()
+        : verdict
+            .heard()
+            .filter(
+                beat -> beat.resource(service).filter(s -> s.state() != State.UNKNOWN).isEmpty())
+            .isPresent();
+  }
+
+  private static boolean runs(ClusterSpec spec, GroupSpec group, Verdict verdict, String service) {
+    return (!verdict.isOffline() || Clearance.keepsRunning(spec, group, verdict))
+        && verdict
+            .lastBeat()
+            .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))
+            .isPresent();
+  }
+
+  private static List<String> names(GroupSpec group, Predicate<String> filter) {
+    return group.controlledServices().stream().map(Service::name).filter(filter).toList();
+  }
+}

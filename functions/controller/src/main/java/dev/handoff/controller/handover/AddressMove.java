@@ -1,0 +1,87 @@
+package dev.handoff.controller.handover;
+
+import dev.handoff.controller.port.Addresses.Moved;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.DriftFound;
+import dev.handoff.events.spec.Address;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Moves the addresses of a group to its owner. The cloud's calls carry no fencing token, so no call
+ * is made while an earlier one may still take effect (docs/decisions, 0002).
+ */
+final class AddressMove {
+
+  private AddressMove() {}
+
+  /** Makes the calls, or waits until they are safe. */
+  static Step call(HandoverContext c, Assignment now) {
+    if (!c.verdict(now.owner()).canTakeGroups()) {
+      return c.waitFor(now.owner(), now);
+    }
+    Instant bound = c.now().plus(c.lateBound());
+    Instant late = now.callsMayLandUntil();
+    if (late == null || !c.now().isBefore(late)) {
+      return new Step.Move(now.late(bound), List.of());
+    }
+    Instant until = late.isAfter(bound) ? bound : late; // A wrong clock may have written the mark.
+    return new Step.RequeueAfter(now.late(until), Duration.between(c.now(), until));
+  }
+
+  /** Returns the next step of a move; empty: the cloud shows every address at the owner. */
+  static Optional<Step> pending(HandoverContext c, Assignment now, Phase.Moving phase) {
+    List<Address> addresses = now.addresses(c.group());
+    Place owner = new Place.AtNode(Objects.requireNonNull(now.owner()));
+    if (addresses.stream().allMatch(address -> owner.equals(c.places().get(address.name())))) {
+      return Optional.empty();
+    }
+    List<ClusterEvent> refusals = Moved.refusals(c.group().name(), addresses, c.results());
+    if (c.ownMove() && !refusals.isEmpty()) {
+      Phase refused = new Phase.Moving(phase.handover(), refusals.toString(), phase.overlap());
+      Assignment next = answered(c, now).in(refused);
+      return Optional.of(
+          phase.refusal() == null ? new Step.Hold(next, refusals) : new Step.NoChange(next));
+    }
+    Instant late = now.callsMayLandUntil();
+    boolean poll = c.ownMove() && late != null && c.now().isBefore(late);
+    return Optional.of(poll ? new Step.RequeueAfter(now, Handovers.LOOK_AGAIN) : call(c, now));
+  }
+
+  /** Removes the mark once every call of this evaluation has a definite result. */
+  static Assignment answered(HandoverContext c, Assignment now) {
+    boolean definite =
+        c.ownMove() && c.results().values().stream().noneMatch(Moved.Unknown.class::isInstance);
+    return definite ? now.late(null) : now;
+  }
+
+  /** Moves back the addresses that point elsewhere, while the owner keeps running the services. */
+  static Optional<Step> ofDrift(HandoverContext c, Assignment now) {
+    List<ClusterEvent> events = new ArrayList<>();
+    String group = c.group().name();
+    for (Address address : now.addresses(c.group())) {
+      switch (c.places().get(address.name())) {
+        case null -> {}
+        case Place.Unreadable _ -> {}
+        case Place.AtNode at when at.node().equals(now.owner()) -> {}
+        case Place.AtNode at -> events.add(new DriftFound(group, address.shown(), at.node()));
+        case Place.Elsewhere at -> events.add(new DriftFound(group, address.shown(), at.detail()));
+        case Place.Nowhere _ -> events.add(new DriftFound(group, address.shown(), null));
+      }
+    }
+    if (events.isEmpty()) {
+      return Optional.empty();
+    }
+    Handover back = new Handover(now.owner(), new Cause.Drift(), c.now(), Duration.ZERO);
+    return Optional.of(call(c, now.in(new Phase.Moving(back, null, true))).after(events));
+  }
+}

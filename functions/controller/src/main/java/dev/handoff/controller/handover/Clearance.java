@@ -1,0 +1,122 @@
+package dev.handoff.controller.handover;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Order;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Whether a holder may still run its group: the table of docs/explanation/handover.md. */
+public enum Clearance {
+  /** The node runs nothing of the group and will not start it. It is no longer a holder. */
+  CLEAR,
+  /** The node runs nothing, but its start order may still be stored. The addresses may move. */
+  STOPPED,
+  /** The node may run the group, and has until the deadline to stop it. */
+  STOPPING,
+  /** The node may run the group and will not stop it. It is fenced, or the group is put on hold. */
+  UNCLEAN;
+
+  /** Returns the assignment without the holders that are clear. The owner stays. */
+  static Assignment withoutClear(HandoverContext c, Assignment assignment) {
+    Map<String, Holder> left = new TreeMap<>(assignment.holders());
+    holders(c, assignment, CLEAR).forEach(left::remove);
+    return assignment.withHolders(left);
+  }
+
+  /** Returns the holders in this state, except the owner. */
+  static List<String> holders(HandoverContext c, Assignment assignment, Clearance state) {
+    return assignment.otherHolders().stream()
+        .filter(node -> of(c, assignment, node) == state)
+        .toList();
+  }
+
+  static Clearance of(HandoverContext c, Assignment assignment, String node) {
+    if (c.cluster().node(node).isEmpty() || c.fences().get(node) instanceof Fenced.Off) {
+      return CLEAR;
+    }
+    Holder holder = Objects.requireNonNull(assignment.holders().get(node));
+    Clearance state = byEvidence(c, c.verdict(node), holder);
+    boolean overdue =
+        assignment.phase() instanceof Phase.Releasing releasing
+            ? !c.now().isBefore(releasing.deadline())
+            : assignment.phase().handoverUnderWay() != null;
+    if (state == STOPPING && !overdue) {
+      return STOPPING;
+    }
+    boolean mayRunTwice =
+        c.cluster().isolation().action() == Isolation.Action.IGNORE
+            && c.cluster().fence() == Fencing.NONE;
+    if (state != STOPPED && !mayRunTwice) {
+      return UNCLEAN;
+    }
+    Order order = c.orders().get(node);
+    boolean revoked =
+        order == null
+            ? !(c.verdict(node) instanceof Verdict.Unreadable)
+            : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
+    return revoked ? CLEAR : STOPPED;
+  }
+
+  private static Clearance byEvidence(HandoverContext c, Verdict verdict, Holder holder) {
+    Optional<ReportedState> last = verdict.lastBeat().map(b -> new ReportedState(b, c.group()));
+    // A node with an older plan may run a service that the spec has since dropped from this group.
+    boolean runsDropped =
+        last.filter(report ->
+                report.beat().resources().stream()
+                    .anyMatch(s ->
+                        c.cluster().groupOf(s.resource()).isEmpty() && s.state() != State.STOPPED))
+            .isPresent();
+    if (c.group().exclusiveServices().isEmpty() && !runsDropped) {
+      return STOPPED;
+    }
+    boolean up = last.filter(r -> r.runsGroup() || (runsDropped && !r.hasStopped())).isPresent();
+    boolean leftRunning = up && keepsRunning(c.cluster(), c.group(), verdict);
+    return switch (verdict) {
+      case Verdict.Alive _, Verdict.Suspect _ -> byReport(c, last.orElseThrow(), holder);
+      case Verdict.Silent _ when c.cluster().fence() == Fencing.STOP -> UNCLEAN;
+      case Verdict.Silent _, Verdict.Left _ -> leftRunning ? STOPPING : STOPPED;
+      case Verdict.NeverHeard _ -> STOPPED;
+      case Verdict.Unreadable _ -> STOPPING;
+    };
+  }
+
+  private static Clearance byReport(HandoverContext c, ReportedState report, Holder holder) {
+    boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
+    if (rebooted || report.epoch() > holder.epoch()) {
+      if (report.progress() == Progress.STOP_FAILED) {
+        return UNCLEAN;
+      }
+      return report.hasStopped() ? STOPPED : STOPPING;
+    }
+    // A partial order may leave out the failed service, and then the node starts the rest.
+    boolean knownOrder =
+        holder.boot() != null && !holder.partial() && report.epoch() == holder.epoch();
+    return knownOrder && report.hasGivenUp(c.forgiven(report.beat().node())) ? STOPPED : STOPPING;
+  }
+
+  /**
+   * Whether the services that an offline node last reported up are still up. A beacon that has shut
+   * down stops nothing more, and {@code isolation: stop} stops only what the node manages.
+   */
+  public static boolean keepsRunning(ClusterSpec cluster, GroupSpec group, Verdict offline) {
+    Optional<GroupReport> last = offline.lastBeat().flatMap(beat -> beat.group(group.name()));
+    boolean managed = last.filter(report -> report.progress() != Progress.UNMANAGED).isPresent();
+    return offline instanceof Verdict.Left
+        || (!managed && cluster.isolation().action() == Isolation.Action.STOP);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.handoff.controller.handover;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Hold;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.Limits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a group needs a new handover, and begins it under a new epoch. */
+final class HandoverStart {
+
+  private HandoverStart() {}
+
+  /** Returns why a handover to the best node has to begin; empty: the present epoch continues. */
+  static Optional<Cause> cause(HandoverContext c, Assignment now) {
+    String best = c.placement().node();
+    Optional<Cause> placed = Optional.of(c.placement().cause());
+    if (best == null) {
+      return now.owner() != null || now.isRestored() ? placed : Optional.empty();
+    }
+    if (now.epoch() == 0) {
+      return Optional.of(new Cause.FirstStart());
+    }
+    Optional<Cause> eligible = Optional.of(new Cause.NodeEligible(best));
+    boolean partial = now.phase() instanceof Phase.PartiallyActive;
+    if (now.owner() == null
+        || now.isRestored()
+        || (partial && c.placement().inactive().isEmpty())) {
+      return eligible;
+    }
+    boolean rebooted =
+        c.report(best).filter(r -> !r.beat().boot().equals(now.ownerBoot())).isPresent();
+    if (!best.equals(now.owner()) || rebooted) {
+      return placed;
+    }
+    // Only a report under a new epoch shows that the added resources have started.
+    boolean grows = partial && !c.placement().inactive().containsAll(now.inactive());
+    return grows || wouldStartBesideHolder(c, now) ? eligible : Optional.empty();
+  }
+
+  /**
+   * Whether the owner's order has to be revoked because another holder has appeared. An owner that
+   * serves is not stopped for that. A blocked node does nothing until a person acts.
+   */
+  private static boolean wouldStartBesideHolder(HandoverContext c, Assignment now) {
+    Predicate<String> acts =
+        node -> c.report(node).filter(r -> r.isBlocked(c.forgiven(node))).isEmpty();
+    return now.phase().ordersStart()
+        && now.otherHolders().stream().anyMatch(acts)
+        && c.report(now.owner()).stream()
+            .filter(r -> r.progress() != Progress.ACTIVE && acts.test(r.beat().node()))
+            .flatMap(report -> report.reports(c.group().controlledServices()))
+            .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
+  }
+
+  /** Begins the handover to the best node, unless that node or the move limit forbids it. */
+  static Step begin(HandoverContext c, Assignment now, Cause cause) {
+    String to = c.placement().node();
+    if (to != null && !c.verdict(to).canTakeGroups()) {
+      return c.waitFor(to, now);
+    }
+    String former =
+        now.phase() instanceof Phase.Releasing(Handover earlier, _) ? earlier.from() : now.owner();
+    Limits limits = c.cluster().limits();
+    List<Instant> moves = new ArrayList<>(now.moves());
+    moves.removeIf(move -> !move.isAfter(c.now().minus(limits.window())));
+    boolean manual = cause instanceof Cause.Operator || cause instanceof Cause.NodeStandby;
+    if (!manual
+        && to != null
+        && now.owner() != null
+        && !to.equals(now.owner())
+        && !to.equals(former)) {
+      if (moves.size() >= limits.maxMoves()) {
+        Instant until = moves.getFirst().plus(limits.window());
+        return c.hold(now, new Hold.MoveLimitReached(moves.size(), until));
+      }
+      moves.add(c.now());
+    }
+    Handover handover = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
+    Assignment next =
+        now.handedTo(to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, handover))
+            .withMoves(moves)
+            .withInactive(to == null ? List.of() : c.placement().inactive());
+    var begun =
+        new ClusterEvent.HandoverBegun(c.group().name(), handover.from(), to, next.epoch(), cause);
+    return Handovers.release(c, Clearance.withoutClear(c, next), handover).after(List.of(begun));
+  }
+
+  static Phase releasing(HandoverContext c, Handover handover) {
+    return new Phase.Releasing(handover, c.deadline(c.group().stopTime()));
+  }
+
+  /** Returns the node that the journal names: the former owner, or else one that runs the group. */
+  private static @Nullable String from(HandoverContext c, Assignment now, @Nullable String former) {
+    Stream<String> running =
+        now.otherHolders().stream()
+            .filter(node -> c.report(node).filter(ReportedState::runsGroup).isPresent());
+    return Stream.concat(Stream.ofNullable(former), running)
+        .filter(node -> !node.equals(c.placement().node()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */
+  private static Duration detectionTime(HandoverContext c, Assignment now) {
+    return switch (c.verdict(now.owner())) {
+      case Verdict.Silent silent -> silent.silentFor();
+      case Verdict.Suspect _ -> Duration.ZERO;
+      case Verdict other ->
+          other
+              .lastBeat()
+              .map(beat -> Duration.between(beat.sent(), c.now()))
+              .filter(age -> age.isPositive() && age.compareTo(MissedBeat.LONGEST) <= 0)
+              .orElse(Duration.ZERO);
+    };
+  }
+}

@@ -1,0 +1,207 @@
+package dev.handoff.controller.handover;
+
+import static dev.handoff.controller.handover.Scene.AWAY;
+import static dev.handoff.controller.handover.Scene.EIP;
+import static dev.handoff.controller.handover.Scene.NOON;
+import static dev.handoff.controller.handover.Scene.httpd;
+import static dev.handoff.controller.handover.Scene.web;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec.TargetRole;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.Meta;
+import dev.handoff.events.spec.ResourceOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The table of holders. node-a was ordered to start under epoch 4, and node-b owns epoch 5. */
+class ClearanceTest {
+
+  private static final ResourceReport FAILED_FOR_GOOD =
+      new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
+
+  private final Scene scene =
+      new Scene()
+          .isolating()
+          .in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)))
+          .ownedBy("node-b")
+          .heldBy("node-a", new Holder(4, "boot-1", false))
+          .told("node-a", 5, Role.STANDBY);
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, STANDBY, STOPPED, CLEAR",
+    "5, STANDBY, FAILED, CLEAR",
+    "5, STANDBY, RUNNING, STOPPING",
+    "5, STOPPING, STOPPED, STOPPING",
+    "5, STOP_FAILED, FAILED, UNCLEAN",
+    "5, UNMANAGED, RUNNING, STOPPING",
+    "4, STANDBY, STOPPED, STOPPING",
+    "4, ACTIVE, RUNNING, STOPPING",
+    "4, FAILED, FAILED, STOPPING"
+  })
+  void reachableNodeIsJudgedByItsReport(
+      long epoch, Progress progress, State state, Clearance expected) {
+    scene.says("node-a", web(epoch, progress), httpd(state));
+
+    assertEquals(expected, clearance());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ACTIVE, STOP, NONE, CLEAR",
+    "ACTIVE, IGNORE, NONE, CLEAR",
+    "ACTIVE, IGNORE, STOP, UNCLEAN",
+    "UNMANAGED, STOP, NONE, STOPPING",
+    "UNMANAGED, REBOOT, NONE, CLEAR"
+  })
+  void silentNodeIsJudgedByIsolationAndFencing(
+      Progress last, Isolation.Action isolation, Fencing fence, Clearance expected) {
+    scene.saidLast("node-a", web(4, last), httpd(State.RUNNING));
+    scene.isolation = new Isolation(Duration.ofSeconds(3), isolation);
+    scene.fence = fence;
+
+    assertEquals(expected, clearance());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STANDBY, STOPPED, CLEAR",
+    "STOP_FAILED, FAILED, STOPPING",
+    "UNMANAGED, UNKNOWN, STOPPING"
+  })
+  void nodeThatShutDownIsJudgedByItsLastBeat(Progress progress, State state, Clearance expected) {
+    scene.fencing().saidGoodBye("node-a", web(4, progress), httpd(state));
+
+    assertEquals(expected, clearance());
+  }
+
+  @ParameterizedTest
+  @EnumSource(Role.class)
+  void nodeIsNotClearWhileAnOrderOfItsEpochIsStored(Role role) {
+    scene.saidLast("node-a", web(4, Progress.ACTIVE)).told("node-a", 4, role);
+
+    assertEquals(Clearance.STOPPED, clearance());
+  }
+
+  @Test
+  void nodeThatHasGivenUpNeedNotAcknowledge() {
+    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void nodeWhoseFailuresAreForgivenMustAcknowledge() {
+    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+    scene.forgiven("node-a", Map.of("httpd", ResourceReport.FATAL));
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void nodeThatGaveUpUnderAnEarlierEpochMustAcknowledge() {
+    scene.says("node-a", web(3, Progress.FAILED), FAILED_FOR_GOOD);
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void nodeWithAPartialOrderMustAcknowledge() {
+    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+    scene.heldBy("node-a", new Holder(4, "boot-1", true));
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void nodeWithAnUnknownOrderMustAcknowledge() {
+    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD).heldBy("node-a", 4);
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void rebootedNodeNeedNotAcknowledge() {
+    scene.says("node-a", web(0, Progress.STANDBY), httpd(State.STOPPED));
+    scene.heldBy("node-a", new Holder(4, "boot-0", false));
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void nodeThatMissesTheDeadlineIsUnclean() {
+    scene.in(new Phase.Releasing(AWAY, NOON));
+
+    assertEquals(Clearance.UNCLEAN, clearance());
+  }
+
+  @Test
+  void nodeThatMissesTheDeadlineIsClearWhereRunningTwiceIsAllowed() {
+    scene.in(new Phase.Releasing(AWAY, NOON)).isolation = Isolation.IGNORE;
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void nodeThatIsPoweredOffIsClear() {
+    scene.fences.put("node-a", new Fenced.Off());
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void nodeThatIsRemovedFromTheSpecIsClear() {
+    scene.outOfTheSpec.add("node-a");
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void unreadableNodeIsWaitedFor() {
+    scene.verdicts.put("node-a", new Verdict.Unreadable("throttled"));
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void groupWithoutExclusiveServicesHasNothingToStop() {
+    scene.says("node-a", web(4, Progress.ACTIVE)).resources = List.of(EIP);
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void serviceThatTheSpecHasDroppedStillCounts() {
+    scene.saidGoodBye("node-a", web(4, Progress.STOP_FAILED), httpd(State.FAILED));
+    scene.resources = List.of(EIP);
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void unmanagedServiceIsNotWaitedFor() {
+    scene.says("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
+    scene.own = Map.of("httpd", new ResourceOptions(Meta.DEFAULT, TargetRole.STARTED, false, true));
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  private Clearance clearance() {
+    return Clearance.of(scene.context(), scene.assignment, "node-a");
+  }
+}

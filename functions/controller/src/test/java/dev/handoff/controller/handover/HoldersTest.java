@@ -1,0 +1,177 @@
+package dev.handoff.controller.handover;
+
+import static dev.handoff.controller.handover.Scene.AWAY;
+import static dev.handoff.controller.handover.Scene.NOON;
+import static dev.handoff.controller.handover.Scene.httpd;
+import static dev.handoff.controller.handover.Scene.web;
+import static dev.handoff.controller.handover.Scene.word;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.OnFailAction;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Monitor.OnFail;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** How nodes become holders, and that no owner starts beside one. node-a owns epoch 5. */
+class HoldersTest {
+
+  private static final Beat RUNNING =
+      word("node-b", web(5, Progress.STOPPING), httpd(State.RUNNING));
+  private static final Beat STANDBY =
+      word("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
+  private static final Cause BETTER = new Cause.BetterNode("node-b");
+
+  private final Scene scene = new Scene().isolating();
+  private NodeRecord known = NodeRecord.UNSEEN;
+
+  @Test
+  void onlyTheOwnerHoldsAGroupAtRest() {
+    assertEquals(
+        Map.of("node-a", new Holder(5, "boot-1", false)),
+        observed(STANDBY, 5, Role.STANDBY).holders());
+  }
+
+  @Test
+  void partialOrderIsRememberedForItsWholeEpoch() {
+    Assignment whole = scene.assignment.withInactive(List.of("httpd")).withInactive(List.of());
+
+    assertEquals(new Holder(5, "boot-1", true), whole.holders().get("node-a"));
+  }
+
+  @Test
+  void nodeThatReportsARunningServiceBecomesAHolder() {
+    assertEquals(List.of("node-b"), observed(RUNNING, 5, Role.STANDBY).otherHolders());
+  }
+
+  @Test
+  void beatIsEvidenceOnlyOnce() {
+    known = known.withLastBeat(new LastBeat(RUNNING.boot(), RUNNING.sequence(), NOON));
+
+    assertEquals(List.of(), observed(RUNNING, 5, Role.STANDBY).otherHolders());
+  }
+
+  @Test
+  void orderOfALaterEpochMakesEveryNodeAHolder() {
+    assertEquals(
+        Map.of("node-a", Holder.inferred(9), "node-b", Holder.inferred(9)),
+        observed(STANDBY, 9, Role.STANDBY).holders());
+  }
+
+  @Test
+  void reportOfALaterEpochRevealsARestore() {
+    assertTrue(observed(word("node-b", web(9, Progress.STANDBY)), 5, Role.STANDBY).isRestored());
+  }
+
+  @Test
+  void startOrderThatTheRecordHasNotGivenRevealsARestore() {
+    scene.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b");
+
+    assertTrue(observed(STANDBY, 5, Role.ACTIVE).isRestored());
+  }
+
+  @Test
+  void thirdHolderIsWaitedForAfterTheOwnerIsLost() {
+    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+    scene.says("node-c", web(5, Progress.STOPPING), httpd(State.RUNNING)).heldBy("node-c", 4);
+
+    Assignment next = scene.advance().next();
+
+    assertInstanceOf(Phase.Releasing.class, next.phase());
+    assertEquals(List.of("node-c"), next.otherHolders());
+  }
+
+  @Test
+  void overlappingOwnerStartsOnlyAfterTheOldOrderIsRevoked() {
+    scene.overlap = true;
+    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+
+    assertFalse(scene.told("node-a", 5, Role.ACTIVE).advance().next().phase().ordersStart());
+    assertTrue(scene.told("node-a", 6, Role.STANDBY).advance().next().phase().ordersStart());
+  }
+
+  @Test
+  void ownerWithoutOverlapWaitsForItsAddresses() {
+    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+
+    assertFalse(scene.advance().next().phase().ordersStart());
+  }
+
+  @Test
+  void holderThatReturnsDuringTheMoveIsWaitedFor() {
+    otherRuns(httpd(State.RUNNING)).in(new Phase.Moving(AWAY, null, false));
+
+    assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
+  }
+
+  @Test
+  void servingOwnerIsNotStoppedForAnotherHolder() {
+    assertInstanceOf(Step.NoChange.class, otherRuns(httpd(State.RUNNING)).advance());
+  }
+
+  @Test
+  void ownerDoesNotRestartBesideAnotherHolder() {
+    otherRuns(httpd(State.RUNNING)).says("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
+
+    assertFalse(scene.advance().next().phase().ordersStart());
+  }
+
+  @Test
+  void blockedHolderStopsTheOwnerOnlyOnceItIsForgiven() {
+    otherRuns(
+        new ResourceReport("httpd", State.FAILED, 1, "hangs", new OnFailAction(OnFail.BLOCK, 1)));
+    scene.says("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
+
+    assertTrue(scene.advance().next().phase().ordersStart());
+    assertFalse(
+        scene.forgiven("node-b", Map.of("httpd", 1L)).advance().next().phase().ordersStart());
+  }
+
+  @Test
+  void returnToTheFormerOwnerIsNotCountedAsAMove() {
+    scene.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b").chosen("node-a", BETTER);
+
+    assertEquals(List.of(), scene.advance().next().moves());
+  }
+
+  private Scene otherRuns(ResourceReport service) {
+    return scene.says("node-b", web(5, Progress.STOPPING), service).heldBy("node-b", 4);
+  }
+
+  /** Returns the assignment after reading this beat and this stored order of node-b. */
+  private Assignment observed(Beat beat, long epoch, Role role) {
+    HandoverContext context = scene.context();
+    ClusterRecord record =
+        Operations.create(context.cluster(), 1, NOON, null)
+            .withNodes(Map.of("node-b", known))
+            .withGroups(Map.of("web", scene.assignment));
+    Orders orders = new Orders("boot-1", 1, "", List.of(new Order("web", epoch, role, Map.of())));
+    return Holders.observed(
+        record,
+        context.group(),
+        Map.of(
+            "node-a",
+            new NodeReading.Unreadable("throttled"),
+            "node-b",
+            new NodeReading.Heard(beat, orders)));
+  }
+}
