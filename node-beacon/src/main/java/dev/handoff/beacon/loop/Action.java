@@ -28,8 +28,13 @@ public sealed interface Action {
   /** Fetch this node's plan. */
   record FetchPlan(String version) implements Action {}
 
-  /** Find out whether a service runs, before anything is done to it. */
-  record Inspect(long task, Service service) implements Action {}
+  /**
+   * Find out whether a service runs.
+   *
+   * @param recheck it was inspected or stopped before. Only clear evidence counts as running then:
+   *     many agents report an error for a stopped service whose dependencies are stopped too
+   */
+  record Inspect(long task, Service service, boolean recheck) implements Action {}
 
   /** Start a service that does not run. */
   record Start(long task, Service service) implements Action {}

@@ -143,7 +143,8 @@ public final class BeaconLoop {
       }
       case Event.PeersRead e -> peers.read(e.reading(), e.beats(), now);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());
-      case Event.Inspected e -> roster.everyMachine(m -> m.inspected(e.task(), e.finding(), now));
+      case Event.Inspected e ->
+          roster.everyMachine(m -> m.inspected(e.task(), e.finding(), now, out));
       case Event.StartEnded e ->
           roster.everyMachine(m -> m.startEnded(e.task(), e.outcome(), now, out));
       case Event.StopEnded e ->

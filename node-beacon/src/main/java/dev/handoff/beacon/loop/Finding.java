@@ -9,6 +9,9 @@ public sealed interface Finding {
   /** Nothing of it runs. */
   record IsStopped() implements Finding {}
 
+  /** Its supervisor is starting or stopping it, and accepts a start or a stop meanwhile. */
+  record InTransition() implements Finding {}
+
   /** It could not be found out. */
   record Unclear(String detail) implements Finding {}
 }

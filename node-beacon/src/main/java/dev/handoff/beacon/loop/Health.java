@@ -92,6 +92,11 @@ final class Health {
     return !(isExternal(spec) && monitors.failure() != null);
   }
 
+  /** Whether the spec lets the beacon stop the service when its own check fails. */
+  static boolean mayStopOnFailure(Service spec) {
+    return onExit(spec) != OnFail.BLOCK && onExit(spec) != OnFail.IGNORE;
+  }
+
   static boolean isExternal(Service spec) {
     return spec.kind() instanceof Kind.External;
   }

@@ -161,6 +161,16 @@ final class MonitorSet {
     return null;
   }
 
+  /** The warning of a monitor whose newest run was good; null: none. */
+  @Nullable String warning() {
+    for (Round round : rounds) {
+      if (round.last instanceof Outcome.Ok(String detail) && !detail.isEmpty()) {
+        return detail;
+      }
+    }
+    return null;
+  }
+
   long nextWake() {
     long wake = Nanos.NEVER;
     for (Round round : rounds) {

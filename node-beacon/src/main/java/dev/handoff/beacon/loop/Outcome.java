@@ -3,18 +3,17 @@ package dev.handoff.beacon.loop;
 /** What a monitor, a start or a stop came to. Details are for people. */
 public sealed interface Outcome {
 
-  Outcome OK = new Ok();
+  Outcome OK = new Ok("");
 
-  /** Why it was not good; empty if it was. */
+  /** Why it was not good; if it was, a warning or empty. */
   String detail();
 
-  /** It did what it should. */
-  record Ok() implements Outcome {
-    @Override
-    public String detail() {
-      return "";
-    }
-  }
+  /**
+   * It did what it should.
+   *
+   * @param detail a warning, for example that the check cannot see a crash; empty: none
+   */
+  record Ok(String detail) implements Outcome {}
 
   /**
    * It was carried out and the answer is no.

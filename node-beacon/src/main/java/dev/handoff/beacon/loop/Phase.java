@@ -1,7 +1,9 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a service is in its life. Every moment is in the loop's nanoseconds.
@@ -20,6 +22,10 @@ import java.time.Duration;
  *               Stuck → Stopping again, after a while
  *
  *             Running → Removed → Launching again, while what depends on it runs on
+ *
+ * Inspecting → InTransition → Launching or Stopping
+ * Inspecting → Unresponsive → Stopping
+ * Stopped, InTransition, Unresponsive → whatever a {@link Recheck} finds
  * </pre>
  */
 sealed interface Phase {
@@ -27,7 +33,7 @@ sealed interface Phase {
   /** How long the end of something that was killed is waited for. */
   Duration KILL_LIMIT = Duration.ofSeconds(2);
 
-  /** How long an inspection may take. */
+  /** How long an inspection may take at least, and how long it may delay a stop. */
   Duration INSPECTION_LIMIT = Duration.ofSeconds(10);
 
   /**
@@ -40,6 +46,20 @@ sealed interface Phase {
   Duration LOOKS = Duration.ofSeconds(1);
 
   /**
+   * How long an inspection may take. It runs the service's own check, so it gets that monitor's
+   * timeout, like a probe in Pacemaker; without such a monitor, the start timeout.
+   */
+  static Duration inspectionLimit(Service spec) {
+    Duration limit =
+        spec.monitors().stream()
+            .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)
+            .map(Monitor::timeout)
+            .max(Duration::compareTo)
+            .orElse(spec.startTimeout());
+    return limit.compareTo(INSPECTION_LIMIT) > 0 ? limit : INSPECTION_LIMIT;
+  }
+
+  /**
    * Nobody has looked yet whether it runs, or looking did not tell.
    *
    * @param tried looking did not tell
@@ -49,7 +69,12 @@ sealed interface Phase {
   record Inspecting(long task, long deadline) implements Timed {
     @Override
     public Duration limit(Service spec) {
-      return INSPECTION_LIMIT;
+      return inspectionLimit(spec);
+    }
+
+    /** Whether a stop need not wait for the answer any longer. */
+    boolean isSlow(Service spec, long now) {
+      return deadline - now <= Nanos.of(limit(spec).minus(INSPECTION_LIMIT));
     }
 
     @Override
@@ -58,8 +83,17 @@ sealed interface Phase {
     }
   }
 
+  /** No action and no monitor runs, so a {@link Recheck} observes the service. */
+  sealed interface Idle extends Phase {}
+
   /** Nothing of it runs. */
-  record Stopped() implements Phase {}
+  record Stopped() implements Idle {}
+
+  /** It was found while its supervisor starts or stops it. */
+  record InTransition() implements Idle {}
+
+  /** Its inspection timed out. As in Pacemaker, it is stopped before it is started. */
+  record Unresponsive() implements Idle {}
 
   /**
    * The start action is under way.
@@ -123,18 +157,18 @@ sealed interface Phase {
   /**
    * The stop action is under way.
    *
-   * @param forced it did not stop when asked, and is being killed
+   * @param failure why it did not stop when asked, and is being killed; null: it is only asked
    */
-  record Stopping(long task, long deadline, boolean forced) implements Timed {
+  record Stopping(long task, long deadline, @Nullable String failure) implements Timed {
     @Override
     public Duration limit(Service spec) {
-      return forced ? KILL_LIMIT : spec.stopTimeout();
+      return failure != null ? KILL_LIMIT : spec.stopTimeout();
     }
 
     /** Others may be waiting for the end of a stop, so it gets no more than what is sure. */
     @Override
     public Stopping without(Standstill standstill, Service spec) {
-      return new Stopping(task, Nanos.after(deadline, standstill.surely()), forced);
+      return new Stopping(task, Nanos.after(deadline, standstill.surely()), failure);
     }
   }
 
@@ -170,7 +204,7 @@ sealed interface Phase {
     return switch (this) {
       case Proving p -> p.instance == task;
       case Running p -> p.instance == task;
-      case Unlearned _, Inspecting _, Stopped _, Launching _ -> false;
+      case Unlearned _, Inspecting _, Idle _, Launching _ -> false;
       case Removed _, Broken _, Stopping _, Stuck _ -> false;
     };
   }
@@ -178,9 +212,9 @@ sealed interface Phase {
   /** Whether it is known that the service does not run as it should. */
   default boolean isOut() {
     return switch (this) {
-      case Unlearned _, Inspecting _, Proving _, Running _, Removed _ -> false;
+      case Unlearned _, Inspecting _, Proving _, Running _, Removed _, InTransition _ -> false;
       case Launching p -> !p.putBack;
-      case Stopped _, Broken _, Stopping _, Stuck _ -> true;
+      case Stopped _, Unresponsive _, Broken _, Stopping _, Stuck _ -> true;
     };
   }
 
@@ -189,7 +223,7 @@ sealed interface Phase {
     return switch (this) {
       case Unlearned p -> p.tried;
       case Inspecting _ -> false;
-      case Stopped _, Launching _, Proving _, Running _, Removed _ -> true;
+      case Idle _, Launching _, Proving _, Running _, Removed _ -> true;
       case Broken _, Stopping _, Stuck _ -> true;
     };
   }

@@ -26,6 +26,7 @@ final class ServiceMachine {
 
   private Phase phase;
   private final Health health;
+  private final Recheck recheck = new Recheck();
 
   ServiceMachine(Service spec, FailureRecord record, long now) {
     this.spec = spec;
@@ -68,11 +69,13 @@ final class ServiceMachine {
 
   /** Whether it has to go down before it can be of use again. */
   boolean mustStop() {
-    return phase instanceof Phase.Broken || (successor != null && !isDown());
+    return phase instanceof Phase.Broken
+        || phase instanceof Phase.Unresponsive
+        || (successor != null && !isDown());
   }
 
   boolean mayStart(long now) {
-    return (isDown() || isRemoved()) && faults().mayTry(now);
+    return (isDown() || isRemoved() || phase instanceof Phase.InTransition) && faults().mayTry(now);
   }
 
   /** It only has to be put back, and what depends on it need not stop for that. */
@@ -82,7 +85,7 @@ final class ServiceMachine {
 
   /** What a beat tells of it. */
   ResourceReport report() {
-    return new ServiceReport(spec, phase, health).get();
+    return new ServiceReport(spec, phase, health, recheck).get();
   }
 
   /** Takes a new definition: at once, unless what runs was started by a different one. */
@@ -92,6 +95,9 @@ final class ServiceMachine {
       return;
     }
     successor = null;
+    if (!next.kind().equals(spec.kind())) {
+      recheck.cancel(out);
+    }
     boolean watchAnew = !next.monitors().equals(spec.monitors()) && isRunning();
     spec = next;
     if (watchAnew) {
@@ -116,6 +122,7 @@ final class ServiceMachine {
 
   /** Starts it. Only while it {@link #mayStart}. */
   void start(long now, Outbox out) {
+    recheck.cancel(out);
     long task = out.nextTask();
     Duration limit = isRemoved() ? Phase.PUT_BACK_LIMIT : spec.startTimeout();
     phase = new Phase.Launching(task, Nanos.after(now, limit), false, false, isRemoved());
@@ -140,12 +147,18 @@ final class ServiceMachine {
           beginStop(now, out);
         }
       }
-      case Phase.Broken _ -> beginStop(now, out);
+      case Phase.Inspecting p -> {
+        if (p.isSlow(spec, now)) {
+          out.add(new Action.Abandon(p.task()));
+          beginStop(now, out);
+        }
+      }
+      case Phase.Broken _, Phase.InTransition _, Phase.Unresponsive _ -> beginStop(now, out);
       case Phase.Proving _, Phase.Running _, Phase.Removed _ -> {
         faults().settled();
         beginStop(now, out);
       }
-      case Phase.Inspecting _, Phase.Stopped _, Phase.Stopping _ -> {}
+      case Phase.Stopped _, Phase.Stopping _ -> {}
     }
   }
 
@@ -155,9 +168,10 @@ final class ServiceMachine {
   }
 
   private void beginStop(long now, Outbox out) {
+    recheck.cancel(out);
     health.monitors().end(out);
     long task = out.nextTask();
-    phase = new Phase.Stopping(task, Nanos.after(now, spec.stopTimeout()), false);
+    phase = new Phase.Stopping(task, Nanos.after(now, spec.stopTimeout()), null);
     out.add(new Action.Stop(task, spec));
   }
 
@@ -166,10 +180,20 @@ final class ServiceMachine {
     phase = new Phase.Launching(launch, Nanos.after(now, Phase.KILL_LIMIT), true, false, false);
   }
 
-  void inspected(long task, Finding finding, long now) {
-    if (!(phase instanceof Phase.Inspecting p) || p.task() != task) {
-      return;
+  void inspected(long task, Finding finding, long now, Outbox out) {
+    if (phase instanceof Phase.Inspecting p && p.task() == task) {
+      learn(task, finding, now);
+    } else if (recheck.accept(task) && !(finding instanceof Finding.Unclear)) {
+      if (!isDown()) {
+        learn(task, finding, now);
+      } else if (!(finding instanceof Finding.IsStopped)) {
+        recheck.foundStarted(spec, now, out);
+        learn(task, finding, now);
+      }
     }
+  }
+
+  private void learn(long task, Finding finding, long now) {
     switch (finding) {
       case Finding.Runs _ -> {
         phase = new Phase.Running(task, now);
@@ -177,9 +201,10 @@ final class ServiceMachine {
         health.monitors().beginWatching(spec.monitors(), now);
       }
       case Finding.IsStopped _ -> {
-        phase = new Phase.Stopped();
+        down();
         health.recovered();
       }
+      case Finding.InTransition _ -> phase = new Phase.InTransition();
       case Finding.Unclear f -> unclear(f.detail(), now);
     }
   }
@@ -216,7 +241,12 @@ final class ServiceMachine {
   }
 
   void monitored(long task, Outcome outcome, long now, Outbox out) {
+    String known = health.monitors().warning();
     MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, now);
+    String warning = health.monitors().warning();
+    if (warning != null && !warning.equals(known)) {
+      out.log(spec.name() + ": " + warning);
+    }
     if (verdict != null) {
       judge(verdict, now, out);
     }
@@ -246,7 +276,7 @@ final class ServiceMachine {
           phase = new Phase.Unlearned(now, false);
         }
       }
-      case Phase.Unlearned _, Phase.Stopped _, Phase.Removed _, Phase.Broken _ -> {}
+      case Phase.Unlearned _, Phase.Idle _, Phase.Removed _, Phase.Broken _ -> {}
       case Phase.Stopping _, Phase.Stuck _ -> {}
     }
   }
@@ -264,13 +294,14 @@ final class ServiceMachine {
       case Phase.Unlearned p -> {
         if (now >= p.tryAt()) {
           long task = out.nextTask();
-          phase = new Phase.Inspecting(task, Nanos.after(now, Phase.INSPECTION_LIMIT));
-          out.add(new Action.Inspect(task, spec));
+          phase = new Phase.Inspecting(task, Nanos.after(now, Phase.inspectionLimit(spec)));
+          out.add(new Action.Inspect(task, spec, false));
         }
       }
       case Phase.Proving _, Phase.Running _ -> judgeLate(now, out);
       case Phase.Inspecting _, Phase.Launching _, Phase.Stopping _ -> {}
-      case Phase.Stopped _, Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
+      case Phase.Idle _ -> recheck.advance(spec, now, out);
+      case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
     }
     if (phase instanceof Phase.Timed p && now >= p.deadline()) {
       tookTooLong(p, now, out);
@@ -283,6 +314,9 @@ final class ServiceMachine {
       case Phase.Inspecting p -> {
         out.add(new Action.Abandon(p.task()));
         unclear("no answer within " + limit, now);
+        if (Health.mayStopOnFailure(spec)) {
+          phase = new Phase.Unresponsive();
+        }
       }
       case Phase.Launching p when p.killed() -> broken();
       case Phase.Launching p -> {
@@ -290,6 +324,7 @@ final class ServiceMachine {
         kill(p.task(), now, out);
       }
       case Phase.Proving _ -> provedTooLong(limit, now, out);
+      case Phase.Stopping(_, _, String failure) when failure != null -> stuck(failure, now);
       case Phase.Stopping p -> notStopped(p, "did not stop within " + limit, now, out);
     }
   }
@@ -314,7 +349,8 @@ final class ServiceMachine {
   long nextWake(long now) {
     return switch (phase) {
       case Phase.Unlearned p -> p.tryAt();
-      case Phase.Stopped _, Phase.Removed _ -> faults().nextTry(now);
+      case Phase.Idle _ -> Math.min(faults().nextTry(now), recheck.nextWake());
+      case Phase.Removed _ -> faults().nextTry(now);
       case Phase.Proving p -> Math.min(p.nextLook(spec, now), health.monitors().nextWake());
       case Phase.Running _ -> health.monitors().nextWake();
       case Phase.Broken _ -> Nanos.NEVER;
@@ -400,13 +436,17 @@ final class ServiceMachine {
   }
 
   private void notStopped(Phase.Stopping p, String detail, long now, Outbox out) {
-    if (p.forced()) {
-      faults().troubledBy(detail);
-      phase = new Phase.Stuck(Nanos.after(now, STUCK_INTERVAL));
+    if (p.failure() != null) {
+      stuck(p.failure() + ": " + detail, now);
     } else {
       out.add(new Action.Kill(p.task(), spec));
-      phase = new Phase.Stopping(p.task(), Nanos.after(now, Phase.KILL_LIMIT), true);
+      phase = new Phase.Stopping(p.task(), Nanos.after(now, Phase.KILL_LIMIT), detail);
     }
+  }
+
+  private void stuck(String detail, long now) {
+    faults().troubledBy(detail);
+    phase = new Phase.Stuck(Nanos.after(now, STUCK_INTERVAL));
   }
 
   private void down() {

@@ -6,7 +6,7 @@ import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
 
 /** What a beat tells of one service. */
-record ServiceReport(Service spec, Phase phase, Health health) {
+record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) {
 
   /** A beat should stay below the kilobyte that one write to the store costs. */
   static final int DETAIL_LENGTH = 160;
@@ -27,9 +27,9 @@ record ServiceReport(Service spec, Phase phase, Health health) {
 
   private State state() {
     return switch (phase) {
-      case Phase.Unlearned _, Phase.Inspecting _ -> State.UNKNOWN;
+      case Phase.Unlearned _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
       case Phase.Stopped _ -> health.faults().trouble() == null ? State.STOPPED : State.FAILED;
-      case Phase.Launching _, Phase.Proving _ -> State.STARTING;
+      case Phase.Launching _, Phase.Proving _, Phase.InTransition _ -> State.STARTING;
       case Phase.Running _ -> runningState();
       case Phase.Stopping _ -> State.STOPPING;
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> State.FAILED;
@@ -52,6 +52,12 @@ record ServiceReport(Service spec, Phase phase, Health health) {
       return failure.detail();
     }
     Outcome.Unknown unknown = health.monitors().unknown();
-    return unknown == null ? health.faults().detail() : unknown.detail();
+    String problem = unknown == null ? health.faults().detail() : unknown.detail();
+    if (problem != null) {
+      return problem;
+    }
+    return phase instanceof Phase.Idle || phase instanceof Phase.Stopping
+        ? recheck.warning()
+        : health.monitors().warning();
   }
 }

@@ -15,6 +15,7 @@ final class Fake {
 
   @Nullable Finding finding;
   Duration startDelay = World.STEP;
+  Duration inspectionDelay = World.STEP;
   Duration stopDelay = World.STEP;
   Duration monitorDelay = World.STEP;
   boolean ignoresStop;

@@ -270,7 +270,9 @@ final class World {
       fake.instance = action.task();
     }
     Finding seen = fake.runs ? new Finding.Runs() : new Finding.IsStopped();
-    answer(STEP, new Event.Inspected(action.task(), fake.finding == null ? seen : fake.finding));
+    answer(
+        fake.inspectionDelay,
+        new Event.Inspected(action.task(), fake.finding == null ? seen : fake.finding));
   }
 
   private void start(Action.Start action) {

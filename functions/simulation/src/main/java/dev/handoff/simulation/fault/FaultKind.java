@@ -33,6 +33,7 @@ public enum FaultKind {
   STOP_HANGS("has a service that only stops when it is killed"),
   STOP_FAILS("has a service that cannot even be killed"),
   CHECK_UNKNOWN("has a monitor that cannot make its check"),
+  FOREIGN_START("has a stopped service that somebody else starts"),
 
   // The store, as the functions see it.
   STORE_DOWN("the store answers no function"),

@@ -84,6 +84,7 @@ final class Host {
   void start(Action.Start action) {
     SimulatedService service = service(action.service().name());
     long task = action.task();
+    machine.truth().startedFromOutside(service.name, false);
     runs(service, true);
     service.instance = task;
     service.starts = true;
@@ -234,6 +235,15 @@ final class Host {
         service.starts = false;
         machine.feed(new Event.ProcessExited(instance, "exited with 137"));
       }
+    }
+  }
+
+  /** A socket, a package script or a person starts it; nobody can do that to a child process. */
+  void startFromOutside(Service spec) {
+    SimulatedService service = service(spec.name());
+    if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {
+      machine.truth().startedFromOutside(spec.name(), true);
+      runs(service, true);
     }
   }
 

@@ -323,6 +323,12 @@ public final class Machine {
     return plan != null && !plan.groups().stream().allMatch(GroupSpec::isManaged);
   }
 
+  /** Whether a beacon runs here whose plan has this service. */
+  boolean observes(Service service) {
+    Plan plan = keptPlan;
+    return loop != null && plan != null && named(plan).anyMatch(service.name()::equals);
+  }
+
   boolean hasNoBeacon() {
     return loop == null;
   }

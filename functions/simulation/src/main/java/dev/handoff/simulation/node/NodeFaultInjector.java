@@ -128,6 +128,11 @@ public final class NodeFaultInjector {
           machine.host().crash(service);
         }
       }
+      case FOREIGN_START -> {
+        if (step > 0 && machine.observes(service)) {
+          machine.host().startFromOutside(service);
+        }
+      }
       case START_FAILS -> state.startFails += step;
       case START_HANGS -> state.startHangs += step;
       case STOP_HANGS -> state.stopHangs += step;

@@ -42,6 +42,9 @@ final class NeverTwice implements Invariant {
             .filter(node -> truth.node(node).runs(changed.service()))
             .toList();
     NodeTruth starter = truth.node(changed.node());
+    if (starter.isStartedFromOutside(changed.service())) {
+      return; // The promise is about the starts that Handoff makes.
+    }
     for (String name : others) {
       NodeTruth other = truth.node(name);
       if (Stream.of(starter, other).anyMatch(node -> wasUnresponsive(spec, node, verdicts.now()))) {
@@ -65,8 +68,9 @@ final class NeverTwice implements Invariant {
   }
 
   /**
-   * Whether the spec forbids a node to stop a service: it dropped the service while that was
-   * unmanaged, or {@code on-fail: block} keeps an instance that the first exception has excused.
+   * Whether a running service is not under the control of its beacon: somebody else started it, the
+   * spec dropped it while it was unmanaged, or {@code on-fail: block} keeps an instance that the
+   * first exception has excused.
    */
   private static boolean isUnmanaged(
       ClusterRecord record, String name, NodeTruth node, String service) {
@@ -75,7 +79,9 @@ final class NeverTwice implements Invariant {
             .flatMap(group -> group.services().stream())
             .filter(s -> s.monitors().stream().anyMatch(m -> m.onFail() == OnFail.BLOCK))
             .anyMatch(s -> record.node(name).failures(s.name()).count() > 0);
-    return node.isDisowned(service) || (blocked && node.isDoubled(service));
+    return node.isStartedFromOutside(service)
+        || node.isDisowned(service)
+        || (blocked && node.isDoubled(service));
   }
 
   private static boolean promisesToStop(ClusterSpec spec) {

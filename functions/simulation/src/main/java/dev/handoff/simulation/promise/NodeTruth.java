@@ -22,6 +22,7 @@ public final class NodeTruth {
   private final Map<String, Integer> faults = new HashMap<>();
   private final Set<String> running = new TreeSet<>();
   private final Set<String> disowned = new HashSet<>();
+  private final Set<String> foreign = new HashSet<>();
   private final Set<String> doubled = new HashSet<>();
   private final Set<String> heardOf = new HashSet<>();
   private final Set<String> overtaken = new HashSet<>();
@@ -123,7 +124,21 @@ public final class NodeTruth {
       running.remove(service);
       disowned.remove(service);
       doubled.remove(service);
+      foreign.remove(service);
     }
+  }
+
+  /** Records whether the running instance was started by somebody other than the beacon. */
+  public void startedFromOutside(String service, boolean outside) {
+    if (outside) {
+      foreign.add(service);
+    } else {
+      foreign.remove(service);
+    }
+  }
+
+  boolean isStartedFromOutside(String service) {
+    return foreign.contains(service);
   }
 
   /** It began to run elsewhere as well, when this machine could not be relied upon to stop. */

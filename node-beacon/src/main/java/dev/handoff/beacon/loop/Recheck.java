@@ -1,0 +1,99 @@
+package dev.handoff.beacon.loop;
+
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the inspection of a service that no monitor watches, because a socket, a package script
+ * or a person can start it. The phase does not change while a recheck runs, so it never delays a
+ * start. Rechecks are due at multiples of their interval, so that the host can combine them.
+ */
+final class Recheck {
+
+  /** For units and addresses, which are cheap to inspect. */
+  static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  /** For agents and commands: each is a program of its own, and some call a cloud API. */
+  static final Duration SCRIPT_INTERVAL = Duration.ofSeconds(30);
+
+  /** How long heartbeats mention a start that the beacon did not make. */
+  static final Duration REPORTED_FOR = Duration.ofDays(1);
+
+  /** The open inspection; zero: none. */
+  private long task;
+
+  /** When the open inspection is given up, or else when the next one begins. */
+  private long due = Nanos.NEVER;
+
+  private int foreignStarts;
+  private long reportedUntil;
+
+  /** Schedules, begins or gives up an inspection. */
+  void advance(Service spec, long now, Outbox out) {
+    if (now >= reportedUntil) {
+      foreignStarts = 0;
+    }
+    if (now >= due && task == 0) {
+      task = out.nextTask();
+      due = Nanos.after(now, Phase.inspectionLimit(spec));
+      out.add(new Action.Inspect(task, spec, true));
+    } else if (now >= due || due == Nanos.NEVER) {
+      cancel(out);
+      due = next(spec.kind(), now);
+    }
+  }
+
+  private static long next(Kind kind, long now) {
+    return switch (kind) {
+      case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultiple(INTERVAL, now);
+      case Kind.Ocf _, Kind.Command _ -> nextMultiple(SCRIPT_INTERVAL, now);
+      // Only the beacon starts the first kind, and it never stops the second.
+      case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
+    };
+  }
+
+  private static long nextMultiple(Duration interval, long now) {
+    return Nanos.after(now - now % Nanos.of(interval), interval);
+  }
+
+  /** Closes the open inspection if this is its task, and returns whether it is. */
+  boolean accept(long answered) {
+    if (task == 0 || answered != task) {
+      return false;
+    }
+    task = 0;
+    due = Nanos.NEVER;
+    return true;
+  }
+
+  /** Discards the open inspection: a start or a stop makes its answer obsolete. */
+  void cancel(Outbox out) {
+    if (task != 0) {
+      out.add(new Action.Abandon(task));
+    }
+    task = 0;
+    due = Nanos.NEVER;
+  }
+
+  long nextWake() {
+    return due;
+  }
+
+  /** Records that somebody else has started the service. */
+  void foundStarted(Service spec, long now, Outbox out) {
+    foreignStarts++;
+    reportedUntil = Nanos.after(now, REPORTED_FOR);
+    out.log(spec.name() + " " + warning());
+  }
+
+  /** Describes the recent starts by others; null: there were none. */
+  @Nullable String warning() {
+    return switch (foreignStarts) {
+      case 0 -> null;
+      case 1 -> "was started outside the cluster";
+      default -> "was started outside the cluster " + foreignStarts + " times";
+    };
+  }
+}

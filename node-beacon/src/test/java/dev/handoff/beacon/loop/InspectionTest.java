@@ -1,0 +1,177 @@
+package dev.handoff.beacon.loop;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.events.Plan;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Service;
+import org.junit.jupiter.api.Test;
+
+/** Services that somebody else starts, that are found half way, or that answer slowly. */
+class InspectionTest {
+
+  private static final Service DB = unit(OnFail.RESTART);
+  private static final Plan PLAN = Plans.of("1", DB);
+
+  private static Service unit(OnFail onFail) {
+    Monitor own = new Monitor(new Monitor.Check.Own(), ofSeconds(60), ofSeconds(40), onFail);
+    return Plans.service("db", new Kind.Systemd("db"), own);
+  }
+
+  private static World booting(Plan plan, Role role) {
+    World world = new World();
+    world.plan = plan;
+    world.order(1, role);
+    return world;
+  }
+
+  @Test
+  void stopsAndReportsWhatSomebodyStartsOnAStandby() {
+    World world = World.standby(PLAN);
+
+    world.service("db").runs = true;
+    world.run(Recheck.INTERVAL);
+
+    assertEquals("stop db", world.steps());
+    assertEquals("was started outside the cluster", world.report("db").detail());
+    assertEquals(0, world.report("db").failures());
+  }
+
+  @Test
+  void forgetsAForeignStartAfterADay() {
+    World world = World.standby(PLAN);
+
+    world.service("db").runs = true;
+    world.run(Recheck.REPORTED_FOR.plusMinutes(1));
+
+    assertNull(world.report("db").detail());
+  }
+
+  @Test
+  void onlyReportsAnUnmanagedServiceThatSomebodyStarts() {
+    World world = World.standby(Plans.of("1", "db", Plans::watched, DB));
+
+    world.service("db").runs = true;
+    world.run(Recheck.INTERVAL);
+
+    assertEquals("", world.steps());
+    assertEquals(State.RUNNING, world.report("db").state());
+  }
+
+  @Test
+  void aRecheckWithoutAResultChangesNothing() {
+    World world = World.standby(PLAN);
+
+    world.service("db").finding = new Finding.Unclear("no bus");
+    world.run(ofSeconds(60));
+
+    assertEquals("", world.steps());
+    assertEquals("STANDBY 0", world.progress());
+  }
+
+  @Test
+  void theLateAnswerOfARecheckDoesNotUndoAStart() {
+    World world = World.standby(PLAN);
+    world.service("db").inspectionDelay = ofSeconds(20);
+    world.run(Recheck.INTERVAL);
+
+    world.order(1, Role.ACTIVE);
+    world.run(ofSeconds(30));
+
+    assertEquals("start db", world.steps());
+    assertEquals("ACTIVE 1", world.progress());
+  }
+
+  @Test
+  void aStandbyStopsAUnitThatIsStillStarting() {
+    World world = booting(PLAN, Role.STANDBY);
+    world.service("db").finding = new Finding.InTransition();
+
+    world.run(ofSeconds(3));
+
+    assertEquals("stop db", world.steps());
+  }
+
+  @Test
+  void anOwnerCompletesAStartThatIsUnderWay() {
+    World world = booting(PLAN, Role.ACTIVE);
+    world.service("db").finding = new Finding.InTransition();
+
+    world.run(ofSeconds(3));
+
+    assertEquals("start db", world.steps());
+  }
+
+  @Test
+  void anInspectionGetsTheTimeoutOfTheMonitor() {
+    World world = booting(PLAN, Role.ACTIVE);
+    world.service("db").inspectionDelay = ofSeconds(12);
+
+    world.run(ofSeconds(15));
+
+    assertEquals("start db", world.steps());
+  }
+
+  @Test
+  void aSlowInspectionDelaysAStopByTenSecondsOnly() {
+    World world = booting(PLAN, Role.STANDBY);
+    world.service("db").inspectionDelay = ofSeconds(30);
+
+    world.run(ofSeconds(12));
+
+    assertEquals("stop db", world.steps());
+  }
+
+  @Test
+  void aServiceThatNeverAnswersFails() {
+    World world = booting(PLAN, Role.ACTIVE);
+    world.service("db").inspectionDelay = ofSeconds(999);
+    world.service("db").monitorDelay = ofSeconds(999);
+
+    world.run(ofSeconds(60));
+
+    assertEquals("FAILED 1", world.progress());
+  }
+
+  @Test
+  void onFailBlockLeavesAServiceAloneThatNeverAnswers() {
+    World world = booting(Plans.of("1", unit(OnFail.BLOCK)), Role.ACTIVE);
+    world.service("db").inspectionDelay = ofSeconds(999);
+
+    world.run(ofSeconds(60));
+
+    assertEquals("", world.steps());
+  }
+
+  @Test
+  void reportsTheReasonOfAFailedStop() {
+    World world = World.active(PLAN);
+    world.service("db").immortal = true;
+    world.order(2, Role.STANDBY);
+    world.run(ofSeconds(2));
+
+    long stop = world.actions(Action.Stop.class).getLast().task();
+    world.feed(new Event.StopEnded(stop, new Outcome.Failed("the disk is busy")));
+    world.run(ofSeconds(4));
+
+    assertEquals("the disk is busy", world.report("db").detail());
+  }
+
+  @Test
+  void reportsTheWarningOfAGoodCheck() {
+    World world = booting(PLAN, Role.ACTIVE);
+    world.service("db").health = new Outcome.Ok("has no process");
+
+    world.run(ofSeconds(3));
+
+    assertEquals(State.RUNNING, world.report("db").state());
+    assertEquals("has no process", world.report("db").detail());
+  }
+}
