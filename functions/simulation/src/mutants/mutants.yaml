@@ -67,9 +67,6 @@ controller/handover/HandoverStart:
   - name: continues a handover to a node that may not have the group
     was: "if (!best.equals(now.owner()) ||"
     becomes: "if ((now.phase().handoverUnderWay() == null && !best.equals(now.owner())) ||"
-  - name: allows one move too many in a window
-    was: "moves.size() >= limits.maxMoves()"
-    becomes: "moves.size() > limits.maxMoves()"
   - name: does not count moves
     was: "moves.add(c.now());"
     becomes: ""
@@ -148,6 +145,10 @@ controller/record/NodeRecord:
   - name: takes a node that was never seen for one that is gone
     was: "case SILENT, LEFT -> true;\n      case UNSEEN, PRESENT -> false;"
     becomes: "case SILENT, LEFT, UNSEEN -> true;\n      case PRESENT -> false;"
+controller/decision/MoveLimit:
+  - name: allows one move too many in a window
+    was: "moves.size() < limits.maxMoves()"
+    becomes: "moves.size() <= limits.maxMoves()"
 controller/decision/FirstStart:
   - name: does not wait for a node that cannot be read
     was: "case Verdict.NeverHeard _, Verdict.Unreadable _ -> true;"

@@ -162,9 +162,7 @@ public sealed interface ClusterEvent {
     }
   }
 
-  /**
-   * A node was told to start a group and did not manage; the group may not run there until cleanup.
-   */
+  /** A node failed to start a group. It is banned from it until the failure is forgiven. */
   record StartFailed(String group, String node, long epoch, String detail)
       implements ClusterEvent {}
 
@@ -180,4 +178,10 @@ public sealed interface ClusterEvent {
 
   /** What held the controller is over. */
   record HoldEnded(@Nullable String group, Hold hold) implements ClusterEvent {}
+
+  /** A condition has lasted long enough for an alert, or for a reminder. */
+  record WarningRaised(Warning warning, Duration lasted) implements ClusterEvent {}
+
+  /** A condition that was alerted has ended. */
+  record WarningCleared(Warning warning) implements ClusterEvent {}
 }

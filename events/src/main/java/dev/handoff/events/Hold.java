@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Why the controller does not act, and what ends it. */
 public sealed interface Hold {
@@ -11,7 +12,7 @@ public sealed interface Hold {
   /** Too many clusters lose nodes at once: the fault is more likely ours. */
   record SelfPreservation(int losing, int clusters) implements Hold {}
 
-  /** The group has used up its moves for the window. */
+  /** The group has used up its moves for the window. It moves only if its node cannot serve. */
   record MoveLimitReached(int moves, Instant until) implements Hold {}
 
   /** The old owner could not stop a service, and nobody may run it twice. */
@@ -32,8 +33,9 @@ public sealed interface Hold {
       case MoveLimitReached h ->
           "moved "
               + (h.moves == 1 ? "once" : h.moves + " times")
-              + " already; parked until "
-              + h.until;
+              + " already, so it does not move to a better node before "
+              + h.until.truncatedTo(ChronoUnit.SECONDS)
+              + "; it still fails over";
       case StopFailed h ->
           h.node
               + " could not stop the group, so it must not start elsewhere; stop it there, or if the"

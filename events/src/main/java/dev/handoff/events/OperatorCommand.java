@@ -46,8 +46,16 @@ public sealed interface OperatorCommand {
   /** Takes a node back after standby. */
   record Online(String node) implements OperatorCommand {}
 
-  /** While on, the controller watches and changes nothing. */
-  record Maintenance(boolean on) implements OperatorCommand {}
+  /**
+   * While on, the controller watches and changes nothing.
+   *
+   * @param lifetime after which it turns itself off; null: {@link #DEFAULT_LIFETIME}
+   */
+  record Maintenance(boolean on, @Nullable Lifetime lifetime) implements OperatorCommand {
+    public Maintenance(boolean on) {
+      this(on, null);
+    }
+  }
 
   /**
    * Forgets the cluster. Until that is done it can be taken back by applying a spec.
@@ -70,7 +78,7 @@ public sealed interface OperatorCommand {
       case Cleanup c -> "cleanup " + c.target() + on(c.node());
       case Standby c -> "standby " + c.node();
       case Online c -> "online " + c.node();
-      case Maintenance c -> "maintenance " + (c.on() ? "on" : "off");
+      case Maintenance c -> "maintenance " + (c.on() ? "on" + living(c.lifetime()) : "off");
       case Destroy c ->
           switch (c.addresses()) {
             case null -> "destroy";

@@ -13,13 +13,26 @@ import org.jspecify.annotations.Nullable;
  *     line of at most {@value #LONGEST_DETAIL} characters, whoever wrote it: it goes into the
  *     record, the journal and mails
  * @param aftermath what a failure that still counts has asked for; null: nothing beyond a restart
+ * @param obstacle why this stopped service could not be started here, for example a missing unit;
+ *     null: none is known
  */
 public record ResourceReport(
     String resource,
     State state,
     long failures,
     @Nullable String detail,
-    @Nullable OnFailAction aftermath) {
+    @Nullable OnFailAction aftermath,
+    @Nullable String obstacle) {
+
+  /** Creates the report of a service without a known obstacle. */
+  public ResourceReport(
+      String resource,
+      State state,
+      long failures,
+      @Nullable String detail,
+      @Nullable OnFailAction aftermath) {
+    this(resource, state, failures, detail, aftermath, null);
+  }
 
   /** A report of a service that goes on as usual, whatever has failed. */
   public ResourceReport(String resource, State state, long failures, @Nullable String detail) {
@@ -31,6 +44,7 @@ public record ResourceReport(
 
   public ResourceReport {
     failures = Math.max(0, failures);
+    obstacle = obstacle == null ? null : PlainText.line(obstacle, LONGEST_DETAIL);
     detail = detail == null ? null : PlainText.line(detail, LONGEST_DETAIL);
   }
 

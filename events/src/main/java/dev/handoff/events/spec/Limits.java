@@ -3,8 +3,8 @@ package dev.handoff.events.spec;
 import java.time.Duration;
 
 /**
- * The brake against flapping: at most {@code maxMoves} unattended moves of one group within {@code
- * window}; after that the group is parked and people are told.
+ * The limit against flapping. After {@code maxMoves} automatic moves within {@code window}, a group
+ * is parked: it still fails over, but does not move to a node that is merely better.
  */
 public record Limits(int maxMoves, Duration window) {
 

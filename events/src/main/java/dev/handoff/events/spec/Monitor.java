@@ -12,13 +12,35 @@ import org.jspecify.annotations.Nullable;
  * @param onFail what a failure leads to
  * @param startDelay how long the first check waits after the service was started, or found running;
  *     null: not at all
+ * @param retry how a failed check is repeated before it counts; null: the first failure counts
  */
 public record Monitor(
     Check check,
     Duration interval,
     Duration timeout,
     OnFail onFail,
-    @Nullable Duration startDelay) {
+    @Nullable Duration startDelay,
+    @Nullable Retry retry) {
+
+  /**
+   * Tolerates short failures of a running service, like {@code fall} in keepalived and HAProxy.
+   *
+   * @param fall how many checks in a row must fail, 2 to {@value #MAX_FALL}
+   * @param interval from the start of a failed check to the start of the next
+   */
+  public record Retry(int fall, Duration interval) {
+    public static final int MAX_FALL = 100;
+  }
+
+  /** Creates a monitor whose first failure counts. */
+  public Monitor(
+      Check check,
+      Duration interval,
+      Duration timeout,
+      OnFail onFail,
+      @Nullable Duration startDelay) {
+    this(check, interval, timeout, onFail, startDelay, null);
+  }
 
   /** A monitor that begins at once. */
   public Monitor(Check check, Duration interval, Duration timeout, OnFail onFail) {
@@ -32,7 +54,7 @@ public record Monitor(
 
   /** The same monitor, asking otherwise. */
   public Monitor asking(Check other) {
-    return new Monitor(other, interval, timeout, onFail, startDelay);
+    return new Monitor(other, interval, timeout, onFail, startDelay, retry);
   }
 
   /** How the question is put. */

@@ -132,6 +132,12 @@ record GroupChecks(ValueChecks values) {
         monitor.delay(),
         Duration.ZERO,
         MonitorReader.LONGEST_DELAY);
+    if (monitor.retry() instanceof Monitor.Retry(int fall, Duration interval)) {
+      values.within("the retry-interval of " + what, interval, shortest, MonitorReader.LONGEST);
+      if (fall < 2 || fall > Monitor.Retry.MAX_FALL) {
+        values.wrong("the fall of " + what + " is " + fall, "2 to " + Monitor.Retry.MAX_FALL);
+      }
+    }
     QuestionReader.mistakes(monitor.check())
         .forEach(mistake -> values.wrong("a monitor of " + what + ": " + mistake, ""));
   }

@@ -4,6 +4,7 @@ import dev.handoff.events.spec.Monitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
@@ -92,6 +93,7 @@ final class MonitorReader {
     Duration timeout = fields.duration("timeout", most, SHORTEST, Duration.ofHours(1));
     Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
     Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, LONGEST_DELAY);
+    Monitor.Retry retry = retry(fields, interval);
     fields.refuseUnknown();
     if (!interval.isZero() && timeout.compareTo(interval) > 0) {
       problems.warn(
@@ -102,7 +104,18 @@ final class MonitorReader {
               + Durations.shown(interval)
               + ": a check that hangs delays the next ones");
     }
-    return new Monitor(check, interval, timeout, onFail, delay.isZero() ? null : delay);
+    return new Monitor(check, interval, timeout, onFail, delay.isZero() ? null : delay, retry);
+  }
+
+  private Monitor.@Nullable Retry retry(Fields fields, Duration interval) {
+    int fall = fields.whole("fall", 1, 1, Monitor.Retry.MAX_FALL);
+    Duration between = fields.duration("retry-interval", interval, SHORTEST, LONGEST);
+    if (fall == 1 && fields.has("retry-interval")) {
+      problems.warn(
+          fields.placeOf("retry-interval"),
+          "retry-interval has no effect: set 'fall' to 2 or more");
+    }
+    return fall > 1 ? new Monitor.Retry(fall, between) : null;
   }
 
   private Monitor.Check check(Fields fields, String type, List<String> ownCommand) {

@@ -53,8 +53,10 @@ final class CloudCalls {
   /**
    * Locates the addresses that move. A scheduled evaluation also locates the others, but only once:
    * a cloud that alternates between old and new answers would cause endless moves.
+   *
+   * @return whether this call has located all addresses
    */
-  void locate(ClusterRecord record) {
+  boolean locate(ClusterRecord record) {
     List<Address> wanted = new ArrayList<>();
     boolean all = trigger == Trigger.SCHEDULE && !locatedAll;
     for (GroupSpec group : record.spec().groups()) {
@@ -71,6 +73,7 @@ final class CloudCalls {
         places.put(located.address().name(), located.place());
       }
     }
+    return all && places.values().stream().noneMatch(Place.Unreadable.class::isInstance);
   }
 
   void forgetPlaces() {

@@ -86,7 +86,7 @@ final class EvaluationRun {
     Map<String, NodeReading> readings =
         StaleBeats.asMalformed(record, ports.channel().read(record.spec()));
     look(record, readings);
-    cloud.locate(record);
+    boolean locatedAll = cloud.locate(record);
     Decision decision = decide(record, readings);
     ClusterRecord next = decision.next().delivered(relay.delivered());
 
@@ -94,6 +94,9 @@ final class EvaluationRun {
     boolean changed = !next.equals(record);
     boolean worthIt = changed && (trigger == Trigger.SCHEDULE || !next.equalsIgnoringBeats(record));
     if (worthIt) {
+      if (locatedAll && !decision.steps().isEmpty()) {
+        next = next.addressesCheckedAt(ports.time().now());
+      }
       switch (ports.store().commit(cluster, version, next)) {
         case Commit.Committed committed -> version = committed.version();
         case Commit.Conflict _ -> {

@@ -8,12 +8,17 @@ import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Orders;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * takes effect at once.
  */
 public final class Operator {
+
+  /** The longest time that a command waits for nodes. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   private final Ports ports;
   private final Evaluation evaluation;
@@ -109,9 +117,52 @@ public final class Operator {
       case Ruling.Unchanged already -> concludedBefore(cluster, found.record(), already.message());
       case Ruling.Granted(ClusterRecord next, String message) -> {
         Commit commit = ports.store().commit(cluster, found.version(), next);
-        yield commit instanceof Commit.Conflict ? null : concluded(cluster, commit, message);
+        Reply reply =
+            commit instanceof Commit.Conflict ? null : concluded(cluster, commit, message);
+        yield reply instanceof Reply.Done done
+                && command instanceof OperatorCommand.Maintenance
+                && next.maintenance()
+            ? confirmedByNodes(next, done)
+            : reply;
       }
     };
+  }
+
+  /** Waits until the nodes are in maintenance. Before that they restart what an operator stops. */
+  private Reply confirmedByNodes(ClusterRecord record, Reply.Done done) {
+    Duration limit =
+        Collections.min(List.of(record.spec().beat().timeToReport(Duration.ZERO), MAX_WAIT));
+    long end = ports.time().nanos() + limit.toNanos();
+    while (true) {
+      List<String> behind =
+          ports.channel().read(record.spec()).entrySet().stream()
+              .filter(node ->
+                  record.node(node.getKey()).presence() == Presence.PRESENT
+                      && mayManage(node.getValue()))
+              .map(Map.Entry::getKey)
+              .sorted()
+              .toList();
+      if (behind.isEmpty()) {
+        return done;
+      }
+      if (ports.time().nanos() - end >= 0) {
+        return new Reply.Done(
+            done.message()
+                + "; not yet confirmed by "
+                + String.join(", ", behind)
+                + ", where services may still be restarted");
+      }
+      ports.time().pause(Duration.ofMillis(500));
+    }
+  }
+
+  /** Orders in maintenance name no group. A node without any plan manages nothing. */
+  private static boolean mayManage(NodeReading reading) {
+    return !(reading instanceof NodeReading.Heard(Beat beat, Orders orders)
+        && (beat.planVersion().isEmpty()
+            || (orders != null
+                && orders.orders().isEmpty()
+                && orders.planVersion().equals(beat.planVersion()))));
   }
 
   private Evidence evidence(ClusterRecord record) {

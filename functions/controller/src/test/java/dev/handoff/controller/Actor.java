@@ -33,6 +33,7 @@ final class Actor {
   private final Map<String, List<String>> stopped = new TreeMap<>();
   private final List<MissedBeat> missed = new ArrayList<>();
   private final Map<String, String> attributes = new TreeMap<>();
+  private final Map<String, ResourceReport> reported = new TreeMap<>();
   private String boot = "boot-1";
   private long sequence;
   private boolean alive = true;
@@ -104,6 +105,7 @@ final class Actor {
                 aftermaths.get(service.name())));
       }
     }
+    reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));
     return reports;
   }
 
@@ -194,6 +196,12 @@ final class Actor {
     changed = true;
   }
 
+  /** Reports this of a service, whatever its orders say, until it is healed. */
+  void reports(ResourceReport report) {
+    reported.put(report.resource(), report);
+    changed = true;
+  }
+
   void cannotStop(String group) {
     progress.put(group, Progress.STOP_FAILED);
     changed = true;
@@ -246,6 +254,7 @@ final class Actor {
 
   /** Whatever was wrong with the node is mended, without a reboot. */
   void heal() {
+    reported.clear();
     startsFail = false;
     ignoresOrders = false;
     progress.replaceAll((group, p) -> p == Progress.STOP_FAILED ? Progress.STANDBY : p);

@@ -52,7 +52,7 @@ class KillPointTest {
       ClusterStore.Reading.Found found =
           (ClusterStore.Reading.Found) stage.store.read(stage.spec.cluster());
       stage.store.commit(
-          stage.spec.cluster(), found.version(), found.record().withMaintenance(false));
+          stage.spec.cluster(), found.version(), found.record().withMaintenance(false, null));
     });
 
     private final Consumer<Stage> trouble;

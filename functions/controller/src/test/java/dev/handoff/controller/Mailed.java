@@ -6,6 +6,8 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.Isolation;
@@ -199,14 +201,11 @@ enum Mailed {
       }),
   PARKED(
       "a group that flaps is parked, and let go by an operator",
-      Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))),
+      Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
+      stage -> failTwice(stage, "node-a"),
       stage -> {
-        failTwice(stage, "node-a");
         stage.node("node-a").reboot();
         stage.play(2);
-      },
-      stage -> {
-        failTwice(stage, "node-b");
         stage.operate(new OperatorCommand.Cleanup("web", null));
         stage.play(3);
       }),
@@ -234,6 +233,20 @@ enum Mailed {
         stage.node("node-a").fail("web", "httpd", true);
         stage.play(1);
       }),
+  MAINTENANCE_FORGOTTEN(
+      "a service dies in maintenance, which then ends by itself",
+      Specs.twoNodes(),
+      stage -> {
+        stage.operate(new OperatorCommand.Maintenance(true));
+        stage
+            .node("node-a")
+            .reports(new ResourceReport("httpd", State.FAILED, 1, "killed by SIGKILL"));
+        stage.play(1);
+        stage.after(Duration.ofMinutes(56));
+        stage.node("node-a").heal();
+        stage.after(Duration.ofMinutes(4));
+      }),
+
   DESTROYED(
       "an operator destroys the cluster",
       Specs.twoNodes(),

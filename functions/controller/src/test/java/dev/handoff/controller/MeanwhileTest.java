@@ -55,7 +55,7 @@ class MeanwhileTest {
     int before = stage.addresses.calls().size();
     stage.node("node-a").leave();
 
-    evaluate(new Meanwhile(() -> commit(record -> record.withMaintenance(true))));
+    evaluate(new Meanwhile(() -> commit(record -> record.withMaintenance(true, null))));
 
     assertEquals(before, stage.addresses.calls().size());
   }

@@ -17,21 +17,57 @@ import org.junit.jupiter.api.Test;
 class ParkingTest {
 
   @Test
-  void parksAGroupThatFlaps() {
-    Stage stage = Stage.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
-    failTwice(stage, "node-a");
-    assertEquals("node-b", stage.owner());
-    stage.operate(new OperatorCommand.Maintenance(true));
-    stage.operate(new OperatorCommand.Maintenance(false));
-
-    // A cleanup of the resource alone would count as an operator at work, so node-a is rebooted.
-    stage.node("node-a").reboot();
-    stage.play(2);
-    failTwice(stage, "node-b");
+  void groupAtItsLimitDoesNotMoveToABetterNode() {
+    Stage stage = parkedOnNodeB();
 
     assertEquals("node-b", stage.owner());
     assertInstanceOf(Hold.MoveLimitReached.class, stage.group().hold());
     assertEquals(1, stage.happenings(ClusterEvent.Held.class).size());
+  }
+
+  @Test
+  void parkedGroupLeavesANodeWhoseServiceFails() {
+    Stage stage = parkedOnNodeB();
+
+    failTwice(stage, "node-b");
+    stage.play(4);
+
+    assertTrue(stage.node("node-a").isActive("web"));
+    assertNull(stage.group().hold());
+  }
+
+  @Test
+  void parkedGroupLeavesANodeThatShutsDown() {
+    Stage stage = parkedOnNodeB();
+
+    stage.node("node-b").leave();
+    stage.evaluate();
+    stage.play(4);
+
+    assertTrue(stage.node("node-a").isActive("web"));
+    assertNull(stage.group().hold());
+  }
+
+  @Test
+  void parkingEndsWithTheWindow() {
+    Stage stage = parkedOnNodeB();
+
+    stage.after(Duration.ofHours(1));
+    stage.play(4);
+
+    assertTrue(stage.node("node-a").isActive("web"));
+    assertNull(stage.group().hold());
+  }
+
+  @Test
+  void manualMoveEndsParking() {
+    Stage stage = parkedOnNodeB();
+
+    stage.operate(new OperatorCommand.Move("web", "node-a", null));
+    stage.play(4);
+
+    assertTrue(stage.node("node-a").isActive("web"));
+    assertNull(stage.group().hold());
   }
 
   @Test
@@ -50,25 +86,23 @@ class ParkingTest {
     assertInstanceOf(Phase.Settled.class, stage.phase());
   }
 
-  @Test
-  void anOperatorAtWorkEndsParking() {
-    Stage stage = Stage.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
-    failTwice(stage, "node-a");
-    stage.node("node-a").reboot();
-    stage.play(2);
-    failTwice(stage, "node-b");
-
-    stage.operate(new OperatorCommand.Move("web", "node-a", null));
-    stage.play(3);
-
-    assertEquals("node-a", stage.owner());
-    assertNull(stage.group().hold());
-  }
-
   private static void failTwice(Stage stage, String node) {
     stage.node(node).fail("web", "httpd", false);
     stage.play(1);
     stage.node(node).fail("web", "httpd", true);
     stage.play(4);
+  }
+
+  private static Stage parkedOnNodeB() {
+    Stage stage =
+        Stage.serving(
+            Specs.twoNodes()
+                .preferring("node-a", 5000)
+                .limits(new Limits(1, Duration.ofHours(1)))
+                .spec());
+    failTwice(stage, "node-a");
+    stage.node("node-a").reboot();
+    stage.play(4);
+    return stage;
   }
 }

@@ -114,6 +114,13 @@ final class Stage {
     return evaluate(Trigger.SCHEDULE);
   }
 
+  /** Skips time in which nothing changes, and then runs the schedule. */
+  void after(Duration time) {
+    clock.advance(time);
+    play(1);
+    evaluate(Trigger.SCHEDULE);
+  }
+
   ClusterRecord record() {
     return ((Reading.Found) store.read(spec.cluster())).record();
   }

@@ -2,13 +2,17 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.Meta;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -94,5 +98,62 @@ class StartFailureTest {
 
     assertEquals("node-c", stage.owner());
     assertFalse(stage.node("node-b").isActive("web"));
+  }
+
+  @Test
+  void banAfterAFailedStartEndsWithTheFailureTimeout() {
+    Stage stage = bannedFromItsLastNode(Duration.ofMinutes(5));
+
+    stage.after(Duration.ofMinutes(5));
+    stage.play(3);
+
+    assertTrue(stage.node("node-b").isActive("web"));
+  }
+
+  @Test
+  void banAfterAFailedStartEndsWithAReboot() {
+    Stage stage = bannedFromItsLastNode(Duration.ZERO);
+
+    stage.node("node-b").reboot();
+    stage.play(4);
+
+    assertTrue(stage.node("node-b").isActive("web"));
+  }
+
+  @Test
+  void equalFailuresOnAllNodesAreNamedAsOneCause() {
+    Stage stage = Stage.serving(Specs.twoNodes().spec());
+
+    stage
+        .actors
+        .values()
+        .forEach(
+            node -> node.reports(new ResourceReport("httpd", State.FAILED, 2, "answered 503")));
+    stage.play(4);
+
+    assertEquals(
+        "httpd fails in the same way on node-a and node-b, so check what they share: answered 503",
+        stage.happenings(ClusterEvent.GroupPartiallyActive.class).getLast().reasons().getLast());
+  }
+
+  @Test
+  void explainSaysThatWithoutAThresholdOnlyAFailedStartMovesTheGroup() {
+    Stage stage = Stage.serving(Specs.twoNodes().meta(Meta.DEFAULT).spec());
+
+    assertEquals(
+        "a failed start of httpd, but no other failure: its migration-threshold is INFINITY",
+        stage.explain("web").movers().getLast());
+  }
+
+  private static Stage bannedFromItsLastNode(Duration failureTimeout) {
+    Stage stage = Stage.serving(Specs.twoNodes().meta(Specs.failing(2, failureTimeout)).spec());
+    stage.node("node-b").ignoresOrders(true);
+    stage.node("node-a").leave();
+    stage.evaluate();
+    stage.schedule();
+    stage.node("node-b").heal();
+    stage.schedule();
+    assertNull(stage.owner());
+    return stage;
   }
 }

@@ -255,6 +255,10 @@ public final class BeaconLoop {
       case IGNORE -> {}
       case STOP -> out.log(why + ", and stops its active groups");
       case REBOOT -> {
+        if (roster.groups().stream().noneMatch(group -> group.spec().isManaged())) {
+          out.log(why + ", but manages no group and does not reboot");
+          return;
+        }
         out.log(why + ", and reboots");
         out.add(new Action.Reboot(why));
       }

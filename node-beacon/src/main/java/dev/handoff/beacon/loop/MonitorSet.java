@@ -186,6 +186,13 @@ final class MonitorSet {
       return null;
     }
     round.repeated = false;
+    round.failures = outcome instanceof Outcome.Failed && !proving ? round.failures + 1 : 0;
+    Monitor.Retry retry = round.monitor.retry();
+    if (retry != null && round.failures > 0 && round.failures < retry.fall()) {
+      round.again = false;
+      round.nextRun = Nanos.after(round.began, retry.interval());
+      return null;
+    }
     round.last = outcome;
     Duration interval = round.monitor.interval();
     boolean again = round.again;
@@ -227,6 +234,9 @@ final class MonitorSet {
 
     /** The run before this one was disturbed, and failed: this one counts. */
     boolean repeated;
+
+    /** Failed checks in a row since the service came up. */
+    long failures;
 
     @Nullable Outcome last;
 

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -27,8 +28,14 @@ final class Recheck {
   /** When the open inspection is given up, or else when the next one begins. */
   private long due = Nanos.NEVER;
 
+  private Duration beatInterval = Duration.ZERO;
   private int foreignStarts;
   private long reportedUntil;
+
+  /** A cluster that beats slowly is not inspected more often than it beats. */
+  void follow(BeatSpec beat) {
+    beatInterval = beat.interval();
+  }
 
   /** Schedules, begins or gives up an inspection. */
   void advance(Service spec, long now, Outbox out) {
@@ -45,7 +52,7 @@ final class Recheck {
     }
   }
 
-  private static long next(Kind kind, long now) {
+  private long next(Kind kind, long now) {
     return switch (kind) {
       case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultiple(INTERVAL, now);
       case Kind.Ocf _, Kind.Command _ -> nextMultiple(SCRIPT_INTERVAL, now);
@@ -54,7 +61,8 @@ final class Recheck {
     };
   }
 
-  private static long nextMultiple(Duration interval, long now) {
+  private long nextMultiple(Duration least, long now) {
+    Duration interval = least.compareTo(beatInterval) < 0 ? beatInterval : least;
     return Nanos.after(now - now % Nanos.of(interval), interval);
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
@@ -18,6 +19,8 @@ final class ServiceMachine {
 
   /** How soon a stop that did not come about is tried again. */
   static final Duration STUCK_INTERVAL = Duration.ofSeconds(5);
+
+  private static final String SLOW_START = " (still starting? raise start-timeout)";
 
   private Service spec;
 
@@ -40,6 +43,12 @@ final class ServiceMachine {
 
   Faults faults() {
     return health.faults();
+  }
+
+  /** Takes over the settings that a plan has for all services. */
+  void follow(Plan plan) {
+    faults().startFailureIsFatal(plan.startFailureIsFatal());
+    recheck.follow(plan.beat());
   }
 
   boolean isEverywhere() {
@@ -320,7 +329,7 @@ final class ServiceMachine {
       }
       case Phase.Launching p when p.killed() -> broken();
       case Phase.Launching p -> {
-        launchFailed(p, "did not start within " + limit, now, out);
+        launchFailed(p, "did not start within " + limit + SLOW_START, now, out);
         kill(p.task(), now, out);
       }
       case Phase.Proving _ -> provedTooLong(limit, now, out);
@@ -402,7 +411,7 @@ final class ServiceMachine {
       proven(now);
       return;
     }
-    String detail = "not up within " + limit + ": " + health.whyNotUp();
+    String detail = "not up within " + limit + SLOW_START + ": " + health.whyNotUp();
     if (Health.isExternal(spec)) {
       proven(now);
       faults().counted(detail);

@@ -98,7 +98,9 @@ class RecoveryTest {
 
     assertEquals("start web, kill web, stop web", world.steps());
     assertEquals("FAILED 1", world.progress());
-    assertEquals("did not start within 10s", world.report("web").detail());
+    assertEquals(
+        "did not start within 10s (still starting? raise start-timeout)",
+        world.report("web").detail());
   }
 
   @Test
@@ -110,7 +112,9 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(12));
 
     assertEquals("FAILED 1", world.progress());
-    assertEquals("not up within 10s: status 500", world.report("web").detail());
+    assertEquals(
+        "not up within 10s (still starting? raise start-timeout): status 500",
+        world.report("web").detail());
   }
 
   @Test
@@ -228,7 +232,9 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(3));
 
     assertEquals(1, world.report("web").failures());
-    assertEquals("not up within 10s: status 500", world.remembered("web").last());
+    assertEquals(
+        "not up within 10s (still starting? raise start-timeout): status 500",
+        world.remembered("web").last());
   }
 
   @Test

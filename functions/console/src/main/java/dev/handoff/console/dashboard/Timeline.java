@@ -142,6 +142,8 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
             groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
         // A restart that helped is over before anybody could see it; the list tells of it.
         case ClusterEvent.ResourceRecovered _ -> {}
+        case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->
             node(h.node()).becomes(at, "present", null, "present", null);

@@ -165,14 +165,24 @@ public final class OperatorVerbs {
 
   @Command(
       name = "maintenance",
-      description = "While on, the controller watches and changes nothing.")
+      description = {
+        "While on, the controller watches and changes nothing.",
+        "It turns itself off after an hour, or after the lifetime given."
+      })
   static final class Maintenance implements OperatorVerb {
     @Parameters(paramLabel = "on|off", description = "on or off")
     private Switch wanted = Switch.on;
 
+    @Option(
+        names = "--lifetime",
+        paramLabel = "DURATION",
+        converter = LifetimeWithUnit.class,
+        description = "for how long, for example 4h, or forever; default: 1h")
+    private @Nullable Lifetime lifetime;
+
     @Override
     public OperatorCommand command(Path directory) {
-      return new OperatorCommand.Maintenance(wanted == Switch.on);
+      return new OperatorCommand.Maintenance(wanted == Switch.on, lifetime);
     }
   }
 

@@ -83,6 +83,8 @@ final class Cast {
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _,
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.Held _,

@@ -81,6 +81,8 @@ record Excerpt(List<JournalEntry> entries) {
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.ResourceRecovered h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.WarningRaised h -> h.warning().group();
+      case ClusterEvent.WarningCleared h -> h.warning().group();
       case ClusterEvent.ConstraintExpiring h -> h.group();
       case ClusterEvent.HandoverBegun h -> h.group();
       case ClusterEvent.OwnerChanged h -> h.group();
@@ -124,6 +126,8 @@ record Excerpt(List<JournalEntry> entries) {
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.HandoverBegun _,
           ClusterEvent.GroupStopped _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _,
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.Held _,

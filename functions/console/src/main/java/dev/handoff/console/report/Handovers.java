@@ -83,6 +83,8 @@ public final class Handovers {
           ClusterEvent.NodeLeft _,
           ClusterEvent.ResourceFailed _,
           ClusterEvent.ResourceRecovered _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _,
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.DriftFound _,

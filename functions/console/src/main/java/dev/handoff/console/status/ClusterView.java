@@ -7,6 +7,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.SortedCopy;
+import dev.handoff.events.Warning;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param constraints those of the spec, a line each
  * @param biases those of operators, and nodes that did not start a group
  * @param incidents what people have been told of, and is not over
+ * @param warnings conditions that need a person, except those that other members show
+ * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
  */
 public record ClusterView(
     String cluster,
@@ -34,7 +37,9 @@ public record ClusterView(
     List<AddressView> addresses,
     List<String> constraints,
     List<BiasView> biases,
-    List<IncidentView> incidents) {
+    List<IncidentView> incidents,
+    List<Warning> warnings,
+    @Nullable Instant maintenanceUntil) {
 
   public ClusterView {
     nodes = List.copyOf(nodes);
@@ -43,6 +48,7 @@ public record ClusterView(
     constraints = List.copyOf(constraints);
     biases = List.copyOf(biases);
     incidents = List.copyOf(incidents);
+    warnings = List.copyOf(warnings);
   }
 
   /**
@@ -186,7 +192,9 @@ public record ClusterView(
         addresses,
         constraints,
         biases,
-        incidents);
+        incidents,
+        warnings,
+        maintenanceUntil);
   }
 
   /** What a group is: active, partial, stopped, moving or held. */

@@ -46,6 +46,8 @@ public record Health(Level level, List<Trouble> troubles) {
     if (view.closing() != null) {
       troubles.add(new Trouble(Level.DEGRADED, "being destroyed"));
     }
+    view.warnings()
+        .forEach(warning -> troubles.add(new Trouble(Level.DEGRADED, warning.inWords())));
     for (GroupView group : view.groups()) {
       of(group).ifPresent(troubles::add);
       strayed(view, group).forEach(troubles::add);

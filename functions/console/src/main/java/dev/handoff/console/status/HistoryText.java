@@ -44,6 +44,7 @@ public final class HistoryText {
       case ClusterEvent.OwnerChanged _,
           ClusterEvent.NodeReturned _,
           ClusterEvent.HoldEnded _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ResourceRecovered _ ->
           Mark.WELL;
       case ClusterEvent.HandoverBegun _ -> Mark.MOVING;
@@ -51,6 +52,7 @@ public final class HistoryText {
           ClusterEvent.NodeSilent _,
           ClusterEvent.DriftFound _,
           ClusterEvent.StartFailed _,
+          ClusterEvent.WarningRaised _,
           ClusterEvent.ConstraintExpiring _ ->
           Mark.LOOK;
       case ClusterEvent.GroupStopped h -> h.cause().isWantedStop() ? Mark.NONE : Mark.BROKEN;

@@ -20,6 +20,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Warning;
 import dev.handoff.events.json.Kebab;
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Address;
@@ -95,8 +96,19 @@ final class Survey {
             .toList(),
         record.incidents().stream()
             .filter(incident -> incident.isOpen() && !incident.about().startsWith("wish "))
+            .filter(incident -> !incident.about().startsWith("warning "))
             .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
-            .toList());
+            .toList(),
+        preview.warnings().stream().filter(Survey::isListed).toList(),
+        record.maintenanceUntil());
+  }
+
+  private static boolean isListed(Warning warning) {
+    return switch (warning.kind()) {
+      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START, FAILURE_NOT_HANDLED, ADDRESS_CONTESTED ->
+          true;
+      case GROUP_DOWN, MAINTENANCE, MAINTENANCE_ENDING, STANDBY, BAN -> false;
+    };
   }
 
   private NodeView node(NodeSpec node) {

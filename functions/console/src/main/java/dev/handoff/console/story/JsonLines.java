@@ -105,6 +105,8 @@ public final class JsonLines implements Telling {
           ClusterEvent.AddressMoveRefused _,
           ClusterEvent.DriftFound _,
           ClusterEvent.ResourceRecovered _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _,
           ClusterEvent.HoldEnded _ ->
           null;

@@ -29,6 +29,8 @@ public final class News {
       case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
+      case ClusterEvent.WarningRaised h -> "warning: " + h.warning().inWords();
+      case ClusterEvent.WarningCleared h -> "warning cleared: " + h.warning().title();
       case ClusterEvent.ConstraintExpiring h -> expires(h);
       case ClusterEvent.HandoverBegun h -> begun(h);
       case ClusterEvent.OwnerChanged h -> changed(h);

@@ -63,7 +63,9 @@ public final class Sights {
         List.of(new AddressView("ip", "elastic-ip eipalloc-1", group.owner(), at, null)),
         List.of(),
         List.of(biases),
-        List.of());
+        List.of(),
+        List.of(),
+        null);
   }
 
   static NodeView node(String name, String presence) {

@@ -264,7 +264,9 @@ class DrillTest {
           calm.addresses(),
           List.of(),
           List.of(),
-          List.of());
+          List.of(),
+          List.of(),
+          null);
     }
 
     @Override

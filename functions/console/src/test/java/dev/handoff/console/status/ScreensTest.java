@@ -110,7 +110,9 @@ final class ScreensTest {
               view.addresses(),
               view.constraints(),
               view.biases(),
-              view.incidents());
+              view.incidents(),
+              List.of(),
+              null);
         })
         .toList();
   }

@@ -158,7 +158,9 @@ public enum Views {
             "front on srv-lb01: +50",
             "front where not defined default_ping_set or default_ping_set < 1000: -INFINITY"),
         biases,
-        incidents);
+        incidents,
+        List.of(),
+        null);
   }
 
   private static NodeView node(String name, String presence, boolean standby) {

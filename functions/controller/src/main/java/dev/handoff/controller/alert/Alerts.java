@@ -137,6 +137,8 @@ public final class Alerts {
       case ClusterEvent.HoldEnded h -> ClusterNews.holdEnded(entry, h);
       case ClusterEvent.ConstraintExpiring h -> ClusterNews.expires(entry, h);
       case ClusterEvent.ClusterDestroyed h -> ClusterNews.destroyed(entry, h);
+      case ClusterEvent.WarningRaised h -> WarningNews.raised(entry, h);
+      case ClusterEvent.WarningCleared h -> WarningNews.cleared(entry, h);
       case ClusterEvent.SpecApplied _, ClusterEvent.OperatorActed _, ClusterEvent.NodeLeft _ ->
           null;
     };

@@ -60,6 +60,15 @@ final class ClusterNews {
     }
     String place = place(entry, held.group());
     Hold hold = held.hold();
+    if (hold instanceof Hold.MoveLimitReached) {
+      return News.of(
+              Severity.WARNING,
+              place + ": " + shortly(hold),
+              held.group() + " stays on its node for as long as that node can run it.",
+              commands(held.group(), hold))
+          .because(List.of(hold.inWords()))
+          .about(held.group(), null);
+    }
     return News.of(
             Severity.CRITICAL,
             place + ": on hold, " + shortly(hold),

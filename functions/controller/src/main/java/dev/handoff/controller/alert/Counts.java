@@ -14,7 +14,10 @@ final class Counts {
 
   /** As {@code 1 of 2} or {@code 3 times}. */
   static String bare(int count, int threshold) {
-    boolean counts = threshold > 0 && threshold < ResourceReport.FATAL;
-    return counts ? count + " of " + threshold : Phrases.times(count);
+    return isFinite(threshold) ? count + " of " + threshold : Phrases.times(count);
+  }
+
+  static boolean isFinite(int threshold) {
+    return threshold > 0 && threshold < ResourceReport.FATAL;
   }
 }

@@ -83,7 +83,7 @@ final class GroupNews {
   private static String way(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
     return switch (changed.cause()) {
-      case Cause.Drift _ -> " back at " + changed.to() + " after ";
+      case Cause.Drift _ -> " back at " + changed.to() + " after at most ";
       case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
           " again on " + changed.to() + " after ";
       case Cause _ when from == null || from.equals(changed.to()) -> " on " + changed.to() + " in ";

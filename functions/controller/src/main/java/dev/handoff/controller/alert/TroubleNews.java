@@ -25,7 +25,8 @@ final class TroubleNews {
             Severity.WARNING,
             "%s: did not start on %s".formatted(place(entry, failed.group()), failed.node()),
             """
-            The next best node is tried. %s may not have %s again before somebody has looked.\
+            The next best node is tried. %s may run %s again after its failure-timeout,
+            a reboot or a cleanup.\
             """
                 .formatted(failed.node(), failed.group()),
             new Command(
@@ -113,10 +114,12 @@ final class TroubleNews {
     return News.of(
             Severity.INFO,
             failed + " (" + counts + ")",
-            """
-            It was started again where it was, and nothing moved. At its migration-threshold the
-            group leaves the node.\
-            """,
+            Counts.isFinite(recovered.threshold())
+                ? """
+                It was started again where it was, and nothing moved. At its migration-threshold the
+                group leaves the node.\
+                """
+                : "It was restarted in place. Without a migration-threshold, such failures never move the group.",
             new Command(
                 "failcount " + recovered.resource(),
                 "how often it failed, and when it is forgiven"),

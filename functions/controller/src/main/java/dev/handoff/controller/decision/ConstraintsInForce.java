@@ -6,11 +6,15 @@ import dev.handoff.controller.placement.PlacementConstraint.OnNode;
 import dev.handoff.controller.placement.PlacementConstraint.Origin;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
@@ -111,6 +115,17 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
       return Optional.empty();
     }
     Verdict verdict = verdicts.get(node);
+    for (ResourceReport report :
+        Optional.ofNullable(verdict)
+            .flatMap(Verdict::heard)
+            .map(Beat::resources)
+            .orElse(List.of())) {
+      if (report.obstacle() != null && isToBeStarted(group, report.resource())) {
+        String why = report.resource() + " cannot start there: " + report.obstacle();
+        return Optional.of(
+            new OnNode(why, group.name(), node, Score.MINUS_INFINITY, Origin.CANNOT_START, null));
+      }
+    }
 
     boolean ready =
         !(verdict instanceof Verdict.Unreadable)
@@ -138,5 +153,13 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     return state
         .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
         .isPresent();
+  }
+
+  private static boolean isToBeStarted(GroupSpec group, String service) {
+    ResourceOptions options = group.options(service);
+    return group.resource(service).isPresent()
+        && options.managed()
+        && options.critical()
+        && options.targetRole() == TargetRole.STARTED;
   }
 }

@@ -15,10 +15,12 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.spec.GroupSpec;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -74,17 +77,40 @@ public final class Controller {
     }
     record = NodeStatusUpdate.apply(record, verdicts, snapshot.now());
     record = Moves.withoutExpired(record, snapshot.now());
-    if (record.maintenance() || unreadable(verdicts)) {
-      return new Decision(record, verdicts, Map.of());
+    record = endMaintenance(record, snapshot.now());
+    Decision decision =
+        record.maintenance() || unreadable(verdicts)
+            ? new Decision(record, verdicts, Map.of())
+            : place(snapshot, record, verdicts);
+    if (deletion != null) {
+      return DeletionSteps.ifArrived(decision, deletion, snapshot.now());
     }
+    return new Decision(
+        Warnings.update(decision.next(), verdicts, snapshot.now()), verdicts, decision.steps());
+  }
 
-    record = ExpiryWarnings.of(record, verdicts, snapshot.now());
-    Map<String, PlacementDecision> choices =
-        TargetSelection.choose(record, verdicts, snapshot.now());
-    Decision decision = advance(snapshot, record, verdicts, choices);
-    return deletion == null
-        ? decision
-        : DeletionSteps.ifArrived(decision, deletion, snapshot.now());
+  private static ClusterRecord endMaintenance(ClusterRecord record, Instant now) {
+    Instant until = record.maintenanceUntil();
+    if (until == null || now.isBefore(until)) {
+      return record;
+    }
+    var off = new OperatorCommand.Maintenance(false);
+    return record
+        .withMaintenance(false, null)
+        .withEvent(now, new ClusterEvent.OperatorActed(off, "the controller (lifetime over)"));
+  }
+
+  private static Decision place(
+      Snapshot snapshot, ClusterRecord updated, Map<String, Verdict> verdicts) {
+    Instant now = snapshot.now();
+    ClusterRecord record = ExpiryWarnings.of(updated, verdicts, now);
+    Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
+    ClusterRecord parked = MoveLimit.park(record, choices, verdicts, now);
+    return advance(
+        snapshot,
+        parked,
+        verdicts,
+        parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now));
   }
 
   /** Takes the next step of every group. */
@@ -107,9 +133,12 @@ public final class Controller {
       groups.put(group.name(), step.next());
       for (ClusterEvent happening : step.events()) {
         told = told.withEvent(snapshot.now(), happening);
+        if (happening instanceof ClusterEvent.DriftFound drift) {
+          told = Warnings.drifted(told, drift, snapshot.now());
+        }
       }
       if (step instanceof Step.GiveUp giveUp) {
-        constraints.add(given(group, giveUp));
+        constraints.add(OperatorConstraint.startFailed(group, giveUp.node(), snapshot.now()));
       }
     }
     ClusterRecord next =
@@ -141,11 +170,14 @@ public final class Controller {
             snapshot.ownMoves().contains(group.name()),
             snapshot.fences(),
             snapshot.lateBound(),
+            Objects.requireNonNullElse(record.addressesCheckedAt(), snapshot.now()),
             snapshot.now());
     Step next = Handovers.advance(context, PendingProbes.update(record, group, verdicts));
     // The node is banned already, and something else keeps the group there.
     boolean again =
-        next instanceof Step.GiveUp up && record.constraints().contains(given(group, up));
+        next instanceof Step.GiveUp up
+            && record.constraints().stream()
+                .anyMatch(c -> c.isFailedStartOn(up.node()) && c.group().equals(group.name()));
     if (again) {
       return new Step.WaitForNode(next.next());
     }
@@ -170,12 +202,6 @@ public final class Controller {
       orders.of(group.name()).ifPresent(order -> stored.put(node, order.forgiving(forgiven)));
     });
     return stored;
-  }
-
-  /** A node that could not start the group is left alone until somebody has cleaned up there. */
-  private static OperatorConstraint given(GroupSpec group, Step.GiveUp giveUp) {
-    return new OperatorConstraint(
-        group.name(), giveUp.node(), OperatorConstraint.Kind.START_FAILED, null);
   }
 
   private static boolean allSilent(Map<String, Verdict> verdicts) {

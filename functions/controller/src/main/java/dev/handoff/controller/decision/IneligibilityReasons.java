@@ -8,12 +8,16 @@ import dev.handoff.controller.placement.Explanation.NodeScore;
 import dev.handoff.controller.placement.Outcome;
 import dev.handoff.controller.placement.Term;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Failures;
 import dev.handoff.events.Cause;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What keeps a group from a node, in words for people, and the commands that end it. */
@@ -51,10 +55,33 @@ final class IneligibilityReasons {
     if (!nodesDecide) {
       return List.of(whole.member() + " " + whole.outcome().words());
     }
-    return whole.nodes().stream()
-        .map(
-            score -> score.node() + ": " + inWords(of(record, explanation, score.node(), verdicts)))
+    Stream<String> nodes =
+        whole.nodes().stream()
+            .map(score ->
+                score.node() + ": " + inWords(of(record, explanation, score.node(), verdicts)));
+    return Stream.concat(
+            nodes,
+            explanation.members().stream()
+                .flatMap(member -> sharedFailures(record, member.member())))
         .toList();
+  }
+
+  /** Equal failures on several nodes point to a cause outside these nodes. */
+  private static Stream<String> sharedFailures(ClusterRecord record, String service) {
+    Map<String, List<String>> nodes = new TreeMap<>();
+    record
+        .nodes()
+        .forEach((name, node) -> {
+          Failures failures = node.failures(service);
+          if (failures.count() > 0 && failures.detail() != null) {
+            nodes.computeIfAbsent(failures.detail(), _ -> new ArrayList<>()).add(name);
+          }
+        });
+    return nodes.entrySet().stream()
+        .filter(same -> same.getValue().size() > 1)
+        .map(same ->
+            "%s fails in the same way on %s, so check what they share: %s"
+                .formatted(service, String.join(" and ", same.getValue()), same.getKey()));
   }
 
   private static String inWords(List<Obstacle> obstacles) {
@@ -116,7 +143,7 @@ final class IneligibilityReasons {
           switch (at.wish().origin()) {
             case BAN, AWAY -> "handoff clear " + group + " " + node;
             case START_FAILED -> cleanup(group, node);
-            case CONFIGURED, PREFER, NOT_READY -> null;
+            case CONFIGURED, PREFER, NOT_READY, CANNOT_START -> null;
           };
       case Term.Failed _, Term.CannotRun _ -> cleanup(group, node);
       case Term.Unavailable gone ->

@@ -7,6 +7,7 @@ import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ResourceReport;
@@ -33,11 +34,13 @@ final class NodeStatusUpdate {
 
   private final ClusterRecord record;
   private final Instant now;
+  private final List<OperatorConstraint> constraints;
   private final List<ClusterEvent> events = new ArrayList<>();
 
   private NodeStatusUpdate(ClusterRecord record, Instant now) {
     this.record = record;
     this.now = now;
+    this.constraints = new ArrayList<>(record.constraints());
   }
 
   static ClusterRecord apply(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
@@ -45,7 +48,7 @@ final class NodeStatusUpdate {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     verdicts.forEach(
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
-    ClusterRecord next = record.withNodes(nodes);
+    ClusterRecord next = record.withNodes(nodes).withConstraints(update.constraints);
     if (isUnseen(record) && !isUnseen(next)) {
       next = next.firstStartSince(now); // The first start waits for the others from here.
     }
@@ -90,6 +93,9 @@ final class NodeStatusUpdate {
   private NodeRecord heard(NodeRecord known, Beat beat, Presence presence) {
     LastBeat before = known.lastBeat();
     boolean newBoot = before == null || !before.boot().equals(beat.boot());
+    if (newBoot) {
+      constraints.removeIf(constraint -> constraint.isFailedStartOn(beat.node()));
+    }
     boolean back = newBoot || known.presence() != Presence.PRESENT || isMissedStill(before, beat);
     if (presence == Presence.PRESENT && back) {
       events.add(new ClusterEvent.NodeReturned(beat.node()));

@@ -8,12 +8,16 @@ import dev.handoff.controller.placement.Placement;
 import dev.handoff.controller.placement.PlacementProblem;
 import dev.handoff.controller.placement.PlacementResult;
 import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Warning;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where the groups of a cluster belong, and why: the placement that a decision would make of the
@@ -110,5 +114,14 @@ public final class PlacementPreview {
   /** The boot of a node that is heard. */
   public Optional<String> boot(String node) {
     return Optional.ofNullable(verdicts.get(node)).flatMap(Verdict::heard).map(Beat::boot);
+  }
+
+  /** Returns the conditions for a warning that hold now, also those not yet alerted. */
+  public List<Warning> warnings() {
+    Stream<Warning> series =
+        record.warnings().stream()
+            .filter(active -> active.raised() != null && !active.occurrences().isEmpty())
+            .map(ActiveWarning::warning);
+    return Stream.concat(Conditions.of(record, verdicts, now).stream(), series).toList();
   }
 }

@@ -96,12 +96,22 @@ final class WhatWouldMoveIt {
 
   /** How many failures of each service would make the node give up. */
   private List<String> failures(String node) {
-    Score threshold = group.meta().migrationThreshold();
-    if (threshold.value() <= 0 || threshold.isInfinity()) {
-      return List.of();
-    }
+
     List<String> lines = new ArrayList<>();
     for (Service service : group.services()) {
+      Score threshold = group.options(service.name()).meta().migrationThreshold();
+      if (threshold.value() <= 0) {
+        lines.add("no failure of %s: its migration-threshold is 0".formatted(service.name()));
+        continue;
+      }
+      if (threshold.isInfinity()) {
+        String when =
+            preview.record().spec().startFailureIsFatal()
+                ? "a failed start of %s, but no other failure"
+                : "no failure of %s";
+        lines.add(when.formatted(service.name()) + ": its migration-threshold is INFINITY");
+        continue;
+      }
       int count = preview.record().node(node).failures(service.name()).count();
       int left = threshold.value() - count;
       if (left > 0) {
@@ -124,7 +134,9 @@ final class WhatWouldMoveIt {
     for (OperatorConstraint constraint : preview.record().constraints()) {
       if (constraint.group().equals(group.name()) && constraint.until() != null) {
         lines.add(
-            "%s, when what an operator said of %s is over"
+            (constraint.kind() == OperatorConstraint.Kind.START_FAILED
+                    ? "%s, when the failed start on %s is forgiven"
+                    : "%s, when what an operator said of %s is over")
                 .formatted(
                     Objects.requireNonNull(constraint.until()).truncatedTo(ChronoUnit.SECONDS),
                     constraint.node()));

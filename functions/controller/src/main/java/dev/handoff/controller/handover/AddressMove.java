@@ -81,7 +81,12 @@ final class AddressMove {
     if (events.isEmpty()) {
       return Optional.empty();
     }
-    Handover back = new Handover(now.owner(), new Cause.Drift(), c.now(), Duration.ZERO);
+    // The address may have been away ever since it was last located.
+    Duration away =
+        c.lastChecked().isBefore(c.now())
+            ? Duration.between(c.lastChecked(), c.now())
+            : Duration.ZERO;
+    Handover back = new Handover(now.owner(), new Cause.Drift(), c.now(), away);
     return Optional.of(call(c, now.in(new Phase.Moving(back, null, true))).after(events));
   }
 }

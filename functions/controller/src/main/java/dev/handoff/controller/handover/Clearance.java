@@ -111,12 +111,12 @@ public enum Clearance {
 
   /**
    * Whether the services that an offline node last reported up are still up. A beacon that has shut
-   * down stops nothing more, and {@code isolation: stop} stops only what the node manages.
+   * down stops nothing more, and isolation stops only what the node manages.
    */
   public static boolean keepsRunning(ClusterSpec cluster, GroupSpec group, Verdict offline) {
     Optional<GroupReport> last = offline.lastBeat().flatMap(beat -> beat.group(group.name()));
     boolean managed = last.filter(report -> report.progress() != Progress.UNMANAGED).isPresent();
     return offline instanceof Verdict.Left
-        || (!managed && cluster.isolation().action() == Isolation.Action.STOP);
+        || (!managed && cluster.isolation().action() != Isolation.Action.IGNORE);
   }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownMove whether this evaluation made the calls of the move in progress
  * @param fences the results of this evaluation's power-off calls, by node
  * @param lateBound the longest time after which an unanswered call may still take effect
+ * @param lastChecked when an earlier evaluation last located all addresses
  */
 public record HandoverContext(
     ClusterSpec cluster,
@@ -39,6 +40,7 @@ public record HandoverContext(
     boolean ownMove,
     Map<String, Fenced> fences,
     Duration lateBound,
+    Instant lastChecked,
     Instant now) {
 
   Verdict verdict(@Nullable String node) {

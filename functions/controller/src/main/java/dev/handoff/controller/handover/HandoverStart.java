@@ -8,7 +8,6 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.Hold;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Limits;
@@ -68,7 +67,7 @@ final class HandoverStart {
             .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
   }
 
-  /** Begins the handover to the best node, unless that node or the move limit forbids it. */
+  /** Begins the handover to the best node, once that node can take groups. */
   static Step begin(HandoverContext c, Assignment now, Cause cause) {
     String to = c.placement().node();
     if (to != null && !c.verdict(to).canTakeGroups()) {
@@ -85,11 +84,9 @@ final class HandoverStart {
         && now.owner() != null
         && !to.equals(now.owner())
         && !to.equals(former)) {
-      if (moves.size() >= limits.maxMoves()) {
-        Instant until = moves.getFirst().plus(limits.window());
-        return c.hold(now, new Hold.MoveLimitReached(moves.size(), until));
-      }
+
       moves.add(c.now());
+      moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
     Handover handover = new Handover(from(c, now, former), cause, c.now(), detectionTime(c, now));
     Assignment next =

@@ -17,6 +17,8 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.yaml.Durations;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +79,7 @@ public final class Operations {
       case OperatorCommand.Cleanup cleanup -> cleanup(cleanup);
       case OperatorCommand.Standby standby -> standby(standby.node(), true);
       case OperatorCommand.Online online -> standby(online.node(), false);
-      case OperatorCommand.Maintenance maintenance -> maintenance(maintenance.on());
+      case OperatorCommand.Maintenance maintenance -> maintenance(maintenance);
       case OperatorCommand.Destroy destroy -> new DeleteCluster(request).destroy(destroy);
     };
   }
@@ -192,13 +194,23 @@ public final class Operations {
         wanted ? node + " is to be emptied and stays empty" : node + " may run groups again");
   }
 
-  private Ruling maintenance(boolean on) {
-    return record.maintenance() == on
-        ? new Unchanged("maintenance is " + (on ? "on" : "off") + " already")
+  private Ruling maintenance(OperatorCommand.Maintenance command) {
+    if (!command.on()) {
+      return record.maintenance()
+          ? request.granted(record.withMaintenance(false, null), "maintenance is off")
+          : new Unchanged("maintenance is off already");
+    }
+    Duration limit =
+        command.lifetime() == null ? OperatorCommand.DEFAULT_LIFETIME : command.lifetime().limit();
+    ClusterRecord next =
+        record.withMaintenance(true, limit == null ? null : request.now().plus(limit));
+    String end =
+        limit == null
+            ? "until 'handoff maintenance off'"
+            : "for %s (change that with --lifetime)".formatted(Durations.shown(limit));
+    return next.equals(record)
+        ? new Unchanged("maintenance is on already")
         : request.granted(
-            record.withMaintenance(on),
-            on
-                ? "maintenance is on: nothing is moved, started or stopped before it is off"
-                : "maintenance is off");
+            next, "maintenance is on " + end + ": nothing is moved, started or stopped");
   }
 }

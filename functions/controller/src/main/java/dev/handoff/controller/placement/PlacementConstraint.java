@@ -75,6 +75,8 @@ public sealed interface PlacementConstraint {
     AWAY,
     /** The controller: what has to run there already does not, or cannot be known to. */
     NOT_READY,
+    /** The node: it reports why it could not start a service. The id is that reason. */
+    CANNOT_START,
     /** The controller: the node did not start the group in time. */
     START_FAILED
   }

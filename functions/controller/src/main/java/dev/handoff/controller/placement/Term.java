@@ -34,6 +34,7 @@ public sealed interface Term {
         case BAN -> "ban %s%s".formatted(wish.id(), until);
         case AWAY -> "moved away (%s)%s".formatted(wish.id(), until);
         case NOT_READY -> "a service that runs on every node is not seen running there";
+        case CANNOT_START -> wish.id();
         case START_FAILED -> "did not start there (%s)%s".formatted(wish.id(), until);
       };
     }

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *     are committed with the change that they tell of, and removed once both have them
  * @param deletion the intent to forget the cluster; null: nobody wants that
  * @param incidents what is in trouble, and what was until shortly: what people have been told of
+ * @param warnings the conditions that wait for a person
+ * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
+ * @param addressesCheckedAt when the cloud last showed where all addresses point; null: never
  */
 public record ClusterRecord(
     ClusterSpec spec,
@@ -49,7 +52,10 @@ public record ClusterRecord(
     long nextEntry,
     List<JournalEntry> outbox,
     @Nullable Deletion deletion,
-    List<Incident> incidents) {
+    List<Incident> incidents,
+    List<ActiveWarning> warnings,
+    @Nullable Instant maintenanceUntil,
+    @Nullable Instant addressesCheckedAt) {
 
   /** A cluster that nobody has asked to forget. */
   public ClusterRecord(
@@ -74,7 +80,10 @@ public record ClusterRecord(
         nextEntry,
         outbox,
         null,
-        List.of());
+        List.of(),
+        List.of(),
+        null,
+        null);
   }
 
   public ClusterRecord {
@@ -83,6 +92,7 @@ public record ClusterRecord(
     constraints = List.copyOf(constraints);
     outbox = List.copyOf(outbox);
     incidents = List.copyOf(incidents);
+    warnings = List.copyOf(warnings);
   }
 
   public NodeRecord node(String name) {
@@ -116,8 +126,19 @@ public record ClusterRecord(
     return but(draft -> draft.spec = next);
   }
 
-  public ClusterRecord withMaintenance(boolean on) {
-    return but(draft -> draft.maintenance = on);
+  public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
+    return but(draft -> {
+      draft.maintenance = on;
+      draft.maintenanceUntil = until;
+    });
+  }
+
+  public ClusterRecord withWarnings(List<ActiveWarning> next) {
+    return but(draft -> draft.warnings = next);
+  }
+
+  public ClusterRecord addressesCheckedAt(@Nullable Instant at) {
+    return but(draft -> draft.addressesCheckedAt = at);
   }
 
   public ClusterRecord held(@Nullable Hold reason) {
@@ -173,7 +194,7 @@ public record ClusterRecord(
   public boolean equalsIgnoringBeats(ClusterRecord other) {
     Map<String, NodeRecord> alike = new TreeMap<>();
     nodes.forEach((name, node) -> alike.put(name, node.withLastBeat(other.node(name).lastBeat())));
-    return withNodes(alike).equals(other);
+    return withNodes(alike).addressesCheckedAt(other.addressesCheckedAt).equals(other);
   }
 
   private ClusterRecord but(Consumer<Draft> change) {
@@ -196,6 +217,9 @@ public record ClusterRecord(
     private List<JournalEntry> outbox;
     private @Nullable Deletion deletion;
     private List<Incident> incidents;
+    private List<ActiveWarning> warnings;
+    private @Nullable Instant maintenanceUntil;
+    private @Nullable Instant addressesCheckedAt;
 
     Draft(ClusterRecord from) {
       spec = from.spec;
@@ -210,6 +234,9 @@ public record ClusterRecord(
       outbox = from.outbox;
       deletion = from.deletion;
       incidents = from.incidents;
+      warnings = from.warnings;
+      maintenanceUntil = from.maintenanceUntil;
+      addressesCheckedAt = from.addressesCheckedAt;
     }
 
     ClusterRecord record() {
@@ -225,7 +252,10 @@ public record ClusterRecord(
           nextEntry,
           outbox,
           deletion,
-          incidents);
+          incidents,
+          warnings,
+          maintenanceUntil,
+          addressesCheckedAt);
     }
   }
 }

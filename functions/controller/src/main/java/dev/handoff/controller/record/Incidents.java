@@ -137,6 +137,8 @@ public final class Incidents {
       case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
       case ClusterEvent.ConstraintExpiring h ->
           part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
+      case ClusterEvent.WarningRaised h -> part("warning " + h.warning().key(), Role.BEGINS);
+      case ClusterEvent.WarningCleared h -> part("warning " + h.warning().key(), Role.ENDS);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,

@@ -1,5 +1,7 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +29,27 @@ public record OperatorConstraint(String group, String node, Kind kind, @Nullable
     AWAY,
     /** An operator's ban: minus infinity. */
     BAN,
-    /** The node did not start the group within its time: minus infinity, until cleanup. */
+    /**
+     * The node did not start the group within its time: minus infinity. It ends like a fail-count:
+     * by the failure-timeout, a reboot or a cleanup.
+     */
     START_FAILED
+  }
+
+  /** Returns the ban after a failed start. It ends with the group's shortest failure-timeout. */
+  public static OperatorConstraint startFailed(GroupSpec group, String node, Instant now) {
+    Instant until =
+        group.services().stream()
+            .map(service -> group.options(service.name()).meta().failureTimeout())
+            .filter(Duration::isPositive)
+            .min(Duration::compareTo)
+            .map(now::plus)
+            .orElse(null);
+    return new OperatorConstraint(group.name(), node, Kind.START_FAILED, until);
+  }
+
+  public boolean isFailedStartOn(String otherNode) {
+    return kind == Kind.START_FAILED && isOn(otherNode);
   }
 
   public boolean isOver(Instant now) {

@@ -67,7 +67,8 @@ class ClearanceTest {
     "ACTIVE, IGNORE, NONE, CLEAR",
     "ACTIVE, IGNORE, STOP, UNCLEAN",
     "UNMANAGED, STOP, NONE, STOPPING",
-    "UNMANAGED, REBOOT, NONE, CLEAR"
+    "UNMANAGED, REBOOT, NONE, STOPPING",
+    "UNMANAGED, IGNORE, NONE, CLEAR"
   })
   void silentNodeIsJudgedByIsolationAndFencing(
       Progress last, Isolation.Action isolation, Fencing fence, Clearance expected) {

@@ -234,7 +234,7 @@ final class Scene {
             options,
             null);
     return new HandoverContext(
-        spec, group, choice, verdicts, told, places, results, mine, fences, LATE_BOUND, NOON);
+        spec, group, choice, verdicts, told, places, results, mine, fences, LATE_BOUND, NOON, NOON);
   }
 
   Step advance() {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Lets the faults of a scene befall its world, and takes them back. */
 final class FaultInjector {
@@ -86,6 +87,8 @@ final class FaultInjector {
           SERVICE_FAILS,
           ADDRESS_STRAYS,
           OPERATOR,
+          FORGOTTEN,
+          FOREIGN_RESTART,
           RESTORE,
           RECREATE ->
           false;
@@ -110,7 +113,24 @@ final class FaultInjector {
   /** Carries a fault out; the result takes it back. */
   private Runnable carryOut(Fault fault, ClusterSpec spec) {
     return switch (fault.kind()) {
-      case ZONE_LOSS -> zone(fault, spec);
+      case ZONE_LOSS -> ofNodes(fault, spec, node -> zone(node).equals(zone(node(fault, spec))));
+      case SHARED_DEPENDENCY -> ofNodes(fault, spec, _ -> true);
+      case FORGOTTEN -> {
+        SeededRandom random = new SeededRandom(fault.choice());
+        List<OperatorCommand> setAndUndo = Operators.endless(spec, random);
+        operate(spec, setAndUndo.getFirst());
+        // Somebody notices in the end. Otherwise a long run would do nothing from here on.
+        cloud
+            .queue()
+            .after(
+                fault.lasting() * 10,
+                () -> {
+                  if (!over) {
+                    operate(spec, setAndUndo.getLast());
+                  }
+                });
+        yield () -> {};
+      }
       case ADDRESS_STRAYS -> {
         stray(fault, spec);
         yield () -> {};
@@ -153,11 +173,14 @@ final class FaultInjector {
     return () -> injector.end(fault);
   }
 
-  private Runnable zone(Fault fault, ClusterSpec spec) {
-    String zone = node(fault, spec).attributes().getOrDefault("zone", "");
+  private static String zone(NodeSpec node) {
+    return node.attributes().getOrDefault("zone", "");
+  }
+
+  private Runnable ofNodes(Fault fault, ClusterSpec spec, Predicate<NodeSpec> affected) {
     List<Runnable> ends = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
-      if (zone.equals(node.attributes().get("zone"))) {
+      if (affected.test(node)) {
         ends.add(ofNode(fault, spec, node));
       }
     }

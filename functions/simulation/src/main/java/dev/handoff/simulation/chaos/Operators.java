@@ -42,8 +42,25 @@ final class Operators {
       case 4 -> new OperatorCommand.Cleanup(target, orNull(node, random));
       case 5 -> new OperatorCommand.Standby(node);
       case 6 -> new OperatorCommand.Online(node);
-      case 7 -> new OperatorCommand.Maintenance(random.chance(0.5));
+      case 7 -> new OperatorCommand.Maintenance(random.chance(0.5), lifetime);
       default -> new OperatorCommand.Cleanup(group.name(), null);
+    };
+  }
+
+  /** Returns a command that has no lifetime, and the command that undoes it. */
+  static List<OperatorCommand> endless(ClusterSpec spec, SeededRandom random) {
+    String group = random.pick(spec.groups()).name();
+    String node = random.pick(spec.nodes()).name();
+    return switch (random.below(3)) {
+      case 0 ->
+          List.of(
+              new OperatorCommand.Maintenance(true, Lifetime.FOREVER),
+              new OperatorCommand.Maintenance(false));
+      case 1 -> List.of(new OperatorCommand.Standby(node), new OperatorCommand.Online(node));
+      default ->
+          List.of(
+              new OperatorCommand.Ban(group, node, Lifetime.FOREVER),
+              new OperatorCommand.Clear(group, node));
     };
   }
 

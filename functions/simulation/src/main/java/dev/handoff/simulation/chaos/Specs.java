@@ -190,7 +190,9 @@ final class Specs {
             Duration.ofMillis(unit * random.between(10, 30) / 10),
             random.chance(0.85)
                 ? Monitor.OnFail.RESTART
-                : random.pick(List.of(Monitor.OnFail.values())));
+                : random.pick(List.of(Monitor.OnFail.values())),
+            null,
+            random.fork(name).chance(0.2) ? new Monitor.Retry(3, Duration.ofSeconds(1)) : null);
     return new Service(
         name,
         supervised

@@ -34,6 +34,9 @@ public enum FaultKind {
   STOP_FAILS("has a service that cannot even be killed"),
   CHECK_UNKNOWN("has a monitor that cannot make its check"),
   FOREIGN_START("has a stopped service that somebody else starts"),
+  FOREIGN_RESTART("has a unit that somebody restarts on purpose"),
+  DISK_FAILS("has a disk that loses the beacon's files and accepts no new ones"),
+  SHARED_DEPENDENCY("and all other nodes lose a database that a service needs"),
 
   // The store, as the functions see it.
   STORE_DOWN("the store answers no function"),
@@ -73,6 +76,7 @@ public enum FaultKind {
 
   // People.
   OPERATOR("an operator gives a command"),
+  FORGOTTEN("an operator sets maintenance, standby or a ban without an end, and forgets it"),
   WRONG_SPEC("an operator applies a spec that is wrong"),
   RESTORE("the record is restored from a backup"),
   RECREATE("an operator destroys the cluster and creates it anew");

@@ -57,6 +57,7 @@ final class Host {
     if (service.runs != now) {
       service.runs = now;
       service.generation++;
+      service.restarting = false;
       if (now) {
         service.health = Health.GOOD;
       }
@@ -197,7 +198,12 @@ final class Host {
     if (!service.runs) {
       return new Outcome.Failed("connection refused");
     }
-    return service.health == Health.GOOD ? Outcome.OK : new Outcome.Failed("answered 503");
+    if (service.restarting) {
+      return new Outcome.Unknown("is being restarted outside the cluster");
+    }
+    return service.health == Health.GOOD && service.dependencyLost == 0
+        ? Outcome.OK
+        : new Outcome.Failed("answered 503");
   }
 
   void kill(long task) {
@@ -244,6 +250,16 @@ final class Host {
     if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {
       machine.truth().startedFromOutside(spec.name(), true);
       runs(service, true);
+    }
+  }
+
+  /** The systemd driver reports a restart on purpose as a check without a result. */
+  void restartFromOutside(Service spec) {
+    SimulatedService service = service(spec.name());
+    if (service.runs && spec.kind() instanceof Kind.Systemd) {
+      service.restarting = true;
+      service.health = Health.GOOD;
+      machine.later(spec.startTimeout().toNanos(), () -> service.restarting = false);
     }
   }
 

@@ -64,6 +64,8 @@ public final class Machine {
   private @Nullable BeaconLoop loop;
   private Map<String, FailureRecord> disk = Map.of();
   private @Nullable Plan keptPlan;
+  private boolean planOnDisk;
+  private int diskFaults;
   private long alarm = Long.MAX_VALUE;
 
   /**
@@ -169,7 +171,7 @@ public final class Machine {
     if (on && loop == null) {
       beaconLife++;
       loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
-      Plan plan = keptPlan;
+      Plan plan = planOnDisk ? keptPlan : null;
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
   }
@@ -180,6 +182,13 @@ public final class Machine {
     beaconLife++;
     alarm = Long.MAX_VALUE;
     host.orphan();
+  }
+
+  /** Begins (1) or ends (-1) a failure of the disk. The files that it has lost stay lost. */
+  void failDisk(int step) {
+    diskFaults += step;
+    disk = Map.of();
+    planOnDisk = false;
   }
 
   void freeze(boolean clockToo) {
@@ -296,7 +305,7 @@ public final class Machine {
       case Action.Abandon a -> host.abandon(a.task());
       case Action.RunMonitor a -> host.monitor(a);
       case Action.RunProbe a -> host.probe(a);
-      case Action.Remember a -> disk = a.failures();
+      case Action.Remember a -> disk = diskFaults > 0 ? Map.of() : a.failures();
       case Action.Reboot a -> {
         say("reboots by itself: " + a.why());
         later(
@@ -318,7 +327,7 @@ public final class Machine {
   }
 
   /** Whether its plan says of a group that it is not managed, as in maintenance. */
-  boolean isLeftAlone() {
+  public boolean isLeftAlone() {
     Plan plan = keptPlan;
     return plan != null && !plan.groups().stream().allMatch(GroupSpec::isManaged);
   }
@@ -356,6 +365,7 @@ public final class Machine {
     }
     named(plan).forEach(truth::owned);
     keptPlan = plan;
+    planOnDisk = diskFaults == 0;
   }
 
   /** What was left alone so far stays as it is when a plan names it no more. */

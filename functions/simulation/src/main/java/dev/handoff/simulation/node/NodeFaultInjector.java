@@ -61,6 +61,7 @@ public final class NodeFaultInjector {
         }
       }
       case CUT -> machine.uplink().cut++;
+      case DISK_FAILS -> machine.failDisk(1);
       case REPLIES_LOST -> machine.uplink().repliesLost++;
       case PEERS_UNREADABLE -> machine.uplink().peersLost++;
       case PEERS_LATE -> machine.uplink().peersLate++;
@@ -87,6 +88,7 @@ public final class NodeFaultInjector {
       case NODE_CLOCK_JUMP -> machine.clock().setWrong(0);
       case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.now());
       case CUT -> machine.uplink().cut--;
+      case DISK_FAILS -> machine.failDisk(-1);
       case REPLIES_LOST -> machine.uplink().repliesLost--;
       case PEERS_UNREADABLE -> machine.uplink().peersLost--;
       case PEERS_LATE -> machine.uplink().peersLate--;
@@ -132,6 +134,15 @@ public final class NodeFaultInjector {
         if (step > 0 && machine.observes(service)) {
           machine.host().startFromOutside(service);
         }
+      }
+      case FOREIGN_RESTART -> {
+        if (step > 0) {
+          machine.host().restartFromOutside(service);
+        }
+      }
+      case SHARED_DEPENDENCY -> {
+        machine.truth().spoiled(service.name());
+        state.dependencyLost += step;
       }
       case START_FAILS -> state.startFails += step;
       case START_HANGS -> state.startHangs += step;

@@ -32,6 +32,10 @@ final class SimulatedService {
   int stopFails;
   int flaps;
   int unknown;
+  int dependencyLost;
+
+  /** Whether somebody else is restarting it. */
+  boolean restarting;
 
   SimulatedService(String name) {
     this.name = name;

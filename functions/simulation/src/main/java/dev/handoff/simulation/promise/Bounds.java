@@ -1,7 +1,5 @@
 package dev.handoff.simulation.promise;
 
-import dev.handoff.controller.record.Assignment;
-import dev.handoff.events.Hold;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -69,10 +67,5 @@ public final class Bounds {
         .plus(detection(spec))
         .plus(longest.multipliedBy(2))
         .plus(EVALUATION);
-  }
-
-  /** How much longer a group that is parked for its many moves has to wait. */
-  static Duration parking(ClusterSpec spec, Assignment group) {
-    return group.hold() instanceof Hold.MoveLimitReached ? spec.limits().window() : Duration.ZERO;
   }
 }

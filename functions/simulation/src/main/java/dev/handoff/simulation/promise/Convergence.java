@@ -80,10 +80,7 @@ public final class Convergence {
         || (owner != null && isBlocked(group, owner))) {
       return;
     }
-    boolean parked = !Bounds.parking(record.spec(), assignment).isZero();
-    if (parked && owner != null && !eligible.contains(owner)) {
-      return;
-    }
+
     if (owner == null || !(assignment.phase() instanceof Phase.Settled)) {
       problems.add(
           "%s is %s on %s, though %s may run it%s"
@@ -120,7 +117,7 @@ public final class Convergence {
     return record.spec().fence() == Fencing.NONE
         && assignment.hold() instanceof Hold.StopFailed(String node)
         && (record.node(node).presence() == NodeRecord.Presence.LEFT
-            || record.spec().isolation().action() == Isolation.Action.STOP)
+            || record.spec().isolation().action() != Isolation.Action.IGNORE)
         && !alive.test(node);
   }
 

@@ -25,7 +25,8 @@ public final class Invariants {
         new StillWhenBlind(),
         new NoAlertLost(),
         new NoMoveWithoutReason(),
-        new NoRunningInCircles());
+        new NoRunningInCircles(),
+        new ServedOrReported());
   }
 
   /** The names of all checkers. */

@@ -77,6 +77,8 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
                 ClusterEvent.NodeReturned _,
                 ClusterEvent.NodeSilent _,
                 ClusterEvent.NodeLeft _,
+                ClusterEvent.WarningRaised _,
+                ClusterEvent.WarningCleared _,
                 ClusterEvent.ConstraintExpiring _,
                 ClusterEvent.AddressMoveRefused _,
                 ClusterEvent.DriftFound _ ->

@@ -111,6 +111,8 @@ final class PastReader {
       case ClusterEvent.ClusterDestroyed _,
           ClusterEvent.GroupPartiallyActive _,
           ClusterEvent.HoldEnded _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _ -> {}
     }
   }

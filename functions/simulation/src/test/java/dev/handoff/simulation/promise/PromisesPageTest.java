@@ -56,7 +56,7 @@ class PromisesPageTest {
         numbers.add(Integer.parseInt(heading.group(1)));
       }
     }
-    assertEquals(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11), numbers);
+    assertEquals(List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12), numbers);
   }
 
   private static List<String> lines() throws IOException {

@@ -1,0 +1,69 @@
+package dev.handoff.events;
+
+import dev.handoff.events.json.Kebab;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A condition that the controller does not end by itself, and that a person should know of.
+ *
+ * @param group the affected group; null: the whole cluster or node
+ * @param resource the affected service or address; null: none in particular
+ * @param node the affected node; null: none in particular
+ * @param detail the reason as one line of at most 400 characters; may be empty
+ */
+public record Warning(
+    Kind kind,
+    @Nullable String group,
+    @Nullable String resource,
+    @Nullable String node,
+    String detail) {
+
+  public Warning {
+    detail = PlainText.line(detail, 400);
+  }
+
+  /** The conditions; docs/alerts.md says when each is alerted. */
+  public enum Kind {
+    CHECK_UNAVAILABLE,
+    PLAN_REFUSED,
+    CANNOT_START,
+    FAILURE_NOT_HANDLED,
+    GROUP_DOWN,
+    ADDRESS_CONTESTED,
+    MAINTENANCE,
+    MAINTENANCE_ENDING,
+    STANDBY,
+    BAN
+  }
+
+  /** Returns what identifies the condition while its detail changes. */
+  public String key() {
+    return Stream.of(Kebab.of(kind), group, resource, node)
+        .filter(Objects::nonNull)
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the condition in a few words, without its detail. */
+  public String title() {
+    return switch (kind) {
+      case CHECK_UNAVAILABLE -> resource + " cannot be checked on " + node;
+      case PLAN_REFUSED -> node + " refuses the spec";
+      case CANNOT_START -> node + " would not be able to start " + resource;
+      case FAILURE_NOT_HANDLED -> resource + " is down on " + node + " and is not restarted";
+      case GROUP_DOWN -> group + " is still not running";
+      case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
+      case MAINTENANCE -> "maintenance is still on";
+      case MAINTENANCE_ENDING -> "maintenance ends soon";
+      case STANDBY -> node + " is still on standby";
+      case BAN -> group + " is still banned from " + node;
+    };
+  }
+
+  /** Returns the title and the detail. */
+  public String inWords() {
+    return detail.isEmpty() ? title() : title() + ": " + detail;
+  }
+}

@@ -1,0 +1,160 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Warning;
+import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.json.Kebab;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.GroupSpec.TargetRole;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.Service;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Finds the conditions for a warning in the record and in the newest beats. */
+public final class Conditions {
+
+  private final ClusterRecord record;
+  private final List<Warning> found = new ArrayList<>();
+
+  private Conditions(ClusterRecord record) {
+    this.record = record;
+  }
+
+  /** Returns the conditions that hold now, however short they have lasted. */
+  public static List<Warning> of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    Conditions conditions = new Conditions(record);
+    conditions.ofOperators(now);
+    record.spec().groups().forEach(conditions::ofGroup);
+    verdicts.values().forEach(verdict -> verdict.heard().ifPresent(conditions::ofNode));
+    return conditions.found;
+  }
+
+  private void ofOperators(Instant now) {
+    Instant end = record.maintenanceUntil();
+    if (record.maintenance()) {
+      found.add(new Warning(Kind.MAINTENANCE, null, null, null, ""));
+    }
+    if (end != null && !end.isAfter(now.plus(Incidents.AHEAD))) {
+      found.add(
+          new Warning(
+              Kind.MAINTENANCE_ENDING,
+              null,
+              null,
+              null,
+              "at " + end.truncatedTo(ChronoUnit.SECONDS)));
+    }
+    for (NodeSpec node : record.spec().nodes()) {
+      if (record.node(node.name()).standby()) {
+        found.add(new Warning(Kind.STANDBY, null, null, node.name(), ""));
+      }
+    }
+    for (OperatorConstraint ban : record.constraints()) {
+      if (ban.kind() == OperatorConstraint.Kind.BAN && ban.until() == null) {
+        found.add(new Warning(Kind.BAN, ban.group(), null, ban.node(), ""));
+      }
+    }
+  }
+
+  private void ofGroup(GroupSpec group) {
+    Assignment now = record.group(group.name());
+    String owner = now.owner();
+    List<String> reasons =
+        switch (now.phase()) {
+          case Phase.Stopped stopped ->
+              stopped.reasons().isEmpty() ? List.of("no node has started it") : stopped.reasons();
+          case Phase.PartiallyActive partial -> partial.reasons();
+          case Phase.Releasing _ ->
+              List.of("it waits for " + String.join(", ", now.otherHolders()) + " to stop");
+          case Phase.Moving _, Phase.Starting _ ->
+              List.of("its handover to " + owner + " has not finished");
+          case Phase.Settled _ when owner != null && record.node(owner).isKnownToBeGone() ->
+              List.of(owner + " is offline");
+          case Phase.Settled _ ->
+              now.awaitingProbes().stream()
+                  .map(service -> service + " may still run on another node")
+                  .toList();
+        };
+    if (!reasons.isEmpty() && isWanted(group)) {
+      found.add(new Warning(Kind.GROUP_DOWN, group.name(), null, null, String.join("; ", reasons)));
+    }
+  }
+
+  private boolean isWanted(GroupSpec group) {
+    return group.managed()
+        && !record.spec().stopsAll()
+        && group.resources().stream()
+            .allMatch(r -> group.options(r.name()).targetRole() == TargetRole.STARTED);
+  }
+
+  private void ofNode(Beat beat) {
+    String refusal = beat.attributes().get(Beat.REFUSED_PLAN);
+    if (refusal != null) {
+      found.add(new Warning(Kind.PLAN_REFUSED, null, null, beat.node(), refusal));
+    }
+    for (ResourceReport report : beat.resources()) {
+      record.spec().groupOf(report.resource()).ifPresent(g -> ofService(g, beat.node(), report));
+    }
+  }
+
+  private void ofService(GroupSpec group, String node, ResourceReport report) {
+    String service = report.resource();
+    Assignment now = record.group(group.name());
+    String detail = Objects.requireNonNullElse(report.detail(), Kebab.of(report.state()));
+    boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
+    if (report.state() == State.UNKNOWN) {
+      found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
+    } else if (!node.equals(now.owner())) {
+      if (report.obstacle() != null && !isForbidden(group, node)) {
+        found.add(new Warning(Kind.CANNOT_START, group.name(), service, node, report.obstacle()));
+      }
+    } else if (down
+        && now.phase().handoverUnderWay() == null
+        && !now.inactive().contains(service)) {
+      whyNotHandled(group, report)
+          .map(why ->
+              new Warning(
+                  Kind.FAILURE_NOT_HANDLED, group.name(), service, node, detail + "; " + why))
+          .ifPresent(found::add);
+    }
+  }
+
+  /** A node that the spec keeps a group away from need not have its services installed. */
+  private boolean isForbidden(GroupSpec group, String node) {
+    return record
+        .spec()
+        .constraints()
+        .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
+  }
+
+  private Optional<String> whyNotHandled(GroupSpec group, ResourceReport report) {
+    if (record.maintenance()) {
+      return Optional.of("maintenance is on");
+    }
+    if (!group.options(report.resource()).managed()) {
+      return Optional.of("it has managed: false");
+    }
+    boolean ignored =
+        report.state() == State.FAILED
+            && group.resource(report.resource()).orElse(null) instanceof Service service
+            && !service.monitors().isEmpty()
+            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
+    return ignored ? Optional.of("it has on-fail: ignore") : Optional.empty();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.handoff.controller.warning;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Incident;
+import dev.handoff.events.Warning;
+import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Raises a warning when its condition has lasted, repeats it daily, and clears it at the end. */
+public final class Warnings {
+
+  private static final Duration REMINDER = Duration.ofDays(1);
+
+  /**
+   * An address is contested after so many drifts, each within {@link Incident#QUIET} of the last.
+   */
+  private static final int CONTESTED_AFTER = 3;
+
+  /** The record has to stay small. Further conditions are tracked when earlier ones end. */
+  private static final int MAX_ACTIVE = 30;
+
+  private Warnings() {}
+
+  /** Returns the record with its warnings updated, and with the events for their changes. */
+  public static ClusterRecord update(
+      ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    Map<String, Warning> current = new LinkedHashMap<>();
+    Conditions.of(record, verdicts, now).forEach(warning -> current.put(warning.key(), warning));
+    if (current.isEmpty() && record.warnings().isEmpty()) {
+      return record;
+    }
+    Map<String, ActiveWarning> tracked = new LinkedHashMap<>();
+    record.warnings().forEach(active -> tracked.put(active.warning().key(), active));
+    current.forEach((key, warning) ->
+        tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
+    ClusterRecord next = record;
+    List<ActiveWarning> kept = new ArrayList<>();
+    for (ActiveWarning active : tracked.values().stream().limit(MAX_ACTIVE).toList()) {
+      boolean recent =
+          active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
+      Warning warning = recent ? active.warning() : current.get(active.warning().key());
+      String node = active.warning().node();
+      if (warning != null && isDue(active, record.spec(), now)) {
+        next =
+            next.withEvent(
+                now,
+                new ClusterEvent.WarningRaised(warning, Duration.between(active.since(), now)));
+        kept.add(new ActiveWarning(warning, active.since(), now, active.occurrences()));
+      } else if (warning != null || (node != null && isUnheard(verdicts.get(node), active))) {
+        kept.add(active);
+      } else if (active.raised() != null) {
+        next = next.withEvent(now, new ClusterEvent.WarningCleared(active.warning()));
+      }
+    }
+    return next.withWarnings(kept);
+  }
+
+  /** What a node has reported does not end because the node stops reporting. */
+  private static boolean isUnheard(@Nullable Verdict node, ActiveWarning active) {
+    Kind kind = active.warning().kind();
+    return node != null
+        && node.heard().isEmpty()
+        && active.raised() != null
+        && kind != Kind.STANDBY
+        && kind != Kind.BAN;
+  }
+
+  /** Returns the record with one more drift of an address counted. */
+  public static ClusterRecord drifted(
+      ClusterRecord record, ClusterEvent.DriftFound drift, Instant now) {
+    String detail =
+        "its last place was: " + Objects.requireNonNullElse(drift.foundAt(), "unassigned");
+    Warning warning =
+        new Warning(Kind.ADDRESS_CONTESTED, drift.group(), drift.address(), null, detail);
+    List<ActiveWarning> all = new ArrayList<>(record.warnings());
+    ActiveWarning before =
+        all.stream()
+            .filter(active -> active.warning().key().equals(warning.key()))
+            .findFirst()
+            .orElse(new ActiveWarning(warning, now, null, List.of()));
+    List<Instant> times =
+        Stream.concat(Stream.of(now), before.occurrences().stream())
+            .limit(CONTESTED_AFTER)
+            .toList();
+    all.remove(before);
+    all.add(new ActiveWarning(warning, before.since(), before.raised(), times));
+    return record.withWarnings(all);
+  }
+
+  private static boolean isDue(ActiveWarning active, ClusterSpec spec, Instant now) {
+    if (active.raised() != null) {
+      return !now.isBefore(active.raised().plus(REMINDER));
+    }
+    // A restart may take this long, and is no reason for an alert.
+    Duration restart =
+        Optional.ofNullable(active.warning().group())
+            .flatMap(spec::group)
+            .map(group -> group.stopTime().plus(group.startTime()))
+            .orElse(Duration.ZERO);
+    Predicate<Duration> lasted = time -> !now.isBefore(active.since().plus(time));
+    return switch (active.warning().kind()) {
+      case FAILURE_NOT_HANDLED, MAINTENANCE_ENDING -> true;
+      case ADDRESS_CONTESTED -> active.occurrences().size() >= CONTESTED_AFTER;
+      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
+      case GROUP_DOWN -> lasted.test(restart.plusMinutes(10));
+      case MAINTENANCE -> lasted.test(Duration.ofHours(2));
+      case STANDBY, BAN -> lasted.test(REMINDER);
+    };
+  }
+}

@@ -1,0 +1,51 @@
+package dev.handoff.beacon.loop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.beacon.Plans;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** A monitor that asks every 10 s, and every second after a failure, with {@code fall: 3}. */
+class FallTest {
+
+  private static final Monitor MONITOR =
+      new Monitor(
+          new Monitor.Check.Tcp("localhost", 80),
+          Duration.ofSeconds(10),
+          Duration.ofSeconds(1),
+          Monitor.OnFail.RESTART,
+          null,
+          new Monitor.Retry(3, Duration.ofSeconds(1)));
+
+  private final World world =
+      World.active(Plans.of("1", Plans.service("web", new Kind.Systemd("web"), MONITOR)));
+
+  @Test
+  void shortFailuresNeverCount() {
+    for (int i = 0; i < 50; i++) {
+      failFor(Duration.ofMillis(1500));
+      world.run(Duration.ofMillis(1700));
+    }
+
+    assertEquals("start web", world.steps());
+    assertEquals(0, world.report("web").failures());
+  }
+
+  @Test
+  void thirdFailureInARowRestartsTheService() {
+    failFor(Duration.ofSeconds(10 + 2));
+
+    world.run(Duration.ofSeconds(5));
+
+    assertEquals(1, world.report("web").failures());
+  }
+
+  private void failFor(Duration time) {
+    world.service("web").health = new Outcome.Failed("status 503");
+    world.run(time);
+    world.service("web").health = Outcome.OK;
+  }
+}
