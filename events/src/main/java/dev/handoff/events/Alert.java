@@ -3,13 +3,13 @@ package dev.handoff.events;
 import java.util.Map;
 
 /**
- * What a person receives. Derived from one entry of the journal, and sent until it was delivered at
- * least once; readers drop repeats by the id.
+ * A notification, derived from one journal entry. It is sent until it has been delivered at least
+ * once; receivers drop duplicates by the id.
  *
  * @param id of the journal entry
- * @param subject the whole news in one line, see {@link #subjectLine}
+ * @param subject a one-line summary, see {@link #subjectLine}
  * @param text for people
- * @param json for machines: the members of the journal entry, and what people are told of it
+ * @param json for machines: the fields of the journal entry, and those of the alert
  * @param attributes for subscribers' filters
  */
 public record Alert(

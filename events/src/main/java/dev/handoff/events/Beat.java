@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a beacon publishes. Its size is bounded, because a node may write what it likes: a beat with
- * more than {@value #MOST} of anything, or with a longer boot id, name or value of an attribute
- * than {@value #LONGEST} characters, is none.
+ * The heartbeat that a beacon publishes. Its size is bounded, because a node can write anything. A
+ * beat is invalid with more than {@value #MOST} elements in a collection, or with a boot id,
+ * attribute name or attribute value of more than {@value #LONGEST} characters.
  *
  * @param boot id of the machine's boot; a new one voids all orders
- * @param sequence grows with every beat of a boot; that it moves is the only sign of life
+ * @param sequence grows with every beat of a boot; its change is the only proof of liveness
  * @param uptime monotonic time since the boot, taken when the beat was made
- * @param sent the node's wall clock: evidence that can cost one more read, never a decision
+ * @param sent the node's wall clock; it can cause another read, but never decides
  * @param urgent sent at once because something changed
  * @param leaving the node shuts down on purpose and has stopped what it ran
  * @param planVersion version of the plan that the node holds; empty before the first
- * @param groups what the node makes of each group's order
+ * @param groups the node's progress with each group's order
  * @param resources state of each service of the plan
  * @param attributes node attributes published by probes, {@value #VERSION} and {@value
  *     #REFUSED_PLAN}. Like the names of cluster, node and plan, they are kept as {@linkplain
@@ -49,8 +49,8 @@ public record Beat(
   public static final int MOST = 2_000;
 
   /**
-   * The attribute by which a beacon tells its own version, as Pacemaker's nodes tell {@code
-   * #feature-set}. No probe has such a name.
+   * The attribute in which a beacon reports its version, like Pacemaker's {@code #feature-set}. No
+   * probe can have this name.
    */
   public static final String VERSION = "#version";
 
@@ -60,7 +60,7 @@ public record Beat(
    */
   public static final String REFUSED_PLAN = "#refused-plan";
 
-  /** Names of attributes that are no probe's begin with it. */
+  /** The prefix of attributes that do not come from a probe. */
   private static final String OWN = "#";
 
   /** How many characters a boot id and the name and value of an attribute may have. */
@@ -103,7 +103,7 @@ public record Beat(
     }
   }
 
-  /** The same beat, which tells the version of the beacon that sends it. */
+  /** Returns a copy that reports the version of the sending beacon. */
   public Beat sentBy(String version) {
     Map<String, String> more = new TreeMap<>(attributes);
     more.put(VERSION, version);

@@ -29,11 +29,11 @@ public sealed interface Cause {
   record FailureDemands(String resource, String node, Monitor.OnFail onFail) implements Cause {}
 
   /**
-   * An operator's wish made another node the best.
+   * An operator's command made another node the best.
    *
    * @param command as it was typed
-   * @param until when the wish is over; null: when it is taken back, or it does not last
-   * @param lift the command that takes it back; null: it does not last
+   * @param until when its effect expires; null: when it is cleared, or it has no lasting effect
+   * @param lift the command that clears it; null: it has no lasting effect
    */
   record Operator(String command, @Nullable Instant until, @Nullable String lift) implements Cause {
     public Operator(String command) {
@@ -59,16 +59,14 @@ public sealed interface Cause {
   /** The cloud showed an address elsewhere. */
   record Drift() implements Cause {}
 
-  /** Whether somebody wants the group stopped, and not only something that led to it. */
+  /** Whether the stop itself was requested, and is not a side effect. */
   default boolean isWantedStop() {
     return this instanceof TargetRoleStopped
         || this instanceof StopAll
         || (this instanceof Operator operator && operator.lift() == null);
   }
 
-  /**
-   * Whether nobody has asked for what comes of it: something is wrong, and the controller mends it.
-   */
+  /** Whether the change was not requested: the controller reacts to a fault. */
   default boolean isUnplanned() {
     return switch (this) {
       case NodeSilent _,
@@ -91,7 +89,7 @@ public sealed interface Cause {
     };
   }
 
-  /** The cause as a person would say it, for example {@code httpd failed 2 of 2}. */
+  /** Describes the cause, for example {@code httpd failed 2 of 2}. */
   default String inWords() {
     return switch (this) {
       case FirstStart c -> "first start";

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What can happen to a cluster, as its journal tells it. */
+/** An event in the journal of a cluster. */
 public sealed interface ClusterEvent {
 
   /**
    * A spec was stored.
    *
-   * @param by who asked for it, as far as that is known
+   * @param by the caller, if known
    */
   record SpecApplied(List<String> changes, @Nullable String by) implements ClusterEvent {
     public SpecApplied {
@@ -28,7 +28,7 @@ public sealed interface ClusterEvent {
   /**
    * An operator's command was granted.
    *
-   * @param by who asked for it, as far as that is known
+   * @param by the caller, if known
    */
   record OperatorActed(OperatorCommand command, @Nullable String by) implements ClusterEvent {
     public OperatorActed(OperatorCommand command) {
@@ -37,9 +37,9 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * The cluster is forgotten; the last entry of its journal, unless it is created anew.
+   * The cluster was deleted. This is its last journal entry, unless it is created again.
    *
-   * @param addresses what became of each address, by how people call it
+   * @param addresses what happened to each address, by display name
    */
   record ClusterDestroyed(
       DeletionPolicy disposal, Map<String, String> addresses, @Nullable String by)
@@ -74,7 +74,7 @@ public sealed interface ClusterEvent {
       Monitor.@Nullable OnFail onFail)
       implements ClusterEvent {
 
-    /** A failure that is answered by a restart. */
+    /** Creates a failure whose on-fail action is a restart. */
     public ResourceFailed(
         String resource, String node, int failCount, int threshold, @Nullable String detail) {
       this(resource, node, failCount, threshold, detail, null);
@@ -82,7 +82,7 @@ public sealed interface ClusterEvent {
   }
 
   /**
-   * A service that had failed runs again where it failed, and nothing waits for a person.
+   * A failed service runs again on the same node, and no manual action is needed.
    *
    * @param failCount on that node, as it counts now
    * @param threshold at which its group leaves the node; zero: never
@@ -93,7 +93,7 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
-   * An operator's wish is about to end by itself.
+   * A manual move or ban expires soon.
    *
    * @param ban whether it keeps the group away from the node; else it is a move that holds it there
    * @param until when it ends
@@ -111,7 +111,7 @@ public sealed interface ClusterEvent {
   /**
    * A handover is complete: the new owner serves, and the cloud shows every address there.
    *
-   * @param addresses how people call what moved
+   * @param addresses the display names of the addresses that moved
    * @param detect from the failure to the decision, as far as it can be known
    * @param move from the decision until the cloud showed every address at the new owner
    * @param serve from the decision until the new owner's services ran
@@ -143,7 +143,7 @@ public sealed interface ClusterEvent {
   /**
    * A group runs in part: no node may run all of it, or the operator wants some of it stopped.
    *
-   * @param running resources that run, or addresses that lead there, on that node
+   * @param running the resources that run on that node, including addresses that point to it
    * @param stopped resources that do not run anywhere
    */
   record GroupPartiallyActive(
@@ -176,7 +176,7 @@ public sealed interface ClusterEvent {
   /** The controller decided not to act for now. */
   record Held(@Nullable String group, Hold hold) implements ClusterEvent {}
 
-  /** What held the controller is over. */
+  /** A hold has ended. */
   record HoldEnded(@Nullable String group, Hold hold) implements ClusterEvent {}
 
   /** A condition has lasted long enough for an alert, or for a reminder. */

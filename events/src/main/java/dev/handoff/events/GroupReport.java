@@ -1,13 +1,13 @@
 package dev.handoff.events;
 
 /**
- * What a node has made of the order for one group: its acknowledgement.
+ * A node's acknowledgement of the order for one group.
  *
- * @param epoch of the newest order that the node has taken on; zero before the first
+ * @param epoch of the newest order that the node has applied; zero before the first
  */
 public record GroupReport(String group, long epoch, Progress progress) {
 
-  /** How far the node is with it. */
+  /** The node's progress with the order. */
   public enum Progress {
     /** Nothing of the group's exclusive services runs here. */
     STANDBY,
@@ -17,9 +17,9 @@ public record GroupReport(String group, long epoch, Progress progress) {
     /** Ordered to be active, and given up: a service failed too often or did not start. */
     FAILED,
     STOPPING,
-    /** A service did not stop, even when forced: nobody else may assume that it is gone. */
+    /** A service did not stop, even when forced. It may still be running. */
     STOP_FAILED,
-    /** By the node's plan the group is left alone, and something of it is up here. */
+    /** The node's plan marks the group as unmanaged, and some of it is up here. */
     UNMANAGED
   }
 }

@@ -6,16 +6,16 @@ import java.time.temporal.ChronoUnit;
 /** Why the controller does not act, and what ends it. */
 public sealed interface Hold {
 
-  /** Every node is silent: the fault is more likely on our side than on all of theirs. */
+  /** Every node is silent, so the fault is more likely on the controller's side. */
   record AllSilent() implements Hold {}
 
-  /** Too many clusters lose nodes at once: the fault is more likely ours. */
+  /** Too many clusters lose nodes at once, so the fault is more likely the controller's. */
   record SelfPreservation(int losing, int clusters) implements Hold {}
 
   /** The group has used up its moves for the window. It moves only if its node cannot serve. */
   record MoveLimitReached(int moves, Instant until) implements Hold {}
 
-  /** The old owner could not stop a service, and nobody may run it twice. */
+  /** The old owner could not stop a service that must not run twice. */
   record StopFailed(String node) implements Hold {}
 
   /** The cloud refused to power the old owner off, and nobody may run the group twice. */

@@ -5,20 +5,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trouble from its beginning to its end: what ties its journal entries, and the alerts that come
- * of them, to one thread.
+ * A problem from its beginning to its end. It links the related journal entries and their alerts.
  *
- * @param about what is in trouble, for example {@code group web}; at most one about it is open
+ * @param about the subject, for example {@code group web}; each has at most one open incident
  * @param id of the journal entry that it began with
  * @param since when it began, by the controller's clock
- * @param times how often it has come in a row: trouble that begins within {@link #QUIET} of the end
- *     of the last about the same counts on from it; zero: somebody wanted it, or it is the first
- *     time
- * @param over when it ended; null: it goes on
+ * @param times occurrences in a row: an incident that begins within {@link #QUIET} of the end of
+ *     the last one on its subject continues the count; zero: it was planned, not a fault
+ * @param over when it ended; null: it is open
  */
 public record Incident(String about, String id, Instant since, int times, @Nullable Instant over) {
 
-  /** What has not come back after this time is over for good; the next one is a new trouble. */
+  /** After this time without a recurrence, the next incident starts a new count. */
   public static final Duration QUIET = Duration.ofMinutes(30);
 
   public boolean isOpen() {
@@ -35,8 +33,8 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
   }
 
   /**
-   * Whether people are to be told of it: of the first, second, fourth, eighth … in a row. What
-   * comes back every minute is known by then, and a mail each time would hide the others.
+   * Whether to alert: only for the first, second, fourth, eighth … occurrence in a row. A mail for
+   * each recurrence of a known problem would hide the other alerts.
    */
   public boolean isWorthTelling() {
     return times <= 0 || Integer.bitCount(times) == 1;

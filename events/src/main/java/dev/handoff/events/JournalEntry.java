@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One line of a cluster's append-only history.
  *
- * @param number counts up from one within the cluster; after a restore from backup it goes on from
- *     the backup's, so it names an entry only together with the time
+ * @param number counts from one within the cluster. After a restore it continues from the backup's
+ *     number, so it identifies an entry only together with the time
  * @param at the controller's wall clock
- * @param incident what it belongs to, as it stood after it; null: nothing is in trouble, or the
- *     entry is of an older version
+ * @param incident its incident, in the state after this entry; null: there is none, or an older
+ *     version wrote the entry
  */
 public record JournalEntry(
     String cluster, long number, Instant at, ClusterEvent happening, @Nullable Incident incident) {
@@ -22,12 +22,12 @@ public record JournalEntry(
     this(cluster, number, at, happening, null);
   }
 
-  /** The same entry, of an incident. */
+  /** Returns a copy that belongs to an incident. */
   public JournalEntry of(@Nullable Incident other) {
     return new JournalEntry(cluster, number, at, happening, other);
   }
 
-  /** Names the entry, and the alert that comes of it, wherever it is seen again. */
+  /** Returns the stable id of the entry and of its alert. */
   public String id() {
     return cluster + "-" + number + "-" + Long.toString(at.toEpochMilli(), DIGITS);
   }

@@ -5,24 +5,24 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long an operator's wish is in force. In JSON a text: {@code "forever"}, or an ISO-8601
- * duration.
+ * How long an operator's command is in force. In JSON it is a string: {@code "forever"}, or an
+ * ISO-8601 duration.
  *
- * @param limit from the moment at which it was granted, more than zero and at most {@link
- *     #LONGEST}; null: until it is taken back
+ * @param limit counted from when the command was granted; more than zero and at most {@link
+ *     #LONGEST}; null: until it is cleared
  */
 public record Lifetime(@Nullable Duration limit) {
 
-  /** Beyond this people mean forever, and should say so. */
+  /** The maximum limit. For anything longer, use forever. */
   public static final Duration LONGEST = Duration.ofDays(3650);
 
-  /** Until it is taken back. */
+  /** Lasts until it is cleared. */
   public static final Lifetime FOREVER = new Lifetime(null);
 
   private static final String FOREVER_WORD = "forever";
 
   /**
-   * Refuses what is no lifetime.
+   * Validates the limit.
    *
    * @throws IllegalArgumentException if the limit is out of its range
    */
@@ -41,7 +41,7 @@ public record Lifetime(@Nullable Duration limit) {
   /**
    * Reads what {@link #toString} writes.
    *
-   * @throws IllegalArgumentException if the text is no lifetime
+   * @throws IllegalArgumentException if the text is not a valid lifetime
    */
   public static Lifetime parse(String text) {
     if (text.equals(FOREVER_WORD)) {

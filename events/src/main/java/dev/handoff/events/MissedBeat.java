@@ -3,8 +3,8 @@ package dev.handoff.events;
 import java.time.Duration;
 
 /**
- * A watcher's testimony that a peer has gone quiet. Evidence only: the controller looks itself
- * before it believes.
+ * A watcher's report that a peer's beats have stopped. It is only evidence: the controller checks
+ * for itself.
  *
  * @param node the peer
  * @param boot and {@code sequence}: the last beat that was seen
@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 public record MissedBeat(String node, String boot, long sequence, Duration silentFor) {
 
-  /** A silence that is said to be longer counts as this long. */
+  /** A longer reported silence is clipped to this. */
   public static final Duration LONGEST = Duration.ofDays(366);
 
   public MissedBeat {

@@ -3,7 +3,7 @@ package dev.handoff.events;
 import dev.handoff.events.spec.Monitor.OnFail;
 
 /**
- * What a failure has asked for beyond a restart, by its monitor's {@code on-fail}.
+ * The {@code on-fail} action, other than a restart, that a failure has triggered.
  *
  * @param onFail {@code stop}, {@code block} or {@code standby}
  * @param at the node's failure counter right after that failure. It lasts until the controller has
@@ -11,7 +11,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
  */
 public record OnFailAction(OnFail onFail, long at) {
 
-  /** Whether it still holds after so much was forgiven. */
+  /** Whether the action is still in force with so many failures forgiven. */
   public boolean holds(long forgiven) {
     return forgiven < at;
   }

@@ -5,12 +5,11 @@ import dev.handoff.events.yaml.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What an operator asks of the controller. Each can be repeated without doing harm. */
+/** An operator's command to the controller. Each is safe to repeat. */
 public sealed interface OperatorCommand {
 
   /**
-   * A move or ban whose lifetime is not said is over after this: one that somebody forgets must not
-   * decide a failover weeks later.
+   * The default lifetime of a move or ban. A forgotten one must not affect a failover weeks later.
    */
   Duration DEFAULT_LIFETIME = Duration.ofHours(1);
 
@@ -21,15 +20,15 @@ public sealed interface OperatorCommand {
    * Moves a group to a node, or with no node named away from where it is.
    *
    * @param group a group, or a resource that stands for its group
-   * @param lifetime after which the wish is gone; null: {@link #DEFAULT_LIFETIME}
+   * @param lifetime after which the move expires; null: {@link #DEFAULT_LIFETIME}
    */
   record Move(String group, @Nullable String node, @Nullable Lifetime lifetime)
       implements OperatorCommand {}
 
   /**
-   * Forbids a node (or the current one) to a group.
+   * Bans a group from a node, by default its current one.
    *
-   * @param lifetime after which the ban is gone; null: {@link #DEFAULT_LIFETIME}
+   * @param lifetime after which the ban expires; null: {@link #DEFAULT_LIFETIME}
    */
   record Ban(String group, @Nullable String node, @Nullable Lifetime lifetime)
       implements OperatorCommand {}
@@ -43,7 +42,7 @@ public sealed interface OperatorCommand {
   /** Empties a node and keeps it empty. */
   record Standby(String node) implements OperatorCommand {}
 
-  /** Takes a node back after standby. */
+  /** Ends a node's standby. */
   record Online(String node) implements OperatorCommand {}
 
   /**
@@ -58,9 +57,9 @@ public sealed interface OperatorCommand {
   }
 
   /**
-   * Forgets the cluster. Until that is done it can be taken back by applying a spec.
+   * Deletes the cluster. Until that is done, applying a spec cancels it.
    *
-   * @param addresses what becomes of them; null: they stay as they are, like everything else
+   * @param addresses the deletion policy; null: addresses and services stay unchanged
    */
   record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {
     public Destroy() {
@@ -68,7 +67,7 @@ public sealed interface OperatorCommand {
     }
   }
 
-  /** The command as people type it, without the program's name. */
+  /** Returns the command line, without the program's name. */
   default String inWords() {
     return switch (this) {
       case Apply c -> "apply " + c.spec().cluster();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the controller tells a node about one group.
+ * The controller's order to a node for one group.
  *
  * @param epoch grows by one at each change of owner; a node refuses an order older than one that it
  *     has already applied
@@ -27,7 +27,7 @@ public record Order(
     this(group, epoch, role, forgiven, List.of());
   }
 
-  /** The same, with these counters forgiven as well; the higher one counts. */
+  /** Returns a copy with these counters forgiven too. The higher value wins. */
   public Order forgiving(Map<String, Long> more) {
     Map<String, Long> both = new TreeMap<>(forgiven);
     more.forEach((resource, upTo) -> both.merge(resource, upTo, Math::max));

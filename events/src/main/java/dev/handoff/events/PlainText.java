@@ -1,17 +1,16 @@
 package dev.handoff.events;
 
 /**
- * Makes text from elsewhere (a node, a cloud, a file) fit to be shown to people and to be kept: on
- * one line, no longer than it may be, and without characters that a terminal would obey or that
- * nobody would see.
+ * Sanitises external text (from a node, a cloud or a file) for display and storage: one line of
+ * limited length, without terminal control characters or invisible characters.
  */
 public final class PlainText {
 
   private PlainText() {}
 
   /**
-   * The text on one line: control characters, invisible ones and half characters appear as {@code
-   * \\u001b}.
+   * Returns the text on one line. Control characters, invisible characters and unpaired surrogates
+   * appear as {@code \\u001b}.
    *
    * @param most how long the result may be; a longer one ends with an ellipsis
    */
@@ -32,7 +31,7 @@ public final class PlainText {
     return shown.toString();
   }
 
-  /** A loop and no stream: a simulation makes millions of beats. */
+  /** Uses a loop instead of a stream, because a simulation creates millions of beats. */
   private static boolean isVisible(String text) {
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       if (!isVisible(text.codePointAt(i))) {

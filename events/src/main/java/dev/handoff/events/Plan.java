@@ -12,7 +12,7 @@ import java.util.List;
  * watch. Fetched when its version changes.
  *
  * @param version a digest of the content
- * @param options cluster options that are not as they are by default
+ * @param options the non-default cluster options
  * @param watch up to two peers whose beats this node reads at each beat of its own
  */
 public record Plan(
@@ -33,7 +33,7 @@ public record Plan(
     watch = List.copyOf(watch);
   }
 
-  /** A plan for a cluster whose options are as they are by default. */
+  /** Creates a plan with the default cluster options. */
   public Plan(
       String version,
       String cluster,
@@ -46,12 +46,12 @@ public record Plan(
     this(version, cluster, node, beat, isolation, groups, probes, List.of(), watch);
   }
 
-  /** The same plan under its version. */
+  /** Returns a copy with this version. */
   public Plan versioned(String other) {
     return new Plan(other, cluster, node, beat, isolation, groups, probes, options, watch);
   }
 
-  /** The same plan, of other groups and probes of the same names. */
+  /** Returns a copy with other groups and probes of the same names. */
   public Plan with(List<GroupSpec> otherGroups, List<Probe> otherProbes) {
     return new Plan(
         version, cluster, node, beat, isolation, otherGroups, otherProbes, options, watch);

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param failures counts up for as long as the machine is booted and is never reset by the node:
  *     one for a failure, {@value #FATAL} for a failed start. The fail-count that people see is this
  *     minus what the controller has forgiven
- * @param detail why, in words for people; null when there is nothing to tell. Kept on one plain
- *     line of at most {@value #LONGEST_DETAIL} characters, whoever wrote it: it goes into the
- *     record, the journal and mails
- * @param aftermath what a failure that still counts has asked for; null: nothing beyond a restart
+ * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
+ *     most {@value #LONGEST_DETAIL} characters, because it goes into the record, the journal and
+ *     mails
+ * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;
  *     null: none is known
  */
@@ -34,7 +34,7 @@ public record ResourceReport(
     this(resource, state, failures, detail, aftermath, null);
   }
 
-  /** A report of a service that goes on as usual, whatever has failed. */
+  /** Creates a report without an on-fail action. */
   public ResourceReport(String resource, State state, long failures, @Nullable String detail) {
     this(resource, state, failures, detail, null);
   }

@@ -1,6 +1,6 @@
 package dev.handoff.events;
 
-/** What a node is to be for one group. */
+/** A node's role for one group. */
 public enum Role {
   ACTIVE,
   STANDBY

@@ -1,6 +1,6 @@
 /**
- * What travels between nodes, functions, operators and people: beats, orders, plans, operator
- * commands, journal entries and alerts. Plain values; nothing here does I/O or reads a clock.
+ * The messages between nodes, functions, operators and alert receivers: beats, orders, plans,
+ * operator commands, journal entries and alerts. Plain values without I/O or clocks.
  */
 @NullMarked
 package dev.handoff.events;

@@ -29,7 +29,7 @@ class BeatTest {
   }
 
   @Test
-  void whatTheBeaconReportsOfItselfWasNotMeasuredByAProbe() {
+  void beaconsOwnAttributesAreNotProbeResults() {
     Beat beat =
         beat("web", "a", "", Map.of("load", "1", Beat.REFUSED_PLAN, "no", Beat.VERSION, "2"));
 

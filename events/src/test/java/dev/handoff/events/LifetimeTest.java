@@ -25,7 +25,7 @@ class LifetimeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT9223372036854775807S", "PT0S", "-PT1H", "P3651D"})
-  void aLifetimeBeyondAllTimeIsNone(String text) {
+  void lifetimeOutOfRangeIsRefused(String text) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> Lifetime.parse(text));
 
@@ -33,7 +33,7 @@ class LifetimeTest {
   }
 
   @Test
-  void aCommandWithSuchALifetimeIsNoCommand() throws MalformedEvent {
+  void commandWithAnInvalidLifetimeIsRefused() throws MalformedEvent {
     OperatorCommand move =
         new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofHours(1)));
     String json = Json.write(move);

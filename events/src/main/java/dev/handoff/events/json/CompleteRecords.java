@@ -19,10 +19,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a record in which a component is missing that is not declared {@code @Nullable}, numbers
- * and truth values included: Gson would take an epoch that is not there for zero. Null has no place
- * in lists and maps either. Only lists and maps may be missing: empty ones are left out, because
- * every byte of a beat is written every second or two.
+ * Refuses a record that lacks a component not declared {@code @Nullable}, including numbers and
+ * booleans: Gson would read a missing epoch as zero. Lists and maps must not contain null. Only
+ * they may be missing: empty ones are omitted, because a beat is written every second or two.
  */
 final class CompleteRecords implements TypeAdapterFactory {
 
@@ -32,7 +31,7 @@ final class CompleteRecords implements TypeAdapterFactory {
     return raw.isRecord() ? new RecordAdapter<>(gson, raw) : null;
   }
 
-  /** What has to be known of a component; looked up once, because reflection is slow. */
+  /** The metadata of a component. It is looked up once, because reflection is slow. */
   private record Part(
       int index,
       String name,
@@ -80,7 +79,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       }
     }
 
-    /** Refuses null in the place of what is required, and among the elements of lists and maps. */
+    /** Refuses null for a required component, and as an element of a list or map. */
     @Nullable Object read(JsonReader in, String path) throws IOException {
       if (in.peek() == JsonToken.NULL) {
         in.nextNull();
@@ -111,7 +110,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       return false;
     }
 
-    /** Puts back what was left out because it was empty, and refuses what else is missing. */
+    /** Restores an omitted empty list or map, and refuses any other missing required component. */
     @Nullable Object absent(String path) {
       if (!required) {
         return null;
@@ -127,8 +126,8 @@ final class CompleteRecords implements TypeAdapterFactory {
   }
 
   /**
-   * Reads and writes member by member. Gson's own adapter would need a tree of each record to tell
-   * what is missing, copied once for each record that it stands in.
+   * Reads and writes member by member. To find missing members, Gson's own adapter would need a
+   * tree of each record, copied once for each enclosing record.
    */
   private static final class RecordAdapter<T> extends TypeAdapter<T> {
     private final Constructor<?> constructor;

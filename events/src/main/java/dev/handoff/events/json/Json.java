@@ -16,15 +16,15 @@ import java.time.Instant;
 import java.util.function.Function;
 
 /**
- * The JSON of everything that travels. Records become objects, sealed types carry their variant as
+ * The JSON codec of all messages. Records become objects, sealed types carry their variant as
  * {@code "type"} in kebab case, enums are written in kebab case, durations and instants as ISO-8601
- * text, scores as the spec writes them. Unknown members are ignored, so that a newer writer can
- * speak to an older reader. Null, empty lists and empty maps are left out; any other member that is
- * missing, and that its record does not declare {@code @Nullable}, is an error.
+ * text, scores as in the spec. Unknown members are ignored, so an older reader accepts a newer
+ * writer's output. Null, empty lists and empty maps are omitted. Any other missing member is an
+ * error, unless its record declares it {@code @Nullable}.
  */
 public final class Json {
 
-  /** No event is larger, and no larger one is read: a DynamoDB item ends at 400 KB. */
+  /** Maximum length of the input. No event is larger: a DynamoDB item is limited to 400 KB. */
   public static final int MAX_CHARS = 1 << 20;
 
   private static final Gson GSON =

@@ -2,9 +2,7 @@ package dev.handoff.events.json;
 
 import dev.handoff.events.PlainText;
 
-/**
- * Text that is not the JSON of the event it was taken for. The message says what is wrong where.
- */
+/** The text is not valid JSON for the expected event. The message says what is wrong and where. */
 public final class MalformedEvent extends Exception {
 
   /** Messages quote what they refuse, and end up in records, logs and alerts. */

@@ -2,7 +2,7 @@ package dev.handoff.events.json;
 
 import com.google.gson.JsonParseException;
 
-/** Something in a JSON text that is not what it should be, and where. */
+/** An error in a JSON text, with its path. */
 final class Misread extends JsonParseException {
 
   private static final long serialVersionUID = 1L;
@@ -27,14 +27,14 @@ final class Misread extends JsonParseException {
     this.what = what;
   }
 
-  /** The same, for a reader that has the whole of which this one saw a part. */
+  /** Returns the inner error with its path relative to the enclosing document. */
   static Misread within(String outer, RuntimeException inner) {
     return inner instanceof Misread misread
         ? new Misread(outer + misread.path.substring(1), misread.what, inner)
         : new Misread(outer, reason(inner), inner);
   }
 
-  /** The innermost message: Gson wraps what a record's constructor says into its own words. */
+  /** Returns the innermost message, because Gson wraps the exceptions of a record's constructor. */
   static String reason(Throwable thrown) {
     Throwable innermost = thrown;
     while (!(innermost instanceof Misread) && innermost.getCause() != null) {

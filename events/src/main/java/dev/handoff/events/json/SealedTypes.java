@@ -37,7 +37,7 @@ final class SealedTypes implements TypeAdapterFactory {
     return null;
   }
 
-  /** What a variant is called in its {@link #TAG}; null: the record is no variant. */
+  /** Returns a variant's name for its {@link #TAG}; null: the record is not a variant. */
   static @Nullable String tagOf(Class<?> record) {
     if (Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed)) {
       return null;
@@ -86,7 +86,7 @@ final class SealedTypes implements TypeAdapterFactory {
     }.nullSafe();
   }
 
-  /** A message has no room for the names of very many variants, and the place must not be lost. */
+  /** Omits a long list of variants, so that the path still fits into the message. */
   private static String whatElse(Class<?> sealed, Map<String, ?> byTag) {
     return byTag.size() > MOST_NAMED
         ? "no " + sealed.getSimpleName()
@@ -106,7 +106,7 @@ final class SealedTypes implements TypeAdapterFactory {
     }
   }
 
-  /** Breaks the circle of a variant that contains its own sealed type. */
+  /** Breaks the recursion of a variant that contains its own sealed type. */
   private static final class Lazily<V> extends TypeAdapter<V> {
     private final Gson gson;
     private final Class<V> variant;

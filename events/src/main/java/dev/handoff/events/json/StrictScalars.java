@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts, whole numbers and truth values, each only as what it is. Gson alone takes {@code "yes"}
- * for false, {@code 5} for a text, and within a tree {@code 1.5} for 1.
+ * Reads strings, integers and booleans without coercion. By default Gson reads {@code "yes"} as
+ * false, {@code 5} as a string, and within a tree {@code 1.5} as 1.
  */
 final class StrictScalars implements TypeAdapterFactory {
 

@@ -1,4 +1,4 @@
-/** JSON codecs of everything that travels. */
+/** JSON codecs of all messages. */
 @NullMarked
 package dev.handoff.events.json;
 

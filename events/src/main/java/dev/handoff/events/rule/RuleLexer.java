@@ -23,7 +23,7 @@ final class RuleLexer {
       return kind == Kind.WORD && text.equals(word);
     }
 
-    /** As a message calls it where something else is needed. */
+    /** Returns the error message for this token in an unexpected position. */
     String misplaced() {
       return kind == Kind.END ? "the rule ends here" : "'" + text + "' cannot stand in a rule here";
     }

@@ -1,6 +1,6 @@
 package dev.handoff.events.rule;
 
-/** The place at which a text ceases to be a rule. Never leaves this package. */
+/** A syntax error in a rule, with its position. It never leaves this package. */
 final class RuleMistake extends Exception {
 
   private final int index;

@@ -18,7 +18,7 @@ final class RuleParser {
   static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+(\\.[0-9]+)?");
   static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+)*");
 
-  /** A version that nobody can take for a number. */
+  /** A version that cannot be mistaken for a number. */
   static final Pattern PLAIN_VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
 
   private static final int DEEPEST = 16;

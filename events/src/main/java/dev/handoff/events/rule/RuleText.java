@@ -30,7 +30,7 @@ public final class RuleText {
 
   private RuleText() {}
 
-  /** What came of reading a rule. */
+  /** The result of parsing a rule. */
   public sealed interface Result {}
 
   /** The text is a rule. */
@@ -39,7 +39,7 @@ public final class RuleText {
   /**
    * The text is not a rule.
    *
-   * @param index of the character at which it ceases to be one, from zero to the text's length
+   * @param index the position of the error, from zero to the text's length
    */
   public record Refused(int index, String wrong, String allowed) implements Result {
     public Refused {
@@ -60,7 +60,7 @@ public final class RuleText {
   /**
    * Writes a rule so that {@link #read} gives it back.
    *
-   * @throws IllegalArgumentException if an attribute or value in it can be written in no way
+   * @throws IllegalArgumentException if the syntax cannot express an attribute or value
    */
   public static String write(Rule rule) {
     return RuleWriter.write(rule);

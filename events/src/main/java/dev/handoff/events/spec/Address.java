@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An address that the cloud leads to one node at a time, and that the controller moves. */
+/** An address that the cloud assigns to one node at a time, and that the controller moves. */
 public sealed interface Address extends Resource {
 
-  /** A machine looks at its own interfaces without asking anybody. */
+  /** The monitor of an address. It checks only the machine's own interfaces. */
   Monitor LOOK =
       new Monitor(
           new Monitor.Check.Own(),
@@ -16,19 +16,19 @@ public sealed interface Address extends Resource {
           Duration.ofSeconds(5),
           Monitor.OnFail.RESTART);
 
-  /** How long the cloud may take to tell the machine that the address leads to it. */
+  /** How long the cloud may take to show the machine that the address is assigned to it. */
   Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** It is one call to the kernel. */
+  /** Removing an address takes one call to the kernel. */
   Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-  /** How people call it: the address itself, or the id that stands for it. */
+  /** Returns the display name: the address itself, or its id. */
   String shown();
 
   /**
-   * What nodes do so that the machine itself knows the address: a service of the same name, in the
-   * address's place among the resources of its group. Empty: nothing; the cloud translates it, or
-   * the machine was set up for it.
+   * Returns the service that configures the address on the machine. It has the address's name and
+   * position in the group. Empty: none is needed, because the cloud translates the address or the
+   * machine is already set up for it.
    */
   default Optional<Service> onMachine() {
     return Optional.empty();
@@ -56,8 +56,8 @@ public sealed interface Address extends Resource {
    *
    * @param destination a CIDR block (IPv4 or IPv6) or a prefix list, exactly as the tables name it
    * @param tables every route table in which the target is switched, at least one
-   * @param loopback the destination is one address, and every node has it on {@code lo}, always:
-   *     the route alone decides whom it leads to
+   * @param loopback the destination is one address that every node always has on {@code lo}; only
+   *     the route decides which node gets the traffic
    */
   record Route(String name, String destination, List<String> tables, boolean loopback)
       implements Address {
@@ -65,7 +65,7 @@ public sealed interface Address extends Resource {
       tables = List.copyOf(tables);
     }
 
-    /** A route to something that the nodes know of by themselves, or only forward to. */
+    /** Creates a route to a destination that the nodes configure themselves, or only forward to. */
     public Route(String name, String destination, List<String> tables) {
       this(name, destination, tables, false);
     }

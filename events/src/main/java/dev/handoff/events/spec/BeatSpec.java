@@ -3,7 +3,7 @@ package dev.handoff.events.spec;
 import java.time.Duration;
 
 /**
- * How often nodes speak, and how long they may be quiet.
+ * How often nodes send beats, and how long they may be silent.
  *
  * @param interval between two ordinary beats, at least 100 ms
  * @param timeout silence after which a node counts as lost, at least two intervals

@@ -1,6 +1,6 @@
 package dev.handoff.events.spec;
 
-/** Pacemaker's cluster options, by what happens once they are not as they are by default. */
+/** Pacemaker's cluster options, each named after its non-default behaviour. */
 public enum ClusterOption {
   /**
    * {@code start-failure-is-fatal: false}: a failed start is a failure like any other, and only the

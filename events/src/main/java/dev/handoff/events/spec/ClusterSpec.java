@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param groups in the order of the file, which is the order of placement among equals
  * @param symmetric whether a node may run anything by default; false makes the cluster opt-in: a
  *     group then runs only where a location constraint names the node
- * @param options cluster options that are not as they are by default, each once
- * @param topic where alerts go (an SNS topic ARN or an ONS topic OCID); null: nobody is mailed
+ * @param options the non-default cluster options, each once
+ * @param topic where alerts go (an SNS topic ARN or an ONS topic OCID); null: none are sent
  */
 public record ClusterSpec(
     String cluster,
@@ -40,7 +40,7 @@ public record ClusterSpec(
     probes = List.copyOf(probes);
   }
 
-  /** A cluster whose options are as they are by default. */
+  /** Creates a cluster with the default options. */
   public ClusterSpec(
       String cluster,
       BeatSpec beat,
@@ -68,7 +68,7 @@ public record ClusterSpec(
         topic);
   }
 
-  /** The same cluster, made of other nodes and groups of the same names. */
+  /** Returns a copy with other nodes and groups of the same names. */
   public ClusterSpec with(List<NodeSpec> otherNodes, List<GroupSpec> otherGroups) {
     return new ClusterSpec(
         cluster,
@@ -85,7 +85,7 @@ public record ClusterSpec(
         topic);
   }
 
-  /** The same cluster, with another topic for its alerts. */
+  /** Returns a copy with another alert topic. */
   public ClusterSpec alerting(@Nullable String otherTopic) {
     return new ClusterSpec(
         cluster,
@@ -139,12 +139,12 @@ public record ClusterSpec(
     return Optional.empty();
   }
 
-  /** The same, with every group left alone, as in maintenance. */
+  /** Returns a copy with every group unmanaged, as in maintenance. */
   public ClusterSpec unmanaged() {
     return with(GroupSpec::unmanaged);
   }
 
-  /** The same, with other groups of the same names. */
+  /** Returns a copy with other groups of the same names. */
   public ClusterSpec with(UnaryOperator<GroupSpec> change) {
     return new ClusterSpec(
         cluster,

@@ -2,20 +2,20 @@ package dev.handoff.events.spec;
 
 import org.jspecify.annotations.Nullable;
 
-/** A wish about where groups run, or in which order. Names are those of groups or resources. */
+/** A constraint on where groups run, or in which order. Names refer to groups or resources. */
 public sealed interface Constraint {
 
-  /** {@code group} is worth {@code score} more (or less) on {@code node}. */
+  /** Adds {@code score} to {@code group} on {@code node}. */
   record OnNode(String group, String node, Score score) implements Constraint {}
 
-  /** {@code group} is worth {@code score} more (or less) wherever {@code rule} holds. */
+  /** Adds {@code score} to {@code group} on every node where {@code rule} holds. */
   record ByRule(String group, Rule rule, Score score) implements Constraint {}
 
   /**
    * {@code group} runs where {@code with} runs, as far as {@code score} demands.
    *
-   * @param influence whether the wishes of {@code group} may move {@code with}; null: as its
-   *     resources' {@code critical} says
+   * @param influence whether the scores of {@code group} may move {@code with}; null: its
+   *     resources' {@code critical} decides
    */
   record Colocation(String group, String with, Score score, @Nullable Boolean influence)
       implements Constraint {
@@ -38,7 +38,7 @@ public sealed interface Constraint {
       this(first, then, mandatory, null);
     }
 
-    /** Whether stops go the other way round. */
+    /** Whether stops happen in reverse order. */
     public boolean bothWays() {
       return symmetrical == null || symmetrical;
     }

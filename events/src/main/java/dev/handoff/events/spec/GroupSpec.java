@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param resources at least one, in start order; names are unique in the cluster
  * @param meta resolved: the group's own values over the cluster's defaults
  * @param targetRole of every resource that has none of its own
- * @param managed false: the controller only watches; of every resource that does not say it itself
+ * @param managed false: the controller only monitors; applies to resources without their own value
  * @param overlap services may start while the cloud call still runs, because none of them binds the
  *     address
  * @param own resolved options of the resources that differ from their group, by name
@@ -45,18 +45,18 @@ public record GroupSpec(
     this(name, resources, meta, targetRole, managed, overlap, Map.of());
   }
 
-  /** The same group, made of other resources. */
+  /** Returns a copy with other resources. */
   public GroupSpec with(List<Resource> others) {
     return new GroupSpec(name, others, meta, targetRole, managed, overlap, own);
   }
 
-  /** What holds for a resource of this group. */
+  /** Returns the effective options of a resource of this group. */
   public ResourceOptions options(String resource) {
     ResourceOptions options = own.get(resource);
     return options != null ? options : new ResourceOptions(meta, targetRole, managed, true);
   }
 
-  /** Whether the controller may touch any of it. */
+  /** Whether any resource of the group is managed. */
   public boolean isManaged() {
     for (Resource resource : resources) {
       if (options(resource.name()).managed()) {
@@ -89,7 +89,7 @@ public record GroupSpec(
     return services().stream().filter(s -> s.runs() == Service.Runs.ACTIVE).toList();
   }
 
-  /** Those of them that nodes start and stop: neither external nor left alone. */
+  /** Returns the exclusive services that nodes start and stop: neither external nor unmanaged. */
   public List<Service> controlledServices() {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof Kind.External))
@@ -124,12 +124,12 @@ public record GroupSpec(
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** The same, left alone: neither started nor stopped nor moved. */
+  /** Returns an unmanaged copy, which is not started, stopped or moved. */
   public GroupSpec unmanaged() {
     return new GroupSpec(name, resources, meta, targetRole, false, overlap);
   }
 
-  /** The same, as if the spec did not name these resources; there may be none left. */
+  /** Returns a copy without these resources. It may be empty. */
   public GroupSpec without(List<String> names) {
     return names.isEmpty()
         ? this

@@ -14,9 +14,8 @@ public record Isolation(Duration after, Action action) {
   public static final Isolation IGNORE = new Isolation(Duration.ofSeconds(4), Action.IGNORE);
 
   /**
-   * The kernel counts an address's lifetime in full seconds, and looks at it once a second at most
-   * ({@code check_lifetime} in Linux's devinet.c): so a loan may end that much early, and that much
-   * late.
+   * The kernel counts an address's lifetime in whole seconds, and checks it at most once a second
+   * ({@code check_lifetime} in Linux's devinet.c). So a lease may end a second early or late.
    */
   public static final Duration KERNEL_SECOND = Duration.ofSeconds(1);
 
@@ -39,9 +38,9 @@ public record Isolation(Duration after, Action action) {
   }
 
   /**
-   * How long an address may be lent to an interface, from when the last acknowledged beat was sent.
-   * So it ends before the timeout is over, whatever the node's clock says and however late the
-   * kernel is; and not before {@link #after} is, though the kernel's seconds cut it short.
+   * Returns the lease time of an interface address, from when the last acknowledged beat was sent.
+   * The lease ends before the timeout, despite clock drift and the kernel's delay. It does not end
+   * before {@link #after}, despite the kernel's rounding to seconds.
    *
    * @param timeout of the beats
    * @return empty: there is no time between the two
@@ -60,9 +59,9 @@ public record Isolation(Duration after, Action action) {
 
   /** What is done once {@link #after} has passed. */
   public enum Action {
-    /** Services keep running: better served twice than not at all. */
+    /** Services keep running: running twice is preferred to downtime. */
     IGNORE,
-    /** The node stops its active groups: better not served than served twice. */
+    /** The node stops its active groups: downtime is preferred to running twice. */
     STOP,
     /** The node reboots, for services that cannot be trusted to stop. */
     REBOOT

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a service is made of: how it is started, stopped and asked for its state. */
+/** The type of a service: how it is started, stopped and checked. */
 public sealed interface Kind {
 
   /** Started, supervised and stopped by the beacon itself. */
@@ -41,8 +41,8 @@ public sealed interface Kind {
   }
 
   /**
-   * An address of the group as the machine itself has it: put on one of its interfaces, and taken
-   * away. No spec names this kind; it follows from the {@link Address}.
+   * An address of the group that is added to and removed from an interface of the machine. No spec
+   * names this kind; it is derived from the {@link Address}.
    *
    * @param address IPv4, or on loopback also IPv6
    * @param prefix its length, from 1 to 32 or 128
@@ -50,6 +50,6 @@ public sealed interface Kind {
    */
   record InterfaceAddress(String address, int prefix, boolean loopback) implements Kind {}
 
-  /** Nothing is started or stopped: somebody else does that; it is only monitored. */
+  /** The service is started and stopped externally, and only monitored. */
   record External() implements Kind {}
 }

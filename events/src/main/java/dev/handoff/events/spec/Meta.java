@@ -6,7 +6,7 @@ import java.time.Duration;
  * Pacemaker's resource meta-attributes that steer placement.
  *
  * @param priority groups of higher priority are placed first
- * @param resourceStickiness what staying is worth, for each active resource of a group
+ * @param resourceStickiness the score for staying, for each active resource of a group
  * @param migrationThreshold failures on a node after which the group leaves it; zero: never; {@link
  *     Score#INFINITY}: only a fatal start failure bans
  * @param failureTimeout age at which the failures of a resource are forgiven; zero: never

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interval from the start of one check to the start of the next
  * @param timeout after which a check that has not answered counts as failed
- * @param onFail what a failure leads to
+ * @param onFail the reaction to a failure
  * @param startDelay how long the first check waits after the service was started, or found running;
  *     null: not at all
  * @param retry how a failed check is repeated before it counts; null: the first failure counts
@@ -52,22 +52,22 @@ public record Monitor(
     return startDelay == null ? Duration.ZERO : startDelay;
   }
 
-  /** The same monitor, asking otherwise. */
+  /** Returns a copy with another check. */
   public Monitor asking(Check other) {
     return new Monitor(other, interval, timeout, onFail, startDelay, retry);
   }
 
-  /** How the question is put. */
+  /** How the service is checked. */
   public sealed interface Check {
 
     /**
-     * A GET of the URL is answered as it should be. Redirects are answers, and are not followed.
+     * A GET of the URL returns the expected response. Redirects are not followed.
      *
-     * @param status what it may answer; empty: from 200 to 399
+     * @param status the accepted statuses; empty: from 200 to 399
      * @param body a regular expression that the beginning of the answer's body must contain; null:
      *     the body is not read
      * @param host the name that the request asks for; null: that of the URL
-     * @param tls how an https server is met; null: its certificate must be good for its name
+     * @param tls the https settings; null: the certificate must be valid for the server's name
      */
     record Http(
         String url,
@@ -80,17 +80,17 @@ public record Monitor(
         status = List.copyOf(status);
       }
 
-      /** Any status from 200 to 399 will do. */
+      /** Creates a check that accepts any status from 200 to 399. */
       public Http(String url) {
         this(url, List.of(), null, null, null);
       }
 
-      /** The same question, put to another URL. */
+      /** Returns a copy with another URL. */
       public Http at(String otherUrl) {
         return new Http(otherUrl, status, body, host, tls);
       }
 
-      /** Whether a status is a good answer. */
+      /** Whether a status counts as success. */
       public boolean accepts(int answered) {
         return status.isEmpty()
             ? answered >= 200 && answered <= 399
@@ -136,11 +136,11 @@ public record Monitor(
   }
 
   /**
-   * How a check meets an https server.
+   * The TLS settings of an https check.
    *
-   * @param verify false: any certificate will do
-   * @param serverName the name that is asked for, and that the certificate must be good for; null:
-   *     that of the request
+   * @param verify false: any certificate is accepted
+   * @param serverName the name to request, for which the certificate must be valid; null: that of
+   *     the HTTP request
    */
   public record Tls(boolean verify, @Nullable String serverName) {}
 

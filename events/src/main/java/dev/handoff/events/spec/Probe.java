@@ -25,26 +25,26 @@ public sealed interface Probe {
   /**
    * Publishes {@code multiplier} times the number of hosts that answer a ping.
    *
-   * @param attempts how often a host is asked within the timeout before it counts as silent; null:
-   *     {@link #ATTEMPTS} times
+   * @param attempts how often a host is pinged within the timeout before it counts as unreachable;
+   *     null: {@link #ATTEMPTS} times
    */
   record Ping(
       String name, List<String> hosts, int multiplier, Timing timing, @Nullable Integer attempts)
       implements Probe {
 
-    /** One lost packet is no lost gateway. */
+    /** More than one, so that a single lost packet does not make a gateway unreachable. */
     public static final int ATTEMPTS = 3;
 
     public Ping {
       hosts = List.copyOf(hosts);
     }
 
-    /** Asks as often as a probe does that says nothing about it. */
+    /** Creates a probe with the default number of attempts. */
     public Ping(String name, List<String> hosts, int multiplier, Timing timing) {
       this(name, hosts, multiplier, timing, null);
     }
 
-    /** How often a host is asked before it counts as silent. */
+    /** Returns how often a host is pinged before it counts as unreachable. */
     public int tries() {
       return attempts == null ? ATTEMPTS : attempts;
     }

@@ -12,7 +12,7 @@ import dev.handoff.events.spec.GroupSpec.TargetRole;
  */
 public record ResourceOptions(Meta meta, TargetRole targetRole, boolean managed, boolean critical) {
 
-  /** The same with other values for placement. */
+  /** Returns a copy with other placement values. */
   public ResourceOptions with(Meta other) {
     return new ResourceOptions(other, targetRole, managed, critical);
   }

@@ -21,8 +21,8 @@ public sealed interface Rule {
   /**
    * Holds while {@code from <= now < to}.
    *
-   * @param from {@link Instant#MIN}: since ever
-   * @param to {@link Instant#MAX}: for ever
+   * @param from {@link Instant#MIN}: no start
+   * @param to {@link Instant#MAX}: no end
    */
   record Between(Instant from, Instant to) implements Rule {}
 

@@ -26,7 +26,7 @@ final class CloudChecks {
   private static final int WATCHERS = 2;
 
   /**
-   * A stream of OCI may be read so often in a second, by all who read it together.
+   * The limit of reads per second on an OCI stream, for all readers together.
    *
    * @see <a
    *     href="https://docs.oracle.com/en-us/iaas/Content/Streaming/Concepts/streamingoverview_topic-Limits_on_Streaming_Resources.htm">its
@@ -39,7 +39,7 @@ final class CloudChecks {
   private final Place interval;
 
   /**
-   * @param interval of the beats: where it is said
+   * @param interval the position of the beat interval in the file
    */
   CloudChecks(Problems problems, Names names, Place interval) {
     this.problems = problems;
@@ -112,7 +112,7 @@ final class CloudChecks {
         });
   }
 
-  /** What an address takes hold of in the cloud; a text of the file that was wrong is left out. */
+  /** Returns the cloud objects that an address uses, omitting invalid values. */
   private static List<String> targets(Address address) {
     List<String> ids =
         switch (address) {
@@ -135,7 +135,7 @@ final class CloudChecks {
       return switch (address) {
         case Address.ElasticIp(_, _, var privateIp) ->
             Stream.of(new Bound(group, address, Objects.requireNonNullElse(privateIp, PRIMARY)));
-        // One that brings its private IP along is bound to nothing of the node's own.
+        // A public IP that moves with its private IP uses none of the node's own.
         case Address.PublicIp(_, _, var privateIp) when privateIp == null ->
             Stream.of(new Bound(group, address, PRIMARY));
         case Address.PublicIp _, Address.Route _, Address.PrivateIp _ -> Stream.of();
@@ -236,7 +236,7 @@ final class CloudChecks {
     }
   }
 
-  /** Each watcher reads a node's stream once an interval; the controller does while it looks. */
+  /** Each watcher reads a node's stream once per interval, as does an evaluating controller. */
   private void beatsLeaveRoomForTheirReaders(ClusterSpec spec) {
     int readers = Math.min(WATCHERS, spec.nodes().size() - 1) + 1;
     Duration shortest = Duration.ofSeconds(readers).dividedBy(READS_A_SECOND);
@@ -277,7 +277,7 @@ final class CloudChecks {
     OCI
   }
 
-  /** Something of a spec that can only be of one cloud. */
+  /** A part of the spec that implies one cloud. */
   private record Evidence(Cloud cloud, String what, Place place) {
     @Override
     public String toString() {
@@ -304,7 +304,7 @@ final class CloudChecks {
     return clouds(ids.flatMap(Stream::ofNullable)).map(cloud -> new Evidence(cloud, what, place));
   }
 
-  /** The clouds that ids tell, each once; an id that was wrong is empty and tells nothing. */
+  /** Returns the distinct clouds that ids imply. An invalid id is empty, and is skipped. */
   private static Stream<Cloud> clouds(Stream<String> ids) {
     return ids.filter(id -> !id.isEmpty())
         .map(id -> id.startsWith(OCID) ? Cloud.OCI : Cloud.AWS)

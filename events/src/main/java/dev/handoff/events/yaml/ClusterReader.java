@@ -33,7 +33,7 @@ final class ClusterReader {
     this.names = new Names(problems);
   }
 
-  /** The spec, which is worth nothing if a problem was found. */
+  /** Returns the spec, which must not be used if a problem was found. */
   ClusterSpec read(Node root) {
     Fields top = Fields.of(root, "the spec", problems);
     String cluster = top.text("cluster", Forms.CLUSTER_NAME);
@@ -120,7 +120,7 @@ final class ClusterReader {
     return new Limits(maxMoves, window);
   }
 
-  /** What the key {@code defaults} says: of every group, and of the cluster as a whole. */
+  /** The values under {@code defaults}: for every group, and for the whole cluster. */
   private record Defaults(Meta meta, List<ClusterOption> options) {}
 
   private Defaults defaults(Fields top) {

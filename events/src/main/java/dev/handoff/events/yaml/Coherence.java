@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.function.Function;
 
 /**
- * Whether the times of a spec fit together, and its nodes with what is asked of them. A time of
- * zero is one that could not be read, and nothing is said about it here.
+ * Checks that the durations of a spec are consistent, and that its nodes meet its requirements. A
+ * zero duration could not be parsed, and is not reported again here.
  */
 final class Coherence {
 

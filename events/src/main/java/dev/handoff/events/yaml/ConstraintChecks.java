@@ -72,7 +72,7 @@ final class ConstraintChecks {
     }
   }
 
-  /** The groups on the way from one to another, both included; empty if there is no way. */
+  /** Returns the path from one group to another, both included; empty if there is none. */
   private static List<String> path(
       String from, String to, Map<String, List<String>> arrows, Set<String> seen) {
     if (from.equals(to)) {

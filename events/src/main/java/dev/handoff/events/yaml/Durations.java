@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The spec's durations: a whole number and its unit, {@code ms}, {@code s}, m, h or d. */
 public final class Durations {
 
-  /** What a message says is allowed. */
+  /** The allowed values, for error messages. */
   public static final String ALLOWED =
       "a whole number with its unit: ms, s, m, h or d, for example 500ms";
 
@@ -26,7 +26,7 @@ public final class Durations {
 
   private Durations() {}
 
-  /** The duration, or null where the text is none. */
+  /** Returns the duration, or null if the text is invalid. */
   public static @Nullable Duration parse(String text) {
     Matcher matcher = FORM.matcher(text);
     Duration unit = matcher.matches() ? UNITS.get(matcher.group(2)) : null;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Regular expressions that a spec may hold. */
 final class Expressions {
 
-  /** What a message says is allowed. */
+  /** The allowed values, for error messages. */
   static final String ALLOWED =
       "a regular expression of Java of at most 1000 characters, for example (?i)</ *html *>";
 
@@ -15,7 +15,7 @@ final class Expressions {
 
   private Expressions() {}
 
-  /** What is wrong with an expression, so that no node has to find that out; null: nothing. */
+  /** Validates an expression before it reaches a node. Returns the error, or null. */
   static @Nullable String mistake(String expression) {
     if (expression.length() > LONGEST) {
       return "a regular expression of " + expression.length() + " characters";

@@ -20,8 +20,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * One mapping of the file and what its keys say. A key is known once it was asked for, so after the
- * last question {@link #refuseUnknown} can tell which keys nobody understands.
+ * One mapping of the file. A key counts as known once it has been read, so after the last read
+ * {@link #refuseUnknown} can report the unknown keys.
  */
 public final class Fields {
 
@@ -46,7 +46,7 @@ public final class Fields {
   }
 
   /**
-   * The mapping of a node. A node that is none is reported, and then no key of it is missed.
+   * Reads a node as a mapping. Any other node is reported, but its missing keys are not.
    *
    * @param what the mapping as messages call it, for example {@code group 'front'}
    */
@@ -62,14 +62,14 @@ public final class Fields {
     return fields;
   }
 
-  /** As {@link #of}, where nothing at all is as good as an empty mapping. */
+  /** Like {@link #of}, but an empty value counts as an empty mapping. */
   static Fields ofOptional(Node node, String what, Problems problems) {
     return Scalars.isNothing(node)
         ? new Fields(what, Place.of(node), problems)
         : of(node, what, problems);
   }
 
-  /** The same mapping, now that more is known of what it is. */
+  /** Returns a copy with a more specific name for messages. */
   Fields named(String better, String... asked) {
     Fields fields = new Fields(better, place, problems);
     fields.entries.putAll(entries);
@@ -88,7 +88,7 @@ public final class Fields {
     }
     String key = scalar.getValue();
     if (key.equals(MERGE)) {
-      readable = false; // what it would bring along must not be missed
+      readable = false; // do not report the merged keys as missing
       problems.add(at, what + " has a merge key '<<'", "YAML 1.2 has none: write the keys out");
       return;
     }
@@ -115,12 +115,12 @@ public final class Fields {
     return entry == null ? place : Place.of(entry.value());
   }
 
-  /** Whether a key is there; that does not count as asking for it. */
+  /** Whether a key is present. This does not mark it as known. */
   public boolean has(String key) {
     return entries.containsKey(key);
   }
 
-  /** Everything in the mapping: for mappings whose keys are names that the file gives. */
+  /** Returns all entries, for mappings with user-defined keys. */
   public Collection<Entry> entries() {
     return entries.values();
   }
@@ -262,7 +262,7 @@ public final class Fields {
     return !Scalars.isNothing(node) && node.getValue().isBlank();
   }
 
-  /** Free names and their values. */
+  /** Reads a mapping of user-defined names to strings. */
   SortedMap<String, String> strings(String key, Forms names) {
     SortedMap<String, String> strings = new TreeMap<>();
     Node node = optional(key);
@@ -283,7 +283,7 @@ public final class Fields {
     }
   }
 
-  /** Reports every key that was never asked for. */
+  /** Reports every key that was never read. */
   public void refuseUnknown() {
     for (Entry entry : entries.values()) {
       if (!known.contains(entry.key()) && !problems.full()) {

@@ -46,7 +46,7 @@ public enum Forms {
     return pattern.pattern();
   }
 
-  /** What a message says is allowed. */
+  /** Describes the allowed values, for error messages. */
   public String allowed() {
     return allowed;
   }

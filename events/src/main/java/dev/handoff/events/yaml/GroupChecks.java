@@ -9,7 +9,7 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 
-/** The reader's rules for groups and resources, for those that came another way than by YAML. */
+/** Applies the reader's rules to groups and resources that did not come from YAML. */
 record GroupChecks(ValueChecks values) {
 
   void check(GroupSpec group) {

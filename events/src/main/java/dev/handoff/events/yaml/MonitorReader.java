@@ -17,16 +17,16 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 final class MonitorReader {
 
-  /** What a monitor that gives no interval has. */
+  /** The default interval of a monitor. */
   static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** What a monitor that gives no timeout has, unless its interval is shorter. */
+  /** The default timeout of a monitor, unless its interval is shorter. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   static final Duration SHORTEST = Duration.ofMillis(100);
   static final Duration LONGEST = Duration.ofHours(24);
 
-  /** A service that needs longer has a start of its own that waits. */
+  /** A service that needs longer must wait in its own start action. */
   static final Duration LONGEST_DELAY = Duration.ofHours(1);
 
   private static final List<String> QUESTIONS = List.of("http", "tcp", "process", "command");
@@ -42,7 +42,7 @@ final class MonitorReader {
   }
 
   /**
-   * What is read.
+   * The parsed monitors.
    *
    * @param ownCommand what a service of type {@code command} uses to check itself; else empty
    */

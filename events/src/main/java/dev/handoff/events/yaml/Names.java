@@ -35,7 +35,7 @@ final class Names {
     declareResource(resource.key(), resource.place(), group);
   }
 
-  /** The names of a spec that has no places. */
+  /** Declares the names of a spec that has no file positions. */
   void declare(ClusterSpec spec) {
     spec.nodes().forEach(node -> nodes.put(node.name(), Place.START));
     for (GroupSpec group : spec.groups()) {
@@ -58,7 +58,7 @@ final class Names {
     }
   }
 
-  /** To be called when every group is declared: a group may stand below the resource. */
+  /** Call this after all groups are declared, because a group may follow the resource. */
   void refuseNamesOfOtherGroups() {
     resources.forEach((name, resource) -> {
       Place group = groups.get(name);

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what belongs to networks: addresses, blocks, endpoints, URLs. Never asks a name server. */
+/** Parses addresses, CIDR blocks, endpoints and URLs. It never queries DNS. */
 final class Networks {
 
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";

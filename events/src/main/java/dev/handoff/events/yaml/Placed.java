@@ -1,4 +1,4 @@
 package dev.handoff.events.yaml;
 
-/** A value and where the file has it. */
+/** A value with its position in the file. */
 record Placed<T>(T value, Place place) {}

@@ -3,7 +3,7 @@ package dev.handoff.events.yaml;
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
 
-/** The reader's rules for probes, for those that came another way than by YAML. */
+/** Applies the reader's rules to probes that did not come from YAML. */
 record ProbeChecks(ValueChecks values) {
 
   void check(Probe probe) {

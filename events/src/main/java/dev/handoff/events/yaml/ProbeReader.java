@@ -12,7 +12,7 @@ final class ProbeReader {
   private static final int MULTIPLIER = 1000;
   private static final int HIGHEST_MULTIPLIER = 1_000_000;
 
-  /** So many packets in one round that none of them has time to come back are of no use. */
+  /** With more packets per round, none would have time to return. */
   static final int MOST_ATTEMPTS = 10;
 
   static final String MINUTES = "1, 5 or 15, as the kernel keeps them";
@@ -21,7 +21,7 @@ final class ProbeReader {
   private static final Duration DAMPEN = Duration.ofSeconds(5);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** What a probe that gives no timeout has, unless its interval is shorter. */
+  /** The default timeout of a probe, unless its interval is shorter. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   static final Duration SHORTEST = Duration.ofMillis(100);

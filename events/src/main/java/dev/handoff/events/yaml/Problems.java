@@ -7,7 +7,7 @@ import java.util.List;
 /** Collects what is wrong with one file. */
 public final class Problems {
 
-  /** Enough for anyone to see the pattern; a hostile file shall not fill a terminal. */
+  /** Enough to show a pattern. A hostile file must not flood the terminal. */
   private static final int MOST = 100;
 
   private static final int LONGEST_QUOTE = 60;
@@ -18,15 +18,15 @@ public final class Problems {
   private final List<SpecProblem> warnings = new ArrayList<>();
 
   /**
-   * Begins with nothing wrong.
+   * Creates an empty collection.
    *
-   * @param file what messages call it
+   * @param file the file name for messages
    */
   public Problems(String file) {
     this.file = file;
   }
 
-  /** The text of the file, for those who look for a place that no node marks. */
+  /** Sets the text of the file, to find positions that no YAML node marks. */
   void setSource(String text) {
     source = text;
   }
@@ -68,8 +68,8 @@ public final class Problems {
   }
 
   /**
-   * Text of the file as a message may show it: in single quotes, on one line, not too long, and
-   * without characters that a terminal would obey.
+   * Quotes text from the file for a message: in single quotes, on one line, shortened, and without
+   * terminal control characters.
    */
   public static String quoted(String text) {
     return "'" + PlainText.line(text, LONGEST_QUOTE + 1) + "'";

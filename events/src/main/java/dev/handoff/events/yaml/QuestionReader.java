@@ -135,7 +135,7 @@ final class QuestionReader {
         : new Check.Processes(name == null ? "" : name, atLeast == null ? 1 : atLeast);
   }
 
-  /** What is wrong with a check that came another way, in words for people. */
+  /** Returns the errors of a check that did not come from YAML. */
   static List<String> mistakes(Check check) {
     List<String> wrong = new ArrayList<>();
     switch (check) {

@@ -27,13 +27,13 @@ final class ResourceReader {
     this.networks = new Networks(problems);
   }
 
-  /** A resource, and what holds for it. */
+  /** A resource with its options. */
   record Read(Resource resource, ResourceOptions options) {}
 
   /**
-   * The resource, or null if its type cannot be told.
+   * Returns the resource, or null if its type is unknown.
    *
-   * @param shared what holds for a resource that says nothing else
+   * @param shared the options of a resource that sets none of its own
    */
   @Nullable Read read(Fields.Entry entry, ResourceOptions shared) {
     String quoted = Problems.quoted(entry.key());

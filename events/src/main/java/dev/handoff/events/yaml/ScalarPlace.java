@@ -3,9 +3,9 @@ package dev.handoff.events.yaml;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Finds a character of a scalar's value in the file. Between the two lie quotes, escapes, and line
- * breaks that YAML folds; all of these only add, remove or alter blanks, so the characters that are
- * not blank correspond one to one.
+ * Finds the file position of a character in a scalar's value. The file differs from the value by
+ * quotes, escapes and folded line breaks. These only add, remove or alter blanks, so the other
+ * characters correspond one to one.
  */
 final class ScalarPlace {
 
@@ -18,7 +18,7 @@ final class ScalarPlace {
   }
 
   /**
-   * Where a character stands.
+   * Returns the position of a character.
    *
    * @param index into the node's value; one past its end stands for the place behind it
    * @param source the whole text that the node was composed from
@@ -43,7 +43,7 @@ final class ScalarPlace {
     return text.codePoints().filter(c -> !Character.isWhitespace(c)).count();
   }
 
-  /** Passes anchor and tag, and the quote or the header of a block. */
+  /** Skips the anchor, the tag, and the quote or block header. */
   private void enter(ScalarNode node) {
     while (peek(0) == '&' || peek(0) == '!') {
       while (at < source.length && !Character.isWhitespace(source[at])) {

@@ -14,12 +14,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Turns single values into what the spec means by them. What a plain word is (text, number, truth,
- * nothing) follows the core schema of YAML 1.2, as editors have it: {@code on}, {@code no} and
- * {@code 1:30} are text.
+ * Converts YAML scalars to the spec's values. The type of a plain scalar (string, number, boolean,
+ * null) follows the core schema of YAML 1.2, as in editors: {@code on}, {@code no} and {@code 1:30}
+ * are strings.
  *
- * <p>Every method reports what is wrong and then gives a value that no later check objects to:
- * empty text, zero, the first choice. Such a value never leaves the reader.
+ * <p>After reporting an error, every method returns a value that causes no further errors: empty
+ * text, zero, or the first choice. Such a value never leaves the reader.
  */
 final class Scalars {
 
@@ -41,7 +41,7 @@ final class Scalars {
     return node instanceof ScalarNode s && s.isPlain() && NOTHING.matcher(s.getValue()).matches();
   }
 
-  /** A text of a given form; a number or truth has to be put in quotes to be one. */
+  /** Reads a string of a given form. A number or boolean must be quoted to count as one. */
   String text(Node node, String what, Forms form) {
     String value = word(node, what, form.allowed());
     if (value == null) {
@@ -171,7 +171,7 @@ final class Scalars {
     return scalar.getValue();
   }
 
-  /** What a node is, to follow "is" or "has". */
+  /** Describes a node's type, to follow "is" or "has" in a message. */
   static String shape(Node node) {
     if (isNothing(node)) {
       return "empty";
@@ -203,7 +203,7 @@ final class Scalars {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      return null; // more digits than any range of ours
+      return null; // too many digits for any allowed range
     }
   }
 }

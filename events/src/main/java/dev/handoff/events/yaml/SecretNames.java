@@ -9,8 +9,8 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
- * Warns of names that passwords usually have. A spec is no place for one: everybody who may look at
- * the cluster reads it. The path of a file is none.
+ * Warns of names that suggest a password. A spec must not hold secrets, because everyone who may
+ * view the cluster can read it. A file path is not a secret.
  */
 final class SecretNames {
 
@@ -27,7 +27,7 @@ final class SecretNames {
   }
 
   /**
-   * Looks at free names and their values.
+   * Checks user-defined names and their values.
    *
    * @param key of the mapping that has them, which may be missing
    */

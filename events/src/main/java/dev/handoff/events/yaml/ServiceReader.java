@@ -12,7 +12,7 @@ final class ServiceReader {
 
   static final List<String> TYPES = List.of("process", "systemd", "ocf", "command", "external");
 
-  /** As long as Pacemaker gives an action that says nothing about it. */
+  /** Pacemaker's default timeout of an action. */
   static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
   static final Duration SHORTEST = Duration.ofMillis(100);
@@ -67,7 +67,7 @@ final class ServiceReader {
     };
   }
 
-  /** Only the nodes know what they allow, but it is better to learn of it before a failover. */
+  /** Only the nodes know which variables they allow, but a warning before a failover helps. */
   private Map<String, String> environment(Fields fields) {
     secrets.check(fields, "environment");
     Map<String, String> environment = fields.strings("environment", Forms.VARIABLE);

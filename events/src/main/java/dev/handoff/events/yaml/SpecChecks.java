@@ -8,8 +8,8 @@ import dev.handoff.events.spec.Probe;
 import java.util.List;
 
 /**
- * The checks of the reader for a spec that came another way, as JSON from an operator: what it says
- * is held against the same rules, without lines and columns.
+ * Applies the reader's rules to a spec that did not come from YAML, such as an operator's JSON. The
+ * errors have no lines and columns.
  */
 public final class SpecChecks {
 
@@ -21,7 +21,7 @@ public final class SpecChecks {
     this.spec = spec;
   }
 
-  /** All that is wrong with a spec, in words for people; empty when nothing is. */
+  /** Returns all errors of a spec; empty if it is valid. */
   public static List<String> problems(ClusterSpec spec) {
     return new SpecChecks(spec).check();
   }

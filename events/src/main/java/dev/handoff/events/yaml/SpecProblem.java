@@ -6,7 +6,7 @@ import java.util.Comparator;
 /**
  * One thing that is wrong with a file.
  *
- * @param file as the reader was told to call it
+ * @param file the file name that was given to the reader
  * @param line counted from one
  * @param column in characters, counted from one
  * @param wrong what is wrong, without line breaks or control characters

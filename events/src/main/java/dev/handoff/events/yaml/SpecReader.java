@@ -24,7 +24,7 @@ public final class SpecReader {
   /**
    * Reads a text.
    *
-   * @param fileName what messages call it
+   * @param fileName the file name for messages
    */
   public static SpecResult read(String fileName, String yaml) {
     return read(yaml, new Problems(fileName));
@@ -35,10 +35,10 @@ public final class SpecReader {
   }
 
   /**
-   * Reads a spec that stands within another document.
+   * Reads a spec that is embedded in another document.
    *
    * @param root null after a problem that is already noted
-   * @param problems of that document; they are part of what an invalid result tells
+   * @param problems of that document; an invalid result includes them
    */
   public static SpecResult read(@Nullable Node root, Problems problems) {
     if (root != null) {

@@ -3,13 +3,13 @@ package dev.handoff.events.yaml;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 
-/** What came of reading a spec. */
+/** The result of reading a spec. */
 public sealed interface SpecResult {
 
   /**
    * The file is a spec.
    *
-   * @param warnings a line each: what is legal and still likely not meant
+   * @param warnings one line for each setting that is valid but probably unintended
    */
   record Valid(ClusterSpec spec, List<String> warnings) implements SpecResult {
     public Valid {

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 /** "Did you mean …?", by optimal string alignment distance. */
 public final class Suggestion {
 
-  /** Longer words are not typing errors of ours, and would make the comparison slow. */
+  /** Longer words are not typos of valid names, and would make the comparison slow. */
   private static final int LONGEST = 64;
 
-  /** More names than anyone would read. */
+  /** Maximum number of names in a message. */
   private static final int MOST = 24;
 
   private Suggestion() {}
@@ -28,7 +28,7 @@ public final class Suggestion {
         .orElse(all);
   }
 
-  /** The candidate that takes the fewest slips to type, if those are few for its length. */
+  /** Returns the candidate with the smallest edit distance, if that is small for its length. */
   static Optional<String> nearest(String word, Collection<String> candidates) {
     if (word.length() > LONGEST) {
       return Optional.empty();

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one target over its good input, over all that once broke it, and over a number of mutations
- * of both. A target that throws, that takes too long, or that takes too much memory has failed; the
- * failure names the seed and the input.
+ * Runs one target on valid input, on all inputs that once broke it, and on mutations of both. A
+ * target fails if it throws, takes too long, or uses too much memory. The failure names the seed
+ * and the input.
  *
  * <p>More mutations than the ordinary build makes: {@code -Dhandoff.fuzz=100} makes a hundred times
  * as many, {@code -Dhandoff.fuzz.seed=7} others.
@@ -27,7 +27,7 @@ public final class Fuzz {
   private static final int TIMES = Integer.getInteger("handoff.fuzz", 1);
   private static final long SEED = Long.getLong("handoff.fuzz.seed", 1);
 
-  /** A hang, and not a slow machine. */
+  /** Long enough to indicate a hang, not a slow machine. */
   private static final Duration LONG = Duration.ofSeconds(60);
 
   /** Far beyond what reading a megabyte takes. */
@@ -38,13 +38,12 @@ public final class Fuzz {
 
   private static final int SHOWN = 2_000;
 
-  /** What is tried. */
+  /** The code under test. */
   @FunctionalInterface
   public interface Target {
 
     /**
-     * Reads one input; throws, an assertion for example, if the outcome is not one of those that
-     * were promised.
+     * Reads one input. Throws, for example an assertion error, if the result is not an allowed one.
      */
     void read(String input) throws Exception;
   }
@@ -129,7 +128,7 @@ public final class Fuzz {
         executions.incrementAndGet();
       }
     } catch (Throwable e) {
-      failure = e; // All of it, errors of the stack and the heap included: that is the point.
+      failure = e; // Catches everything on purpose, including stack and heap errors.
     }
   }
 

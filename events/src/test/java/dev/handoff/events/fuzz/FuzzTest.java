@@ -45,12 +45,12 @@ class FuzzTest {
   }
 
   @Test
-  void aRuleIsReadOrRefusedAtAPlace() {
+  void ruleIsReadOrRefusedWithAPosition() {
     Fuzz.run("rule", RULES, 10_000, new RuleTarget());
   }
 
   @Test
-  void whatTravelsIsReadOrRefusedInOnePlainLine() throws IOException {
+  void messageIsReadOrRefusedInOnePlainLine() throws IOException {
     List<String> texts = new ArrayList<>(JsonSamples.ofEveryType());
     for (String yaml : specs()) {
       if (SpecReader.read("f", yaml) instanceof SpecResult.Valid valid) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Damage that leaves JSON JSON, or nearly: what only a reader of the meaning can refuse. */
+/** Mutations that keep the JSON (nearly) well-formed, so only semantic checks can refuse it. */
 final class JsonMutations {
 
   private static final String HOLE = "@@hole@@";
@@ -49,7 +49,7 @@ final class JsonMutations {
     }
   }
 
-  /** What cannot stand in a tree is put in its place at the end. */
+  /** Raw text that a tree cannot hold replaces its placeholder last. */
   private static String written(JsonElement root, String raw) {
     return root.toString().replace("\"" + HOLE + "\"", raw);
   }

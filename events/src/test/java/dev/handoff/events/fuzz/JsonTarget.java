@@ -11,7 +11,7 @@ import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 
-/** JSON of any type that travels: a value that travels on unchanged, or one plain short line. */
+/** JSON of any message type must survive a round trip, or give one short plain error line. */
 public final class JsonTarget implements Fuzz.Target {
 
   private static final int LONGEST_MESSAGE = 500;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Damages good input. What comes out depends on the seed alone: characters, words, lines and, where
- * the input is JSON, its structure are lost, doubled, moved, or put in the place of others.
+ * Mutates valid input; the result depends only on the seed. It deletes, duplicates, moves or
+ * replaces characters, words, lines and, in JSON, parts of the structure.
  */
 public final class Mutator {
 
@@ -65,7 +65,7 @@ public final class Mutator {
   private final List<String> seeds;
 
   /**
-   * Begins.
+   * Creates a mutator.
    *
    * @param seeds good input, of which at least one; parts of one may end up in another
    */
@@ -118,7 +118,7 @@ public final class Mutator {
     return SPLINTERS.get(random.nextInt(SPLINTERS.size()));
   }
 
-  /** What matters where lines and indentation do. */
+  /** Mutates whole lines and their indentation. */
   private String lines(String text) {
     List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
     int at = random.nextInt(lines.size());

@@ -3,10 +3,10 @@ package dev.handoff.events.fuzz;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Values that readers stumble over. */
+/** Values that often break parsers. */
 public final class Nasty {
 
-  /** As they would stand in JSON or YAML, without quotes. */
+  /** Numbers as they appear in JSON or YAML, without quotes. */
   private static final List<String> NUMBERS =
       List.of(
           "1e400",
@@ -93,12 +93,12 @@ public final class Nasty {
     };
   }
 
-  /** Whether a text can be shown on one line of a terminal or log: nothing in it is obeyed. */
+  /** Whether a text is safe on one line of a terminal or log: it has no control characters. */
   public static boolean isPlainLine(String text) {
     return text.codePoints().noneMatch(Nasty::isObeyed);
   }
 
-  /** The same for a text of several lines. */
+  /** Like {@link #isPlainLine}, but allows line breaks. */
   public static boolean isPlain(String text) {
     return text.codePoints().noneMatch(c -> c != '\n' && isObeyed(c));
   }

@@ -2,7 +2,7 @@ package dev.handoff.events.fuzz;
 
 import dev.handoff.events.rule.RuleText;
 
-/** A location rule: read, and then it can be written and read again; or refused at a place. */
+/** A location rule must survive a round trip, or be refused with a position. */
 public final class RuleTarget implements Fuzz.Target {
 
   @Override

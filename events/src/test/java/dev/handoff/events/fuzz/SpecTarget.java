@@ -7,7 +7,7 @@ import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import java.util.List;
 
-/** A cluster spec: valid, and then it travels unchanged; or a bounded list of plain lines. */
+/** A cluster spec must survive a round trip, or give a bounded list of plain error lines. */
 public final class SpecTarget implements Fuzz.Target {
 
   private static final int MOST_CHARACTERS = 100_000;
@@ -33,7 +33,7 @@ public final class SpecTarget implements Fuzz.Target {
     lines.forEach(line -> require(Nasty.isPlainLine(line), "a plain line: " + line));
   }
 
-  /** Fails unless something that was promised is so. */
+  /** Fails unless the condition holds. */
   static void require(boolean holds, String promise) {
     if (!holds) {
       throw new AssertionError("not so: " + promise);

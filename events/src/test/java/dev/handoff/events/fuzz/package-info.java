@@ -1,4 +1,4 @@
-/** Input that nobody meant to be read: generated from a seed, for the tests of every module. */
+/** Seeded fuzzing input for the tests of every module. */
 @NullMarked
 package dev.handoff.events.fuzz;
 

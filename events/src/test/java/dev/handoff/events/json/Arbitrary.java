@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any value of a type that travels, drawn from a seed: records component by component, sealed types
- * variant by variant. Types that are added later are covered without a word here.
+ * Generates a value of any message type from a seed: records by component, sealed types by variant.
+ * New types are covered without a change here.
  */
 final class Arbitrary {
 

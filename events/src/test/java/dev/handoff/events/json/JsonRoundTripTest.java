@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Laws that hold for everything that travels; a failure names the seed that repeats it. */
+/** Properties of all message types. A failure names the seed that reproduces it. */
 class JsonRoundTripTest {
 
   private static final int SEEDS = 100;
@@ -57,7 +57,7 @@ class JsonRoundTripTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  <T> void whatIsWrittenIsReadBack(Class<T> type) {
+  <T> void valueSurvivesARoundTrip(Class<T> type) {
     seeds()
         .forEach(seed -> {
           T value = new Arbitrary(seed).value(type);
@@ -108,7 +108,7 @@ class JsonRoundTripTest {
 
   @ParameterizedTest
   @MethodSource("types")
-  <T> void damagedTextIsRefusedOrReadButNeverThrowsElse(Class<T> type) {
+  <T> void damagedTextIsRefusedOrReadWithoutOtherExceptions(Class<T> type) {
     seeds()
         .forEach(seed -> {
           String text = Json.write(new Arbitrary(seed).value(type), type);
@@ -133,7 +133,7 @@ class JsonRoundTripTest {
     }
   }
 
-  /** Copies of a tree, in each of which one leaf is a text, number or truth value by mistake. */
+  /** Returns copies of a tree, each with one leaf of the wrong type. */
   private static List<JsonElement> withOneLeafBroken(JsonElement tree, Random random) {
     List<JsonElement> copies = new ArrayList<>();
     switch (tree) {

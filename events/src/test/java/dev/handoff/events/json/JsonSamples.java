@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Good JSON of everything that travels, drawn from seeds. */
+/** Valid JSON of all message types, generated from seeds. */
 public final class JsonSamples {
 
   private static final int OF_EACH = 8;

@@ -103,14 +103,14 @@ class JsonTest {
   }
 
   @Test
-  void aMissingTruthValueIsNotFalse() {
+  void missingBooleanIsNotFalse() {
     assertEquals(
         "not a OperatorCommand: nothing where something must be at $.on",
         refusal("{\"type\":\"maintenance\"}", OperatorCommand.class));
   }
 
   @Test
-  void nullIsAsGoodAsMissing() throws MalformedEvent {
+  void nullCountsAsMissing() throws MalformedEvent {
     assertEquals(
         new OperatorCommand.Clear("g", null),
         Json.read("{\"type\":\"clear\",\"group\":\"g\",\"node\":null}", OperatorCommand.class));
@@ -126,7 +126,7 @@ class JsonTest {
   }
 
   @Test
-  void namesThePlaceDeepInsideAnEvent() {
+  void namesThePathOfANestedError() {
     String rule =
         "{\"type\":\"all\",\"rules\":[{\"type\":\"defined\",\"attribute\":\"a\"},"
             + "{\"type\":\"any\",\"rules\":[{\"type\":\"defined\",\"attribute\":7}]}]}";
@@ -166,14 +166,14 @@ class JsonTest {
   }
 
   @Test
-  void aTimeThatIsNoneIsRefusedWithItsText() {
+  void invalidTimeIsRefusedWithItsText() {
     assertEquals(
         "not a Hold: 'soon' cannot be read at $.until",
         refusal("{\"type\":\"move-limit-reached\",\"moves\":1,\"until\":\"soon\"}", Hold.class));
   }
 
   @Test
-  void whatARecordItselfRefusesIsRefusedInItsWords() {
+  void constructorErrorIsReportedWithItsMessage() {
     assertEquals(
         "not a Rule: a rule that joins no rules at $",
         refusal("{\"type\":\"any\",\"rules\":[]}", Rule.class));
@@ -190,7 +190,7 @@ class JsonTest {
   }
 
   @Test
-  void deepNestingIsRefusedBeforeItHurts() {
+  void deepNestingIsRefused() {
     String open = "{\"type\":\"all\",\"rules\":[".repeat(20_000);
     refusal(open, Rule.class);
     refusal("[".repeat(500_000), Rule.class);

@@ -26,7 +26,7 @@ class SealedTypesTest {
               new Shape.Pile(List.of(new Shape.FlatCircle(3)), new Shape.FlatCircle(4))));
 
   @Test
-  void variantsComeBackFromFieldsListsAndThemselves() throws MalformedEvent {
+  void variantsRoundTripInFieldsListsAndOtherVariants() throws MalformedEvent {
     assertEquals(DRAWING, Json.read(Json.write(DRAWING), Drawing.class));
   }
 

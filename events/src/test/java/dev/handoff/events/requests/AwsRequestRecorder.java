@@ -36,7 +36,7 @@ public final class AwsRequestRecorder {
 
   private static final Pattern ID = Pattern.compile("\\b([a-z]+)-[0-9a-f]{8,17}\\b");
 
-  /** Members of DynamoDB's requests that hold data of ours, not words of the protocol. */
+  /** Members of DynamoDB requests that hold application data, not protocol keywords. */
   private static final Set<String> DATA =
       Set.of("ExpressionAttributeValues", "ExclusiveStartKey", "Item", "Key", "Keys");
 

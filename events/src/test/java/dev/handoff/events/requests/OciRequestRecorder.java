@@ -115,7 +115,7 @@ public record OciRequestRecorder(String role, Map<String, String> names) {
     return all;
   }
 
-  /** Adds each member as the way to it, such as {@code routeRules[].destination}. */
+  /** Adds the path of each member, such as {@code routeRules[].destination}. */
   private static void members(String path, JsonElement element, Set<String> into) {
     if (element instanceof JsonObject object) {
       String prefix = path.isEmpty() ? "" : path + ".";

@@ -1,4 +1,4 @@
-/** What tests send to a cloud's services, kept for the test that holds it against the policies. */
+/** Records the cloud requests of tests, for the test that checks them against the policies. */
 @NullMarked
 package dev.handoff.events.requests;
 

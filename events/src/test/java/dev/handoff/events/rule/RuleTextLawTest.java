@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Laws over rules drawn from seeds; a failure names the seed that repeats it. */
+/** Properties of rules generated from seeds. A failure names the seed that reproduces it. */
 class RuleTextLawTest {
 
   private static final int SEEDS = 5000;
@@ -65,7 +65,7 @@ class RuleTextLawTest {
   }
 
   @Test
-  void whatIsWrittenIsReadBack() {
+  void ruleSurvivesARoundTrip() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Rule rule = rule(new Random(seed), 0);
       String text = RuleText.write(rule);
@@ -76,7 +76,7 @@ class RuleTextLawTest {
   }
 
   @Test
-  void aDamagedRuleIsAnsweredWithAPlaceInItsText() {
+  void damagedRuleIsReportedWithAPositionInItsText() {
     for (long seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);
       StringBuilder text = new StringBuilder(RuleText.write(rule(random, 1)));

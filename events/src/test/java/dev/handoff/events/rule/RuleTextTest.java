@@ -93,7 +93,7 @@ class RuleTextTest {
         "\"say \\\"hi\\\" \\\\\", say \"hi\" \\, STRING",
         "'', ``, STRING",
       })
-  void valuesHaveTheTypeThatTheyLookLikeOrThatIsSaid(String text, String value, Rule.Type type) {
+  void valueTypeIsInferredOrDeclared(String text, String value, Rule.Type type) {
     assertEquals(new Rule.Compare("x", Rule.Operator.EQ, value, type), read("x = " + text));
   }
 
@@ -150,7 +150,7 @@ class RuleTextTest {
         "defined 1a, 8",
         "and, 0",
       })
-  void mistakesAreFoundWhereTheyAre(String text, int index) {
+  void errorsHaveTheRightPosition(String text, int index) {
     assertEquals(index, refusal(text).index(), () -> refusal(text).toString());
   }
 
@@ -173,7 +173,7 @@ class RuleTextTest {
   }
 
   @Test
-  void whatCannotBeWrittenIsNotWritten() {
+  void inexpressibleRuleIsNotWritten() {
     assertThrows(
         IllegalArgumentException.class, () -> RuleText.write(new Rule.Defined("two words")));
     assertThrows(
@@ -185,7 +185,7 @@ class RuleTextTest {
   }
 
   @Test
-  void writesAsPeopleDo() {
+  void writesTheUsualNotation() {
     String text = "not defined ping or ping < 1000 and (zone = a or date < 2026-12-01T00:00:00Z)";
     assertEquals(text, RuleText.write(read(text)));
   }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What nodes do so that the machine itself knows an address. */
+/** How nodes configure an address on the machine. */
 class AddressTest {
 
   private static final Service HTTPD =
@@ -48,7 +48,7 @@ class AddressTest {
   }
 
   @Test
-  void anElasticIpIsTheCloudsAlone() {
+  void elasticIpNeedsNothingOnTheMachine() {
     assertTrue(new Address.ElasticIp("eip", "eipalloc-1", null).onMachine().isEmpty());
   }
 

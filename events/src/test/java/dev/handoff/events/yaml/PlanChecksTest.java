@@ -26,7 +26,7 @@ class PlanChecksTest {
     assertEquals(List.of(), PlanChecks.problems(plan(file)));
   }
 
-  /** A piece of the JSON of a good plan, what stands there instead, and a part of the problem. */
+  /** Columns: a part of a valid plan's JSON, its replacement, and a part of the error. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

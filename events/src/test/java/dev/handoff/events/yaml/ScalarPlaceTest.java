@@ -15,7 +15,7 @@ class ScalarPlaceTest {
     return (ScalarNode) new Yaml().compose(new StringReader(yaml));
   }
 
-  /** The place of X by looking at the text, against its place by way of the scalar's value. */
+  /** Compares the position of X in the raw text with the one found from the scalar's value. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -32,7 +32,7 @@ class SpecChecksTest {
     assertEquals(List.of(), SpecChecks.problems(read(file)));
   }
 
-  /** A piece of the JSON of a good spec, what stands there instead, and a word of the complaint. */
+  /** Columns: a part of a valid spec's JSON, its replacement, and a part of the error. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -84,7 +84,7 @@ class SpecChecksTest {
   }
 
   @Test
-  void refusesAClusterOfNothing() {
+  void refusesAnEmptyCluster() {
     ClusterSpec spec = read(SpecFiles.good("minimal"));
 
     assertFalse(SpecChecks.problems(spec.with(List.of(), List.of())).isEmpty());

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever happens to a file, the reader answers, and points into the file. */
+/** For any damaged file, the reader returns a result whose positions are in the file. */
 class SpecDamageTest {
 
   private static final int SEEDS = 150;
@@ -24,7 +24,7 @@ class SpecDamageTest {
 
   @ParameterizedTest
   @MethodSource("good")
-  void damageIsAnsweredWithPlacesInTheFile(Path file) {
+  void damageIsReportedWithPositionsInTheFile(Path file) {
     for (long seed = 0; seed < SEEDS; seed++) {
       String damaged = damaged(SpecFiles.text(file), new Random(seed));
       SpecResult result;

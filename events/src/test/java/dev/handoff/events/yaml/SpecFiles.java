@@ -40,7 +40,7 @@ final class SpecFiles {
     }
   }
 
-  /** What the first lines of a bad file say that the reader says, without the file's name. */
+  /** Returns the expected errors from the first lines of a bad file, without the file name. */
   static List<String> expected(Path file) {
     return text(file)
         .lines()

@@ -48,7 +48,7 @@ class SpecFilesTest {
           "two-public-ips-on-one-private-ip",
           "urls");
 
-  /** Bad as YAML, or by what JSON does not have, so that a schema is never asked. */
+  /** Invalid YAML, or YAML without a JSON equivalent, so the schema never applies. */
   private static final Set<String> BEFORE_THE_SCHEMA =
       Set.of(
           "alias-bomb",
@@ -102,7 +102,7 @@ class SpecFilesTest {
 
   @ParameterizedTest
   @MethodSource("bad")
-  void readerSaysAllThatIsWrongWithBadFiles(Path file) {
+  void readerReportsAllErrorsOfBadFiles(Path file) {
     SpecResult result = SpecReader.read("f", SpecFiles.text(file));
     SpecResult.Invalid invalid = assertInstanceOf(SpecResult.Invalid.class, result);
     assertEquals(

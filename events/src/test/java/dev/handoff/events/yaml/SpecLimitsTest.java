@@ -88,7 +88,7 @@ class SpecLimitsTest {
   }
 
   @Test
-  void aBinaryFileIsRefusedWhereItCeasesToBeText() throws IOException {
+  void binaryFileIsRefusedAtItsFirstInvalidCharacter() throws IOException {
     assertEquals(
         "f:2:3: character \\u0000: this looks like a binary file; a YAML file in UTF-8",
         onlyProblem("a: b\nc:\u0000\u0001".getBytes(StandardCharsets.UTF_8)));
@@ -112,7 +112,7 @@ class SpecLimitsTest {
   }
 
   @Test
-  void halfACharacterIsRefused() {
+  void unpairedSurrogateIsRefused() {
     assertTrue(onlyProblem("cluster: \ud83d").startsWith("f:1:10: character \\ud83d"));
   }
 
@@ -122,14 +122,14 @@ class SpecLimitsTest {
   }
 
   @Test
-  void windowsLineEndsDoNotMoveThePlaces() {
+  void windowsLineEndsDoNotShiftPositions() {
     assertEquals(
         "f:4:8: 'fence' of the spec cannot be 'x'; allowed: none, stop",
         onlyProblem((GOOD + "fence: x\n").replace("\n", "\r\n")));
   }
 
   @Test
-  void aFileThatIsNotThereIsRefused() {
+  void missingFileIsRefused() {
     assertEquals(
         "f:1:1: there is no such file; the path of a YAML file",
         onlyProblem(folder.resolve("nowhere.yaml")));

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The page that people read about monitors and probes. */
+/** The documentation page of monitors and probes. */
 class SpecPageTest {
 
   private static final String PAGE = SpecFiles.text(Path.of("../docs/monitors.md"));

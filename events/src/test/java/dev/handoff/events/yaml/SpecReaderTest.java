@@ -52,7 +52,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void whatAFileDoesNotSayIsFilledIn() {
+  void omittedValuesGetTheirDefaults() {
     assertEquals(
         new ClusterSpec(
             "one",
@@ -149,7 +149,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void aGroupThatSaysNothingHasTheDefaults() {
+  void groupInheritsTheDefaults() {
     assertEquals(
         new Meta(0, Score.INFINITY, new Score(3), Duration.ofMinutes(10)),
         FULL.group("services").orElseThrow().meta());
@@ -168,7 +168,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void aResourceThatSaysNothingHasWhatItsGroupHas() {
+  void resourceInheritsItsGroupsOptions() {
     GroupSpec group = FULL.group("addresses").orElseThrow();
     assertEquals(
         new ResourceOptions(group.meta(), GroupSpec.TargetRole.STOPPED, false, true),
@@ -224,7 +224,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void aTimeoutThatIsNotSaidIsNoLongerThanTheInterval() {
+  void defaultTimeoutDoesNotExceedTheInterval() {
     assertEquals(
         List.of(own(Duration.ofSeconds(1), Duration.ofSeconds(1))),
         service(FULL, "unit").monitors());
@@ -232,7 +232,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void aUnitWithoutMonitorIsWatchedAllTheSame() {
+  void unitWithoutAMonitorGetsTheDefaultOne() {
     ClusterSpec spec = valid(SpecReader.read(SpecFiles.good("front-and-back")));
     assertEquals(
         List.of(own(Duration.ofSeconds(10), Duration.ofSeconds(10))),
@@ -276,7 +276,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void readsEveryQuestionOfAMonitor() {
+  void readsEveryKindOfCheck() {
     assertEquals(
         List.of(
             new Monitor.Check.Http("https://localhost:8443/health?deep=1"),
@@ -286,7 +286,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void readsAllThatACheckMaySay() {
+  void readsEveryOptionOfACheck() {
     List<Monitor> monitors = service(FULL, "asked").monitors();
     assertEquals(
         List.of(
@@ -336,7 +336,7 @@ class SpecReaderTest {
   }
 
   @Test
-  void aSpecWithinAnotherDocumentKeepsItsPlaces() {
+  void embeddedSpecKeepsItsPositions() {
     String scenario =
         """
         spec:

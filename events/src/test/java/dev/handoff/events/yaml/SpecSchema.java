@@ -17,8 +17,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * The published JSON Schema under a validator that is not ours, with a YAML 1.2 parser that is not
- * ours either.
+ * Applies the published JSON Schema with a third-party validator and a third-party YAML 1.2 parser.
  */
 final class SpecSchema {
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is legal, and still likely not meant. */
+/** Settings that are valid but probably unintended. */
 class SpecWarningsTest {
 
   private static List<String> warnings(String yaml) {
@@ -53,7 +53,7 @@ class SpecWarningsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"key: /etc/app/key", "keyboard: x", "monkey: x", "tokens_file: /run/t"})
-  void saysNothingOfOtherNamesAndOfPaths(String parameter) {
+  void doesNotWarnOfOtherNamesOrPaths(String parameter) {
     assertEquals(List.of(), warnings(agent(parameter)));
   }
 
@@ -156,13 +156,13 @@ class SpecWarningsTest {
   }
 
   @Test
-  void isSilentOnElasticIpsThatAreKeptApart() {
+  void doesNotWarnOfElasticIpsThatAreKeptApart() {
     String apart = "constraints: [{type: colocation, group: e, with: h, score: -INFINITY}]\n";
     assertEquals(List.of(), warnings(TWO_ADDRESSES + apart));
   }
 
   @Test
-  void isSilentOnElasticIpsOfDifferentPrivateIps() {
+  void doesNotWarnOfElasticIpsOnDifferentPrivateIps() {
     String different = TWO_ADDRESSES.replace("-2}}}", "-2, private-ip: 10.0.0.9}}}");
     assertEquals(List.of(), warnings(different));
   }
@@ -202,7 +202,7 @@ class SpecWarningsTest {
   }
 
   @Test
-  void isSilentOnCloseBeatsElsewhere() {
+  void doesNotWarnOfShortIntervalsOutsideOci() {
     assertEquals(List.of(), warnings(onOci("200ms", "a: {instance: i-1}, b: ")));
     assertEquals(List.of(), warnings(onOci("200ms", "a: , b: ")));
   }

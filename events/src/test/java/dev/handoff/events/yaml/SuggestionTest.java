@@ -24,7 +24,7 @@ class SuggestionTest {
     "kitten, sitting, 3",
     "interval, intervall, 1",
   })
-  void distanceCountsSlips(String a, String b, int slips) {
+  void distanceCountsEdits(String a, String b, int slips) {
     assertEquals(slips, Suggestion.distance(a, b));
     assertEquals(slips, Suggestion.distance(b, a));
   }
@@ -40,13 +40,13 @@ class SuggestionTest {
     "fail, on-fail",
     "start, start-timeout",
   })
-  void suggestsWhatIsNear(String word, String key) {
+  void suggestsASimilarKey(String word, String key) {
     assertEquals(Optional.of(key), Suggestion.nearest(word, KEYS));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"color", "x", "", "time", "kitchen"})
-  void suggestsNothingFarFetched(String word) {
+  void suggestsNothingForDissimilarWords(String word) {
     assertEquals(Optional.empty(), Suggestion.nearest(word, KEYS));
   }
 

@@ -3,11 +3,11 @@ package dev.handoff.controller;
 import dev.handoff.controller.port.ClusterStore.Reading;
 
 /**
- * Looks at one cluster and does what it calls for: read, judge, commit, act, verify, commit, alert.
+ * Evaluates one cluster: read, decide, commit, act, verify, commit, alert.
  *
- * <p>It may die between any two calls. What it has committed tells the next evaluation what is left
- * to do; what it has not committed has not begun. Two evaluations may run at once: a
- * compare-and-swap lets one of them act.
+ * <p>An evaluation may die between any two calls. The next one derives the remaining work from the
+ * committed record; uncommitted work has not begun. If two evaluations run at once, a
+ * compare-and-swap lets only one of them act.
  */
 public final class Evaluation {
 
@@ -21,7 +21,7 @@ public final class Evaluation {
   /**
    * Prepares evaluations.
    *
-   * @param plans what evaluations before this one have worked out
+   * @param plans the plans that earlier evaluations have computed
    */
   public Evaluation(Ports ports, PlanCache plans) {
     this.ports = ports;

@@ -22,21 +22,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rounds of one evaluation. Each reads, decides, commits and acts; there is another one as long
- * as the last has moved something on, or as something is worth waiting for.
+ * The rounds of one evaluation. Each reads, decides, commits and acts. Another round follows if the
+ * last one made progress, or if something is worth waiting for.
  */
 final class EvaluationRun {
 
   /**
-   * How long an evaluation stays to see its own work through, pauses included. By a node's timeout
-   * longer when it has to prove a silence that nobody else can.
+   * Time limit of an evaluation, pauses included. It is extended by one beat timeout when no peer
+   * watches a suspect node, because this evaluation must then confirm the silence itself.
    */
   static final Duration TIME_BUDGET = Duration.ofSeconds(20);
 
-  /** What takes longer is left to the event that ends it, or to the schedule. */
+  /** A longer wait is left to the event that ends it, or to the schedule. */
   private static final Duration WORTH_WAITING = Duration.ofSeconds(10);
 
-  /** A handover takes about five rounds; many more would mean that decisions go in a circle. */
+  /** A handover takes about five rounds. Many more indicate a decision loop. */
   private static final int MAX_ROUNDS = 100;
 
   private final Ports ports;
@@ -51,12 +51,10 @@ final class EvaluationRun {
   private final CloudCalls cloud;
   private final List<String> troubles = new ArrayList<>();
 
-  /**
-   * When the first look was over, and when the latest one began: in between beats had their time.
-   */
+  /** When the first read ended. Silence is measured from then to the start of the latest read. */
   private long firstLookAt;
 
-  /** The record as it was at the first look. */
+  /** The record at the first read. */
   private @Nullable ClusterRecord firstRecord;
 
   private long lookedAt;
@@ -76,11 +74,11 @@ final class EvaluationRun {
     this.start = ports.time().nanos();
   }
 
-  /** Plays one round; null means that another one is to follow. */
+  /** Runs one round. Returns null if another round must follow. */
   @Nullable Outcome play(Reading.Found found) {
     ClusterRecord record = found.record();
     if (found.version() != knownVersion) {
-      cloud.forgetPlaces(); // Somebody else has gone on: where addresses were says nothing now.
+      cloud.forgetPlaces(); // After another writer's commit the locations are outdated.
     }
     lookedAt = ports.time().nanos();
     Map<String, NodeReading> readings =
@@ -146,8 +144,8 @@ final class EvaluationRun {
   }
 
   /**
-   * A node of which nothing was there has been heard by somebody since. That nothing is there again
-   * (whoever destroys a cluster forgets its beats, and may be late) is no silence from then to now.
+   * Whether a node without a beat at the first read has had one recorded since. If its beat is
+   * missing again, that proves no continuous silence: a delayed destroy may have deleted it.
    */
   private boolean isOutOfDate(ClusterRecord then, ClusterRecord record) {
     return firstLook.entrySet().stream()
@@ -164,7 +162,7 @@ final class EvaluationRun {
   private void act(
       ClusterRecord record, long version, Decision decision, Map<String, NodeReading> readings) {
     if (decision.deletionStep() instanceof DeletionStep.Done) {
-      return; // Whoever comes late must not write anew what is about to be forgotten.
+      return; // A late evaluation must not recreate what is about to be deleted.
     }
     orders.send(record, version, readings, () -> isNewest(version));
     cloud.carryOut(record, decision);
@@ -199,8 +197,8 @@ final class EvaluationRun {
   }
 
   /**
-   * Only an evaluation that stays can see that a beat does not move. Where no watcher is left to
-   * say so, the schedule is the last that could, so it stays for as long as the look takes.
+   * Only a waiting evaluation can see that a beat does not change. If no watcher is left, only the
+   * scheduled one can detect the silence, so it waits as long as the confirmation takes.
    */
   private Duration worthWaiting(Decision decision) {
     Duration look = decision.suspectsNeed().plus(Duration.ofSeconds(1));

@@ -41,17 +41,17 @@ public final class Operator {
     this.evaluation = new Evaluation(ports);
   }
 
-  /** Carries out one command of somebody unknown. */
+  /** Carries out one command of an unknown caller. */
   public Reply run(String cluster, OperatorCommand command) {
     return run(cluster, command, null);
   }
 
   /**
-   * Carries out one command. Repeating it does no harm. What is granted goes into the journal with
-   * who asked; what is refused changes nothing and does not: a script that asks again and again
-   * would push the cluster's history out of sight.
+   * Carries out one command. It is safe to repeat. A granted command is journaled with its caller.
+   * A refused one changes nothing and is not journaled, because a script that retries would flood
+   * the cluster's history.
    *
-   * @param by who asks, as far as that is known
+   * @param by the caller, if known
    */
   public Reply run(String cluster, OperatorCommand command, @Nullable String by) {
     Optional<String> objection = Admission.objection(command, ports.time().now());
@@ -80,7 +80,7 @@ public final class Operator {
     return new Reply.Unavailable("other evaluations were first, again and again; try once more");
   }
 
-  /** There is no such cluster. Null: by now there is. */
+  /** Handles a command for a cluster that does not exist. Returns null if it exists by now. */
   private @Nullable Reply absent(String cluster, OperatorCommand command, @Nullable String by) {
     List<JournalEntry> last;
     try {
@@ -99,8 +99,8 @@ public final class Operator {
     if (!spec.cluster().equals(cluster)) {
       return new Reply.Refused("the spec is of cluster " + spec.cluster());
     }
-    // A cluster that was destroyed and is created anew goes on counting where its journal ends:
-    // with the same numbers its alerts would be taken for repeats.
+    // A recreated cluster continues the numbering of its old journal. With the same numbers, its
+    // alerts would look like duplicates.
     long nextEntry = last.isEmpty() ? 1 : last.getLast().number() + 1;
     ClusterRecord first = Operations.create(spec, nextEntry, ports.time().now(), by);
     Commit commit = ports.store().commit(cluster, 0, first);
@@ -109,7 +109,7 @@ public final class Operator {
         : concluded(cluster, commit, "cluster " + cluster + " created");
   }
 
-  /** Null: somebody else was first. */
+  /** Returns null if another writer committed first. */
   private @Nullable Reply ruled(
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
     return switch (Operations.rule(evidence(found.record()), command, by)) {
@@ -170,7 +170,7 @@ public final class Operator {
         record, ports.channel().read(record.spec()), Map.of(), Duration.ZERO, ports.time().now());
   }
 
-  /** A cluster that is being destroyed gets a push by who asks for it once more. */
+  /** A repeated command triggers another evaluation if the cluster is being destroyed. */
   private Reply concludedBefore(String cluster, ClusterRecord record, String message) {
     return record.deletion() == null ? new Reply.Done(message) : evaluated(cluster, message);
   }
@@ -199,12 +199,12 @@ public final class Operator {
     };
   }
 
-  /** What an operator is told. */
+  /** The reply to an operator. */
   public sealed interface Reply {
 
     record Done(String message) implements Reply {}
 
-    /** It cannot be done; nothing has changed. */
+    /** The command cannot be carried out. Nothing has changed. */
     record Refused(String why) implements Reply {}
 
     /** The state could not be read or written; try again. */

@@ -13,7 +13,7 @@ import dev.handoff.events.spec.NodeSpec;
 import java.util.List;
 import java.util.Objects;
 
-/** What is left to do once an evaluation has nothing more to act on: to tell, and to forget. */
+/** The last steps of an evaluation: deliver the outbox, and remove a destroyed cluster. */
 final class OutboxFlush {
 
   private final Ports ports;
@@ -29,8 +29,8 @@ final class OutboxFlush {
   }
 
   /**
-   * The record as it stands is delivered from, which makes it smaller, and put on hold, which tells
-   * people; a hold that does not fit either is left to the outcome.
+   * The new record does not fit into the store. Delivers the outbox to make room, then puts the
+   * cluster on hold, which alerts people. If even that does not fit, only the outcome reports it.
    */
   Outcome holdAsTooLarge(Reading.Found found, String detail) {
     troubles.add(detail);
@@ -54,8 +54,8 @@ final class OutboxFlush {
   }
 
   /**
-   * Delivers news last, because the next step of a handover is more urgent, and strikes it from the
-   * outbox; what cannot be struck is delivered once more.
+   * Delivers the outbox and removes its entries. This comes last, because the next step of a
+   * handover is more urgent. An entry that cannot be removed is delivered again.
    */
   Outcome finish(ClusterRecord record, long version, Decision decision) {
     relay.deliver(record);
@@ -103,8 +103,8 @@ final class OutboxFlush {
   }
 
   /**
-   * Forgets a cluster for good: first its nodes, which may be repeated, and then the record, which
-   * names them. Not before the last entry has been struck from the outbox.
+   * Removes a cluster once its outbox is empty: first the nodes' data, which is safe to repeat, and
+   * then the record, which names the nodes.
    */
   private Outcome forget(ClusterRecord record, long version, Decision decision) {
     boolean left = false;

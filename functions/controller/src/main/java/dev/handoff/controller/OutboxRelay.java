@@ -21,12 +21,12 @@ final class OutboxRelay {
   private static final int MAX_REFUSED = 100;
 
   /**
-   * The same for a topic that does not answer. Without it, a record that can no longer be written
-   * would keep the cluster from failing over because nobody can be told of it.
+   * The outbox limit for a topic that does not answer. Without it, undelivered alerts could make
+   * the record too large to write, which would prevent failovers.
    */
   private static final int MAX_FAILED = 300;
 
-  /** Each may take seconds, and a function has a minute: the others wait for the next one. */
+  /** An unanswered call may take seconds of a function's minute, so further alerts are deferred. */
   private static final int MAX_FRUITLESS = 3;
 
   private final Ports ports;
@@ -92,7 +92,7 @@ final class OutboxRelay {
       }
       case Delivery.Refused refused -> {
         troubles.add("alert " + entry.id() + " refused: " + refused.detail());
-        // Of a cluster that is forgotten nobody would ever try again.
+        // No evaluation retries once the cluster is removed.
         boolean last = record.deletion() != null && record.deletion().done();
         yield last || waiting > MAX_REFUSED;
       }

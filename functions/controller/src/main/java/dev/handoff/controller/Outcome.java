@@ -26,7 +26,7 @@ public sealed interface Outcome {
   /** What an operator asked for is done: the cluster is forgotten, and this was its last look. */
   record Destroyed(String cluster, DeletionPolicy disposal) implements Outcome {
 
-    /** For the operator. */
+    /** Returns the message for the operator. */
     public String inWords() {
       return "cluster "
           + cluster
@@ -42,12 +42,12 @@ public sealed interface Outcome {
   /** There is no such cluster. */
   record NoCluster() implements Outcome {}
 
-  /** Another evaluation committed first, again and again; it acts, this one stopped. */
+  /** This evaluation stopped because another one repeatedly committed first. */
   record Overtaken() implements Outcome {}
 
   /**
-   * What was decided does not fit into the store, so nothing was done. The cluster is on hold, of
-   * which people are told, until its record fits again.
+   * The new record does not fit into the store, so nothing was done. The cluster is on hold, with
+   * an alert, until its record fits again.
    */
   record TooLarge(String detail) implements Outcome {}
 

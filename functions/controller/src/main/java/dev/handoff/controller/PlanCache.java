@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The plans of the specs that were seen last. A function that looks each minute seldom sees a new
- * spec, and the digest of a plan takes longer than the rest of a quiet evaluation. Evaluations that
- * run at the same time may share one.
+ * Caches the plans of the most recent specs. A spec seldom changes between evaluations, and the
+ * digest of a plan takes longer than the rest of an idle evaluation. Concurrent evaluations may
+ * share one cache.
  */
 public final class PlanCache {
 
-  /** Of so many clusters; one has a few plans of some kilobytes. */
+  /** Maximum number of clusters. Each has a few plans of some kilobytes. */
   private static final int MOST = 256;
 
   private record Page(ClusterSpec spec, Map<String, Plan> plans) {}

@@ -9,7 +9,7 @@ import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.Time;
 
-/** Everything that an evaluation needs of the world. */
+/** The external services that an evaluation needs. */
 public record Ports(
     ClusterStore store,
     NodeChannel channel,
@@ -20,12 +20,12 @@ public record Ports(
     Fleet fleet,
     Time time) {
 
-  /** The same, with another journal. */
+  /** Returns a copy with another journal. */
   public Ports with(Journal other) {
     return new Ports(store, channel, addresses, other, notifier, fence, fleet, time);
   }
 
-  /** The same, with another view of the addresses. */
+  /** Returns a copy with another address port. */
   public Ports with(Addresses other) {
     return new Ports(store, channel, other, journal, notifier, fence, fleet, time);
   }

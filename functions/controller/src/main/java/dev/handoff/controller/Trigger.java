@@ -1,6 +1,6 @@
 package dev.handoff.controller;
 
-/** Why somebody looks at a cluster. All of them say only that: look. */
+/** What started an evaluation. A trigger carries no other information. */
 public enum Trigger {
   /** The schedule: also asks the cloud where the addresses are. */
   SCHEDULE,

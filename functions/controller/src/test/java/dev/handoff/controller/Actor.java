@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A node that plays its part: it does at each beat what the newest orders say. */
+/** A fake node. At each beat it applies the newest orders. */
 final class Actor {
 
   private final Stage stage;
@@ -196,7 +196,7 @@ final class Actor {
     changed = true;
   }
 
-  /** Reports this of a service, whatever its orders say, until it is healed. */
+  /** Reports this state of a service, regardless of the orders, until the node is healed. */
   void reports(ResourceReport report) {
     reported.put(report.resource(), report);
     changed = true;
@@ -225,13 +225,13 @@ final class Actor {
     attributes.remove(attribute);
   }
 
-  /** Whether it has not taken over a plan yet: then it tells of no service. */
+  /** Sets whether the node has no plan yet. Without one it reports no service. */
   void knowsNoPlan(boolean none) {
     knowsNoPlan = none;
     changed = true;
   }
 
-  /** It tells of no service for so many beats, and then of all, which is not urgent. */
+  /** Reports no service for so many beats, and then all services in a beat that is not urgent. */
   void takesOverThePlanIn(int beats) {
     knowsNoPlan = true;
     beatsWithoutPlan = beats;
@@ -241,18 +241,18 @@ final class Actor {
     ignoresOrders = ignore;
   }
 
-  /** The node is gone without a word. */
+  /** The node stops beating without notice. */
   void die() {
     alive = false;
   }
 
-  /** It goes on where it stopped, as after a freeze. */
+  /** The node resumes, as after a pause. */
   void thaw() {
     alive = true;
     changed = true;
   }
 
-  /** Whatever was wrong with the node is mended, without a reboot. */
+  /** Removes all faults of the node, without a reboot. */
   void heal() {
     reported.clear();
     startsFail = false;
@@ -284,7 +284,7 @@ final class Actor {
     alive = false;
   }
 
-  /** Testifies that a peer's newest beat has not moved for so long. */
+  /** Reports that a peer's newest beat has not changed for so long. */
   void reportMissed(Actor peer, Duration silentFor) {
     missed.clear();
     missed.add(new MissedBeat(peer.node.name(), peer.boot, peer.sequence, silentFor));
@@ -299,7 +299,7 @@ final class Actor {
     return alive && progress.get(group) == Progress.ACTIVE;
   }
 
-  /** All that its next steps depend on, but for the count of its beats. */
+  /** Returns all state that the next steps depend on, except the beat count. */
   @Override
   public String toString() {
     return String.join(

@@ -25,7 +25,7 @@ class AddedServiceTest {
   private final Stage stage = Stage.serving(AFTER);
 
   @Test
-  void theOwnerDoesNotKnowOfItUntilTheOtherNodeHasToldOfIt() {
+  void ownersPlanOmitsTheServiceUntilTheOtherNodeReportsIt() {
     addWorkerWhileNodeBIsSlow();
 
     assertFalse(namesWorker("node-a"));
@@ -37,7 +37,7 @@ class AddedServiceTest {
   }
 
   @Test
-  void theEvaluationOfTheSpecWaitsForTheAnswerAndPublishesBothPlans() {
+  void applyWaitsForTheProbeAndPublishesBothPlans() {
     stage.apply(BEFORE);
     stage.play(2);
     stage.node("node-b").takesOverThePlanIn(3);
@@ -50,7 +50,7 @@ class AddedServiceTest {
   }
 
   @Test
-  void whatTheGroupRanBeforeGoesOnMeanwhile() {
+  void existingServicesKeepRunningDuringTheProbe() {
     addWorkerWhileNodeBIsSlow();
 
     assertTrue(planOf("node-a").groups().getFirst().resource("httpd").isPresent());
@@ -59,7 +59,7 @@ class AddedServiceTest {
   }
 
   @Test
-  void aNewOwnerDoesNotKnowOfItEitherAndTheFormerOneStopsIt() {
+  void newOwnersPlanOmitsTheServiceAndTheFormerOwnerStopsIt() {
     addWorkerWhileNodeBIsSlow();
     stage.node("node-a").ignoresOrders(true);
 
@@ -74,7 +74,7 @@ class AddedServiceTest {
   }
 
   @Test
-  void aServiceThatWasNamedAllAlongIsManagedAtOnce() {
+  void serviceOfTheFirstSpecIsManagedAtOnce() {
     stage.operate(
         new OperatorCommand.Apply(Specs.twoNodes().resources(HTTPD, WORKER, Specs.EIP).spec()));
 
@@ -103,7 +103,7 @@ class AddedServiceTest {
     assertFalse(namesWorker("node-a"));
   }
 
-  /** node-b is slow to take over the plan that names the new service. */
+  /** node-b is slow to apply the plan that names the new service. */
   private void addWorkerWhileNodeBIsSlow() {
     stage.apply(BEFORE);
     stage.play(2);

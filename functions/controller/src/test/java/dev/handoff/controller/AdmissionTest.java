@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the command line would never send, by whoever may invoke the function. */
+/** Input that the command line never sends, but other callers of the function can. */
 class AdmissionTest {
 
   private static final ClusterSpec GOOD = Specs.twoNodes().spec();
@@ -40,7 +40,7 @@ class AdmissionTest {
         "\"name\":\"web\" | \"name\":\"\" | the name of a group",
         "\"resources\":[ | \"nothing\":[ | the resources of group 'web' are none"
       })
-  void aSpecThatNoEvaluationCanBearIsNotStored(String good, String bad, String why)
+  void specThatCannotBeEvaluatedIsNotStored(String good, String bad, String why)
       throws MalformedEvent {
     String json = Json.write(GOOD);
     assertTrue(json.contains(good), json);
@@ -52,7 +52,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aSpecThatIsRefusedChangesNothingOfAClusterThatRuns() {
+  void refusedSpecLeavesARunningClusterUnchanged() {
     Stage serving = Stage.serving(GOOD);
     ClusterRecord before = serving.record();
     ClusterSpec empty = GOOD.with(GOOD.nodes(), List.of(GOOD.groups().getFirst().with(List.of())));
@@ -72,7 +72,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aSpecBeyondHalfAnItemIsRefused() {
+  void specLargerThanHalfAnItemIsRefused() {
     String refused = why(stage.apply(Specs.twoNodes().crowded(1_500)));
 
     assertTrue(refused.contains("split the cluster"), refused);

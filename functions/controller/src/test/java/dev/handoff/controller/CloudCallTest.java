@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CloudCallTest {
 
   @Test
-  void bringsBackAnAddressThatSomebodyMoved() {
+  void movesADriftedAddressBack() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.lead(Specs.EIP, "node-b");
 
@@ -64,14 +64,14 @@ class CloudCallTest {
     stage.node("node-a").leave();
     Instant first = stage.clock.now();
 
-    stage.evaluate(); // stays until the late bound has passed, and then calls once more
+    stage.evaluate(); // waits until the late bound has passed, then calls again
 
     assertEquals(3, stage.addresses.calls().size());
     assertFalse(stage.clock.now().isBefore(first.plus(stage.addresses.lateBound())));
   }
 
   @Test
-  void aCallWithoutAnAnswerMayLandAgainThoughTheAddressIsThere() {
+  void unansweredCallMayStillLandAlthoughTheAddressHasMoved() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.LOSE_REPLY);
     stage.node("node-a").leave();
@@ -86,7 +86,7 @@ class CloudCallTest {
   void knowsAfterALostRaceThatItsOwnCallCanNoLongerLandLate() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.node("node-a").leave();
-    // Somebody else commits between this evaluation's look and its commit.
+    // Another writer commits between this evaluation's read and its commit.
     Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
 
     new Evaluation(racing).run(stage.spec.cluster(), Trigger.BEAT);
@@ -96,7 +96,7 @@ class CloudCallTest {
   }
 
   @Test
-  void whatWasKnownOfAddressesBeforeAPauseIsForgotten() {
+  void addressLocationsAreDiscardedAfterAPause() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.spec.nodes().forEach(node -> stage.channel.poisonBeat(stage.spec, node, "{"));
     stage.addresses.lead(Specs.EIP, "node-b");
@@ -108,9 +108,9 @@ class CloudCallTest {
   }
 
   @Test
-  void aCloudThatWaversIsNotFollowedInCircles() {
+  void alternatingCloudAnswersCauseNoMoveLoop() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
-    stage.channel.poisonBeat(stage.spec, stage.spec.nodes().getLast(), "{"); // is looked at twice
+    stage.channel.poisonBeat(stage.spec, stage.spec.nodes().getLast(), "{"); // is read twice
     Ports wavering =
         stage.ports.with(InterferingAddresses.wavering(stage, Specs.EIP, "node-b", "node-a"));
 
@@ -120,7 +120,7 @@ class CloudCallTest {
   }
 
   @Test
-  void whoLostARaceLooksAgainWhereAddressesAre() {
+  void locatesAddressesAgainAfterALostRace() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.lead(Specs.EIP, "node-b");
     Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
@@ -131,7 +131,7 @@ class CloudCallTest {
   }
 
   @Test
-  void tellsOnceThatTheCloudRefusesAndGoesOnTrying() {
+  void alertsOnceOnACloudRefusalAndKeepsRetrying() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
 

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the spec says of the cluster as a whole, and how groups follow each other. */
+/** Cluster-wide options, and colocations between groups. */
 class ClusterOptionsTest {
 
   @Test
@@ -34,7 +34,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void everythingStartsAgainOnceThatIsTakenBack() {
+  void groupsRestartWhenStopAllIsRemoved() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
     stage.play(3);
@@ -46,7 +46,7 @@ class ClusterOptionsTest {
     assertEquals(new Phase.Settled(), stage.phase());
   }
 
-  /** web leads, db follows it, and has failed for good where web is. */
+  /** db is colocated with web, and has failed permanently on web's node. */
   private static Stage followerFails(Boolean influence) {
     Specs strict = Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO));
     GroupSpec db = strict.group("db", "postgres");
@@ -60,7 +60,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void aFollowerThatFailsTakesItsLeaderAlong() {
+  void failingDependentMovesItsPrimary() {
     Stage stage = followerFails(true);
 
     assertEquals("node-b", stage.owner());
@@ -68,7 +68,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void aFollowerWithoutInfluenceStopsWhereItsLeaderStays() {
+  void dependentWithoutInfluenceStopsAndItsPrimaryStays() {
     Stage stage = followerFails(false);
 
     assertEquals("node-a", stage.owner());
@@ -76,7 +76,7 @@ class ClusterOptionsTest {
   }
 
   @Test
-  void aGroupThatIsHandedOverLeavesAloneWhatItIsOnlyBetterOffBeside() {
+  void handoverDoesNotMoveAnOptionallyColocatedPrimary() {
     Specs strict = Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO));
     GroupSpec db = strict.group("db", "postgres", "exporter");
     Stage stage =

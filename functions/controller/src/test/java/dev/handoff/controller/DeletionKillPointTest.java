@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Kills the function at every call that it makes while a cluster is being destroyed, once just
- * before the call and once just after it took effect. Whatever was the moment: the addresses are as
- * they were asked for, people are told once, and nothing of the cluster is left.
+ * Kills the function at every call that it makes while a cluster is destroyed: once just before the
+ * call, and once just after it took effect. In every case the addresses end up as requested, one
+ * alert is sent, and nothing of the cluster remains.
  */
 class DeletionKillPointTest {
 
-  /** What is asked for, and in which of the evaluations that it takes the function dies. */
+  /** The deletion policy, and the evaluation in which the function dies. */
   @SuppressWarnings("ImmutableEnumChecker") // records of strings
   private enum Scene {
     KEEP(new DeletionPolicy.Keep(), 0, new Place.AtNode("node-a")),
@@ -50,7 +50,7 @@ class DeletionKillPointTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> killedAnywhereTheClusterIsForgottenAllTheSame() {
+  Stream<DynamicTest> clusterIsDeletedAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
         .flatMap(scene ->
             KillPoint.all(callsOf(scene)).stream()
@@ -59,7 +59,7 @@ class DeletionKillPointTest {
   }
 
   @Test
-  void everyCallOfADestructionIsKnown() throws IOException {
+  void everyCallOfADeletionIsListed() throws IOException {
     KillPoint.check(
         "kill-points-of-destruction.txt", Scene.values(), DeletionKillPointTest::callsOf);
   }
@@ -71,7 +71,7 @@ class DeletionKillPointTest {
     return counting.calls();
   }
 
-  /** Up to the evaluation in question; the nodes have done their part, and nobody has looked. */
+  /** Runs up to the evaluation under test. The nodes have acted, but that is not evaluated yet. */
   private static Stage set(Scene scene) {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
@@ -100,9 +100,9 @@ class DeletionKillPointTest {
     try {
       act(scene, stage, killing.ports());
     } catch (Killing.Killed expected) {
-      // As a function that ran out of time: nothing of it is left but what it has written.
+      // As after a function timeout, only its writes remain.
     }
-    stage.operate(scene.command()); // the operator, who has had no answer, asks again
+    stage.operate(scene.command()); // the operator got no answer and retries
     killing.land();
     stage.play(4);
     stage.schedule();

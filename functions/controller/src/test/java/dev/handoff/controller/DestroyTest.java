@@ -23,11 +23,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a cluster is forgotten, and what it leaves. */
+/** Deleting a cluster, and what remains afterwards. */
 class DestroyTest {
 
   @Test
-  void keepsEverythingAsItIsAndForgetsTheCluster() {
+  void keepDeletesTheClusterAndChangesNothingElse() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     int calls = stage.addresses.calls().size();
 
@@ -65,7 +65,7 @@ class DestroyTest {
   }
 
   @Test
-  void releasesAlsoWhenNoNodeLivesAnyMore() {
+  void releasesAddressesEvenIfAllNodesAreDead() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     stage.node("node-a").die();
@@ -120,7 +120,7 @@ class DestroyTest {
   }
 
   @Test
-  void refusesToLeadToANodeThatCannotRunIt() {
+  void refusesATargetNodeThatCannotRunTheGroup() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Standby("node-b"));
     var before = stage.record();
@@ -135,7 +135,7 @@ class DestroyTest {
   }
 
   @Test
-  void canBeTakenBackUntilItIsDone() {
+  void deletionCanBeCancelledUntilItIsDone() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     done(stage, new DeletionPolicy.Release());
     assertInstanceOf(
@@ -151,7 +151,7 @@ class DestroyTest {
   }
 
   @Test
-  void askedAgainItGoesOnAndAfterwardsItIsSoAlready() {
+  void destroyCanBeRepeatedDuringAndAfterTheDeletion() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     done(stage, new DeletionPolicy.Release());
     done(stage, new DeletionPolicy.Release());
@@ -167,7 +167,7 @@ class DestroyTest {
   }
 
   @Test
-  void tellsOnceThatTheCloudRefusesToTakeAnAddressOffAndGoesOnTrying() {
+  void alertsOnceOnARefusedReleaseAndKeepsRetrying() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
 
@@ -201,7 +201,7 @@ class DestroyTest {
   }
 
   @Test
-  void createdAnewItFindsItsGroupsWhereTheyRun() {
+  void recreatedClusterAdoptsRunningGroups() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
@@ -223,7 +223,7 @@ class DestroyTest {
   }
 
   @Test
-  void goesOnUntilPeopleHaveBeenToldButNotForATopicThatIsGone() {
+  void deletionWaitsForItsAlertUnlessTheTopicIsMissing() {
     Stage slow = Stage.serving(Specs.twoNodes().spec());
     slow.notifier.failNext(MemoryNotifier.Fault.FAIL);
     done(slow, new DeletionPolicy.Keep());
@@ -238,12 +238,12 @@ class DestroyTest {
   }
 
   @Test
-  void aClusterThatIsTakenBackWhilePeopleAreToldOfItsEndIsNotForgotten() {
+  void deletionCancelledDuringItsAlertKeepsTheCluster() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     Notifier meanwhile =
         (topic, alert) -> {
           if (alert.subject().contains("destroyed")) {
-            stage.notifier.failNext(MemoryNotifier.Fault.FAIL); // so it is still to be told
+            stage.notifier.failNext(MemoryNotifier.Fault.FAIL); // the alert stays pending
             stage.operate(new OperatorCommand.Apply(stage.spec));
           }
           return stage.notifier.send(topic, alert);

@@ -28,7 +28,7 @@ class EvaluationTest {
   private static final Duration LONG_SILENCE = Duration.ofSeconds(5);
 
   @Test
-  void startsAGroupOnTheFirstNodeOnceAllAreHeard() {
+  void startsAGroupOnTheFirstNodeOnceAllHaveReported() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
     assertTrue(stage.node("node-a").isActive("web"));
@@ -37,7 +37,7 @@ class EvaluationTest {
   }
 
   @Test
-  void startsWithoutANodeThatIsNotHeardInTime() {
+  void startsWithoutANodeThatDoesNotReportInTime() {
     Stage stage = new Stage(Specs.twoNodes().spec());
     stage.node("node-a").die();
     stage.apply(stage.spec);
@@ -252,7 +252,7 @@ class EvaluationTest {
   }
 
   @Test
-  void goesOnWithoutTheOldOwnerWhenTheSpecPrefersServiceToExclusion() {
+  void continuesWithoutTheOldOwnerIfTheSpecAllowsRunningTwice() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.node("node-a").cannotStop("web");
 
@@ -348,7 +348,7 @@ class EvaluationTest {
   }
 
   @Test
-  void aClusterThatIsCreatedAnewGoesOnCountingItsEntries() {
+  void recreatedClusterContinuesItsJournalNumbers() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     long last = stage.journal.newest(stage.spec.cluster(), 1).getLast().number();
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Operators' wishes that are about to end, and whether anybody has to know. */
+/** Warnings about manual moves and bans that expire soon. */
 class ExpiryWarningsTest {
 
   private static final Lifetime EIGHT_MINUTES = Lifetime.of(Duration.ofMinutes(8));
@@ -33,7 +33,7 @@ class ExpiryWarningsTest {
   }
 
   @Test
-  void aBanIsAnnouncedOnceWithWhereTheGroupGoesThen() {
+  void banExpiryIsAnnouncedOnceWithTheGroupsNextNode() {
     Stage stage = drawnToA();
     stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
     stage.play(4);
@@ -46,7 +46,7 @@ class ExpiryWarningsTest {
   }
 
   @Test
-  void aBanThatIsProlongedIsAnnouncedAgainWhenItReallyEnds() {
+  void extendedBanIsAnnouncedAgainBeforeItsNewExpiry() {
     Stage stage = drawnToA();
     stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
     assertEquals(1, told(stage, 6).size());
@@ -57,7 +57,7 @@ class ExpiryWarningsTest {
   }
 
   @Test
-  void whoBansForMinutesKnowsThatItEnds() {
+  void shortBanGetsNoExpiryWarning() {
     Stage stage = drawnToA();
     Lifetime minutes = Lifetime.of(Duration.ofMinutes(4));
 
@@ -67,7 +67,7 @@ class ExpiryWarningsTest {
   }
 
   @Test
-  void theEndOfAMoveIsAnnouncedWhereTheGroupWouldGoBack() {
+  void moveExpiryIsAnnouncedIfTheGroupWouldMoveBack() {
     Stage stage = drawnToA();
     stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
     stage.play(4);
@@ -79,7 +79,7 @@ class ExpiryWarningsTest {
   }
 
   @Test
-  void theEndOfAMoveThatChangesNothingIsNoNews() {
+  void moveExpiryWithoutEffectIsNotAnnounced() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
     stage.play(4);

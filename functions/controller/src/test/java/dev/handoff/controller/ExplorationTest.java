@@ -12,14 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every state that a few events can lead a two-node cluster to keeps the promises, and heals. The
- * whole list of troubles to a small depth; {@code -Dhandoff.depth=4} goes further.
+ * Every state of a two-node cluster that a few events can reach keeps the invariants and recovers.
+ * Tries all faults to a small depth; {@code -Dhandoff.depth=4} goes further.
  */
 class ExplorationTest {
 
   private static final int DEPTH = Integer.getInteger("handoff.depth", 2);
 
-  /** Clusters that take different ways through a handover. */
+  /** Clusters that take different paths through a handover. */
   @SuppressWarnings("ImmutableEnumChecker") // a spec is immutable; it is not annotated so
   enum Cluster {
     PATIENT(Specs.twoNodes().spec()),
@@ -37,14 +37,14 @@ class ExplorationTest {
     }
   }
 
-  /** At a depth of two the ways through a handover do not part yet where nothing is powered off. */
+  /** At depth two, the clusters without fencing all take the same paths. */
   static Stream<Cluster> clusters() {
     return DEPTH > 2 ? Stream.of(Cluster.values()) : Stream.of(Cluster.PATIENT, Cluster.FENCING);
   }
 
   @ParameterizedTest
   @MethodSource("clusters")
-  void everyStateWithinReachKeepsThePromisesAndHeals(Cluster cluster) {
+  void everyReachableStateKeepsTheInvariantsAndRecovers(Cluster cluster) {
     Explorer explorer = new Explorer(cluster.spec, List.of(Trouble.values()));
 
     explorer.explore(DEPTH);

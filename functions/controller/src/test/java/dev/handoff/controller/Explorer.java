@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Visits every state of a small cluster that a bounded number of events can lead to, breadth first,
- * with the production code in every step. A state is reached by playing its events anew, and is
- * known again by all that later steps depend on: the record, the orders, the nodes and the cloud.
- * Times count by how long ago they are, up to {@link #FORGOTTEN}, and epochs from the group's own.
+ * Visits every state of a small cluster that a bounded number of events can reach, breadth first,
+ * with the production code in every step. A state is reached by replaying its events. It is
+ * identified by all that later steps depend on: the record, the orders, the nodes and the cloud.
+ * Times are compared by age, up to {@link #FORGOTTEN}, and epochs relative to the group's.
  */
 final class Explorer {
 
@@ -40,7 +40,7 @@ final class Explorer {
     return seen.size();
   }
 
-  /** How many steps led to them, or to one that was known. */
+  /** How many steps were taken, including those to known states. */
   long steps() {
     return steps;
   }
@@ -48,7 +48,7 @@ final class Explorer {
   /**
    * Visits all states within so many events.
    *
-   * @throws AssertionError if a promise is broken in one of them, with the events that lead there
+   * @throws AssertionError if a state violates an invariant; it lists the events
    */
   void explore(int depth) {
     List<List<Trouble>> frontier = List.of(List.of());

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page that tells what people see of each fault at each moment is what the production code does
- * when it is played. {@code -Dhandoff.golden=write} writes it anew.
+ * The page of faults matches what the production code does for each fault in each phase. {@code
+ * -Dhandoff.golden=write} regenerates it.
  */
 class FaultTableTest {
 
@@ -37,7 +37,7 @@ class FaultTableTest {
       """;
 
   @Test
-  void thePageTellsWhatIsSeenOfEachFaultAtEachMoment() throws IOException {
+  void pageShowsTheResultOfEachFaultInEachPhase() throws IOException {
     StringBuilder page = new StringBuilder(HEAD);
     for (Moment moment : Moment.values()) {
       page.append("\n## When ").append(moment.words()).append("\n\n");

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** A cloud at whose looks something else happens, a few times. */
+/** A cloud that runs another action at the first few locate calls. */
 final class InterferingAddresses implements Addresses {
 
   private final Stage stage;
@@ -22,7 +22,7 @@ final class InterferingAddresses implements Addresses {
     this.otherwise = otherwise;
   }
 
-  /** Before each of the first three looks somebody else commits to the record. */
+  /** Another writer commits to the record before each of the first three locate calls. */
   static InterferingAddresses committing(Stage stage) {
     return new InterferingAddresses(stage, 3, () -> commit(stage));
   }
@@ -33,7 +33,7 @@ final class InterferingAddresses implements Addresses {
     }
   }
 
-  /** After the first look an address is led to a node. */
+  /** Moves an address to a node after the first locate call. */
   static InterferingAddresses leading(Stage stage, Address address, String node) {
     int[] looks = {0};
     return new InterferingAddresses(
@@ -46,7 +46,7 @@ final class InterferingAddresses implements Addresses {
         });
   }
 
-  /** An address is shown now at the one node, now at the other. */
+  /** Shows an address alternately at two nodes. */
   static InterferingAddresses wavering(Stage stage, Address address, String one, String other) {
     int[] looks = {0};
     return new InterferingAddresses(

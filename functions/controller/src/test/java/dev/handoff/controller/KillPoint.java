@@ -15,7 +15,7 @@ import java.util.function.Function;
  *
  * @param call number of the call in flight, from zero
  * @param what its port and method
- * @param moment what becomes of it
+ * @param moment what happens to that call
  */
 record KillPoint(int call, String what, Killing.Moment moment) {
 
@@ -40,8 +40,8 @@ record KillPoint(int call, String what, Killing.Moment moment) {
   }
 
   /**
-   * Compares the calls that scenes make with the list of those that are known, and prints how many
-   * points there are. {@code -Dhandoff.golden=write} takes over what is found.
+   * Compares the calls of each scenario with the stored list, and prints the number of kill points.
+   * {@code -Dhandoff.golden=write} updates the list.
    */
   static <S extends Enum<S>> void check(String list, S[] scenes, Function<S, List<String>> callsOf)
       throws IOException {

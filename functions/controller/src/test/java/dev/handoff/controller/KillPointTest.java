@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Kills the evaluating process at every call that it makes to the world: just before the call, just
- * after it took effect, and while it is in flight, so that it takes effect when the next evaluation
- * has done its work. The ordinary triggers go on. Whatever was the moment: one owner, the address
- * there, one completed handover in the journal, one alert id.
+ * Kills the evaluating process at every external call: just before it, just after it took effect,
+ * and while it is in flight, so that it lands after the next evaluation. The normal triggers
+ * continue. Every case must end with one owner that has the address, one completed handover in the
+ * journal, and one alert id.
  */
 class KillPointTest {
 
-  /** How a scene goes wrong. */
+  /** What starts the handover. */
   @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
   private enum Scene {
     NODE_LEAVES(stage -> {
@@ -46,7 +46,7 @@ class KillPointTest {
       stage.node("node-b").beat();
     }),
     OPERATOR_MOVES(stage -> {
-      // Stored while nothing may be moved, so that all of the handover is left to the scene.
+      // Stored during maintenance, so that the whole handover happens in the scenario.
       stage.operate(new OperatorCommand.Maintenance(true));
       stage.operate(new OperatorCommand.Move("web", "node-b", null));
       ClusterStore.Reading.Found found =
@@ -63,7 +63,7 @@ class KillPointTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> killedAnywhereTheNextEvaluationFinishesTheHandover() {
+  Stream<DynamicTest> nextEvaluationFinishesTheHandoverAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
         .flatMap(scene ->
             KillPoint.all(callsOf(scene)).stream()
@@ -71,7 +71,7 @@ class KillPointTest {
                     DynamicTest.dynamicTest(point.name(scene), () -> killedAt(scene, point))));
   }
 
-  /** A call that is not on the list is one that nobody has thought about: is it safe to repeat? */
+  /** A call that is not on the list needs a review: is it safe to repeat? */
   @Test
   void everyCallThatAnEvaluationMakesIsKnown() throws IOException {
     KillPoint.check("kill-points.txt", Scene.values(), KillPointTest::callsOf);
@@ -98,7 +98,7 @@ class KillPointTest {
     try {
       new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
     } catch (Killing.Killed expected) {
-      // As a function that ran out of time: nothing of it is left but what it has written.
+      // As after a function timeout, only its writes remain.
     }
     stage.evaluate(); // the stream delivers the same record again
     killing.land();

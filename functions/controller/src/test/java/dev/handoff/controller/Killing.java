@@ -18,14 +18,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Ports that end the evaluation at one call, and decide what becomes of that call. */
+/** Ports that kill the evaluation at one call, and decide what happens to that call. */
 final class Killing {
 
-  /** What becomes of the call in flight. */
+  /** What happens to the call in flight. */
   enum Moment {
     /** It was never made. */
     BEFORE,
-    /** It took effect, and nobody heard of it. */
+    /** It took effect, but the caller got no reply. */
     AFTER,
     /** It takes effect when {@link #land} is called, long after its caller has died. */
     LATE
@@ -69,7 +69,7 @@ final class Killing {
             real.time());
   }
 
-  /** Ports that kill nobody. */
+  /** Creates ports that never kill. */
   static Killing nobody(Ports real) {
     return new Killing(real, -1, Moment.BEFORE);
   }
@@ -88,12 +88,12 @@ final class Killing {
     return calls;
   }
 
-  /** Whether a call changes anything, so that it can do so late. */
+  /** Whether a call changes state, and so can land late. */
   static boolean changes(String call) {
     return !READS.contains(call.substring(call.indexOf('.') + 1));
   }
 
-  /** Lets the call that was in flight take effect; nobody is left to hear of it. */
+  /** Lets the call in flight take effect. Its reply is discarded. */
   void land() {
     if (inFlight != null) {
       inFlight.run();
@@ -129,7 +129,7 @@ final class Killing {
     }
   }
 
-  /** Whether the caller still had the right to was asked when the call was sent. */
+  /** Skips the check that the caller is current: that was made when the call was sent. */
   private static void landed(Method method, Object real, Object[] arguments) {
     Object[] sent = arguments.clone();
     for (int i = 0; i < sent.length; i++) {

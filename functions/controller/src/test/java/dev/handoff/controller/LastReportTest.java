@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a node runs is what its last word says, not what it should have said. */
+/** A node's last report decides what it runs, not its orders. */
 class LastReportTest {
 
   private static final Isolation STOPS =
       new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP);
 
   @Test
-  void aNodeThatLeavesWithItsServicesRunningIsNotTakenForStopped() {
+  void nodeThatShutsDownWithServicesRunningDoesNotCountAsStopped() {
     Stage stage = Stage.serving(Specs.twoNodes().isolation(STOPS).spec());
 
     stage.node("node-a").leaveEverythingRunning();
@@ -87,7 +87,7 @@ class LastReportTest {
   }
 
   @Test
-  void aNodeHasAllTheTimeThatItsStopMayTake() {
+  void releaseDeadlineCoversTheWholeStopTime() {
     Stage stage = movingAway();
     Phase.Releasing releasing = (Phase.Releasing) stage.phase();
     GroupSpec web = stage.spec.groups().getFirst();
@@ -109,7 +109,7 @@ class LastReportTest {
   }
 
   @Test
-  void oneAddressAtItsPlaceIsNotAll() {
+  void moveWaitsForAllAddresses() {
     Address second = new Address.ElasticIp("second", "eipalloc-2", "10.0.0.9");
     Stage stage =
         Stage.serving(
@@ -132,7 +132,7 @@ class LastReportTest {
     return stage;
   }
 
-  /** Lets node-a say so. */
+  /** Publishes this report for node-a. */
   private static void says(Stage stage, long epoch, Progress progress, State state) {
     stage.channel.beat(
         new Beat(

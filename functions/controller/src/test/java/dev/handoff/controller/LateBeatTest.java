@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A beat of node-a is stored when the machine has rebooted, after the first beat that follows. */
+/** A beat that node-a sent before a reboot is stored after the first beat of the new boot. */
 class LateBeatTest {
 
   private final Stage stage = Stage.serving(Specs.twoNodes().spec());
 
   @Test
-  void aLateBeatIsNoReboot() {
+  void staleBeatDoesNotCountAsAReboot() {
     String late = beat();
     stage.node("node-a").reboot();
     stage.play(4);
@@ -38,7 +38,7 @@ class LateBeatTest {
   }
 
   @Test
-  void aBeatThatIsTwoRebootsLateIsNone() {
+  void beatFromTwoBootsAgoDoesNotCountAsAReboot() {
     String late = beat();
     stage.node("node-a").reboot();
     stage.play(4);
@@ -54,7 +54,7 @@ class LateBeatTest {
   }
 
   @Test
-  void aNodeThatDiesBehindALateBeatLosesItsGroup() {
+  void nodeThatDiesAfterAStaleBeatLosesItsGroup() {
     dieBehindALateBeat();
 
     assertEquals("node-b", stage.owner());
@@ -63,7 +63,7 @@ class LateBeatTest {
   }
 
   @Test
-  void aNodeThatDiedBehindALateBeatReturnsWithItsNextBoot() {
+  void nodeThatDiedAfterAStaleBeatReturnsWithItsNextBoot() {
     dieBehindALateBeat();
     stage.node("node-a").reboot();
     stage.play(2);
@@ -73,9 +73,9 @@ class LateBeatTest {
     assertEquals(List.of(), stage.record().outbox(), "people were told");
   }
 
-  /** The first beat of a boot that hardly lasted comes after those of the next one. */
+  /** The first beat of a very short boot arrives after those of the next boot. */
   @Test
-  void aNodeIsHeardAgainWhoseBootSeemedToHaveEnded() {
+  void bootThatSeemedToHaveEndedIsAcceptedAgain() {
     String living = heard().beat().boot();
     store(beat().replace(living, "a-boot-between"));
     stage.evaluate(Trigger.BEAT);

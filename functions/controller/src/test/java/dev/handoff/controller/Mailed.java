@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Whatever people are mailed about, as a scene that brings it about. */
+/** A scenario for each kind of alert. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
 enum Mailed {
   FIRST_START("a cluster that starts for the first time", Specs.twoNodes(), stage -> {}),
@@ -264,7 +264,7 @@ enum Mailed {
     this(words, specs, stage -> {}, scene);
   }
 
-  /** A scene with a past: what was mailed of that is not of interest. */
+  /** A scenario with a setup, whose alerts are ignored. */
   Mailed(String words, Specs specs, Consumer<Stage> setting, Consumer<Stage> scene) {
     this.words = words;
     this.specs = specs;

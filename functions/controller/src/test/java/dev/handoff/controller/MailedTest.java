@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every mail as people read it, kept as a file. {@code -Dhandoff.golden=write} writes them anew;
- * read what has changed as somebody would who has just been woken by it.
+ * Compares every mail with its golden file. {@code -Dhandoff.golden=write} regenerates the files;
+ * review the changes as the person on call would read them.
  */
 class MailedTest {
 
@@ -52,7 +52,7 @@ class MailedTest {
   }
 
   @Test
-  void everyKindOfNewsIsBroughtAboutByAScene() {
+  void everyKindOfAlertHasAScenario() {
     Set<String> kinds = new TreeSet<>();
     for (Class<?> happening : ClusterEvent.class.getPermittedSubclasses()) {
       kinds.add(Kebab.of(happening));
@@ -67,7 +67,7 @@ class MailedTest {
   }
 
   @Test
-  void everyKindOfHoldIsBroughtAboutByAScene() {
+  void everyKindOfHoldHasAScenario() {
     Set<String> holds =
         Arrays.stream(Hold.class.getPermittedSubclasses())
             .map(Kebab::of)
@@ -87,7 +87,7 @@ class MailedTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatEndsAnIncidentNamesTheOneThatWasTold(Mailed scene) {
+  void resolvingAlertNamesTheIncidentThatWasAlerted(Mailed scene) {
     Map<String, Boolean> open = new HashMap<>();
     for (Alert alert : scene.play()) {
       String incident = alert.attributes().get("incident");

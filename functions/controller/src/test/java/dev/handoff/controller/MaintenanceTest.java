@@ -12,7 +12,7 @@ import dev.handoff.events.OperatorCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What Pacemaker's users expect of maintenance: hands off, on every node. */
+/** Maintenance works as in Pacemaker: no node starts or stops anything. */
 class MaintenanceTest {
 
   @Test
@@ -52,7 +52,7 @@ class MaintenanceTest {
   }
 
   @Test
-  void inMaintenanceAFailedStartCountsWhatTheSpecSays() {
+  void maintenancePlanKeepsTheStartFailureOption() {
     Stage stage = Stage.serving(Specs.twoNodes().lenient());
 
     stage.operate(new OperatorCommand.Maintenance(true));
@@ -63,7 +63,7 @@ class MaintenanceTest {
   }
 
   @Test
-  void whatFailsInMaintenanceDoesNotCountAfterwards() {
+  void failuresInMaintenanceDoNotCountAfterwards() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(2);

@@ -22,14 +22,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What others do while an evaluation waits for the cloud. */
+/** Concurrent changes while an evaluation waits for the cloud. */
 class MeanwhileTest {
 
   private final Stage stage = Stage.serving(Specs.twoNodes().spec());
   private final long began = stage.clock.nanos();
 
   @Test
-  void noCallIsMadeForAClusterThatIsHeldByNow() {
+  void noCallIsMadeOnceTheClusterIsOnHold() {
     int before = stage.addresses.calls().size();
     stage.node("node-a").leave();
 
@@ -39,7 +39,7 @@ class MeanwhileTest {
   }
 
   @Test
-  void noCallIsMadeForANodeThatIsForbiddenByNow() {
+  void noCallIsMadeOnceTheTargetIsIneligible() {
     int before = stage.addresses.calls().size();
     stage.node("node-a").leave();
 
@@ -61,9 +61,9 @@ class MeanwhileTest {
   }
 
   @Test
-  void theTimeThatTheCloudTakesIsNoSilenceOfANode() {
+  void slowCloudCallsDoNotCountAsNodeSilence() {
     stage.schedule();
-    // By the wall clock the beats are old, and every look at the cloud takes longer than a timeout.
+    // By the wall clock the beats are old, and every locate call takes longer than a timeout.
     stage.clock.advance(stage.spec.beat().timeout().multipliedBy(2));
 
     Evaluation evaluation =
@@ -76,7 +76,7 @@ class MeanwhileTest {
   }
 
   @Test
-  void aNodeThatSomebodyHearsBetweenTwoLooksThatFindNothingIsNotSilent() {
+  void nodeWithABeatBetweenTwoEmptyReadsIsNotSilent() {
     NodeSpec node = stage.spec.node("node-b").orElseThrow();
     stage.channel.forget(stage.spec, node);
     Runnable heard =
@@ -123,7 +123,7 @@ class MeanwhileTest {
     stage.store.commit(cluster, found.version(), change.apply(found.record()));
   }
 
-  /** Something happens during the first pause. */
+  /** Runs an action during the first pause. */
   private final class Once implements Time {
 
     private @Nullable Runnable what;
@@ -169,7 +169,7 @@ class MeanwhileTest {
     }
   }
 
-  /** Something happens just before the calls are made. */
+  /** Runs an action just before the calls are made. */
   private final class Meanwhile extends Passing {
 
     private final Runnable what;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What goes wrong, one thing at a time, and what of it goes on. */
+/** Single faults, and their lasting effects. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
 enum Mishap {
   OLD_OWNER_IS_LOST("node-a is lost without a word", stage -> lost(stage, "node-a")),
@@ -90,7 +90,7 @@ enum Mishap {
         try {
           new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.SCHEDULE);
         } catch (Killing.Killed expected) {
-          // What it was about to do is left to the next one.
+          // The next evaluation does the remaining work.
         }
       }),
   MAIL_FAILS(

@@ -27,7 +27,7 @@ enum Moment {
         try {
           new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
         } catch (Killing.Killed expected) {
-          // The record says that it moves, and nobody is left to do it.
+          // The record is in Moving, and its evaluation is dead.
         }
       }),
   STARTING(
@@ -62,7 +62,7 @@ enum Moment {
     return words;
   }
 
-  /** A cluster at that moment, of which everything before has been told. */
+  /** Returns a cluster in this phase, with all earlier alerts delivered. */
   Stage set() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);

@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What operators' moves and bans do, and for how long: on the system of vip-apache-ping. */
+/** The effect and lifetime of manual moves and bans, on the vip-apache-ping setup. */
 class MovesTest {
 
   private static final Meta VIP_APACHE_PING =
@@ -61,7 +61,7 @@ class MovesTest {
   }
 
   @Test
-  void aMoveAskedForAnewBringsBackAGroupThatWasDrivenAway() {
+  void repeatedMoveReturnsAGroupThatFailedOver() {
     Stage stage = vip();
     done(stage, new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
@@ -90,7 +90,7 @@ class MovesTest {
   }
 
   @Test
-  void withABanInsteadTheTrapIsBuiltAndShownEverywhere() {
+  void banThatBlocksAFailoverIsShownEverywhere() {
     Stage stage = vip();
     stage.operate(new OperatorCommand.Ban("web", "node-a", null));
     stage.play(3);
@@ -121,7 +121,7 @@ class MovesTest {
   }
 
   @Test
-  void theTrapOfABanOpensByItselfWhenItsHourIsOver() {
+  void banThatBlocksAFailoverExpiresAfterAnHour() {
     Stage stage = vip();
     stage.operate(new OperatorCommand.Ban("web", "node-a", null));
     stage.play(3);
@@ -136,7 +136,7 @@ class MovesTest {
   }
 
   @Test
-  void aBanForeverStays() {
+  void permanentBanDoesNotExpire() {
     Stage stage = vip();
     Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
     stage.play(3);
@@ -148,7 +148,7 @@ class MovesTest {
   }
 
   @Test
-  void theAlertOfAMoveSaysUntilWhenAndHowItIsLifted() {
+  void moveAlertNamesTheExpiryAndTheClearCommand() {
     Stage stage = vip();
     stage.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
     stage.play(3);
@@ -206,7 +206,7 @@ class MovesTest {
   }
 
   @Test
-  void refusesAMoveThatAnInfinitePreferenceOfTheSpecWouldHold() {
+  void refusesAMoveAgainstAnInfinitePreferenceOfTheSpec() {
     Stage stage =
         Stage.serving(
             Specs.twoNodes().meta(VIP_APACHE_PING).preferring("node-a", 1_000_000).spec());
@@ -231,7 +231,7 @@ class MovesTest {
   }
 
   @Test
-  void aRepeatChangesNothingAndDoesNotProlong() {
+  void immediateRepeatChangesAndExtendsNothing() {
     Stage stage = vip();
     OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
     OperatorCommand ban = new OperatorCommand.Ban("web", "node-a", null);
@@ -249,7 +249,7 @@ class MovesTest {
   }
 
   @Test
-  void askedAgainLaterItIsProlonged() {
+  void laterRepeatExtendsTheMove() {
     Stage stage = vip();
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(600);
@@ -262,7 +262,7 @@ class MovesTest {
   }
 
   @Test
-  void saysWhereTheGroupGoesWhenTheMoveIsOver() {
+  void saysWhereTheGroupGoesWhenTheMoveExpires() {
     Meta loose = new Meta(0, Score.ZERO, new Score(3), Duration.ZERO);
     Stage stage = Stage.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
 
@@ -272,7 +272,7 @@ class MovesTest {
   }
 
   @Test
-  void aMoveThatCannotStartThereComesBackAndNeitherHoldsNorStops() {
+  void groupReturnsIfItCannotStartOnTheMoveTarget() {
     Stage stage = vip();
     stage.node("node-b").startsFail(true);
 

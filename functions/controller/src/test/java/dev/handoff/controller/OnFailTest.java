@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a monitor's on-fail asks for beyond a restart, and for how long. */
+/** The on-fail actions other than restart, and how long they last. */
 class OnFailTest {
 
   private static final Service HTTPD = Specs.service("httpd", Service.Runs.ACTIVE);
@@ -84,7 +84,7 @@ class OnFailTest {
   }
 
   @Test
-  void aFailureThatIsToBeIgnoredKeepsNoGroupAway() {
+  void ignoredFailureKeepsNoGroupOffTheNode() {
     Stage stage = new Stage(Specs.twoNodes().resources(Specs.EIP, everywhereAndIgnored()).spec());
     stage.node("node-b").die();
     stage.node("node-a").fail("web", "httpd", OnFail.IGNORE);
@@ -125,7 +125,7 @@ class OnFailTest {
   }
 
   @Test
-  void stopIsForgottenWithTheNodeThatIsLost() {
+  void stopEndsWhenTheNodeIsLost() {
     Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.STOP);
     stage.play(4);
@@ -154,7 +154,7 @@ class OnFailTest {
   }
 
   @Test
-  void whatWasBlockedMovesAfterACleanup() {
+  void blockedServiceMovesAfterACleanup() {
     Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     stage.play(2);
@@ -168,7 +168,7 @@ class OnFailTest {
   }
 
   @Test
-  void whatWaitsForAPersonIsToldWithTheCommandThatEndsIt() {
+  void failureThatNeedsAPersonIsAlertedWithTheCommandToRun() {
     Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
 
     stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
@@ -180,7 +180,7 @@ class OnFailTest {
   }
 
   @Test
-  void onlyOfWhatIsLeftAsItIsPeopleAreToldThatItMayRunOn() {
+  void onlyTheBlockAlertSaysThatTheServiceMayKeepRunning() {
     assertTrue(mailAfter(OnFail.BLOCK).contains("It may run on there"));
     assertFalse(mailAfter(OnFail.STOP).contains("It may run on there"));
   }

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In which order nodes are told what the record wants of them. */
+/** The sequence in which nodes get their orders. */
 class OrderSenderTest {
 
   private final Stage stage = Stage.serving(Specs.twoNodes().spec());
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void nobodyIsToldToStartAsLongAsTheOrdersOfALostOwnerCannotBeReplaced(String lost) {
+  void noStartIsOrderedWhileALostOwnersOrdersCannotBeReplaced(String lost) {
     serveOn(lost);
     lose(lost);
 
@@ -37,7 +37,7 @@ class OrderSenderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void theNextOwnerIsToldToStartOnceTheyAre(String lost) {
+  void startIsOrderedOnceALostOwnersOrdersAreReplaced(String lost) {
     serveOn(lost);
     lose(lost);
 
@@ -50,7 +50,7 @@ class OrderSenderTest {
   }
 
   @Test
-  void ordersOfAnEarlierBootKeepNobodyWaiting() {
+  void ordersOfAnEarlierBootDoNotDelayTheStart() {
     stage.channel.deaf("node-a", true);
     stage.operate(new OperatorCommand.Standby("node-a"));
     stage.node("node-a").reboot();
@@ -65,7 +65,7 @@ class OrderSenderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void anOwnerThatLeavesNonsenseIsToldToStandByBeforeTheNextOneStarts(String lost) {
+  void ownerWithAMalformedBeatIsOrderedToStandByBeforeTheNextStarts(String lost) {
     serveOn(lost);
     leaveNonsense(lost);
 
@@ -76,7 +76,7 @@ class OrderSenderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void nobodyIsToldToStartAsLongAsTheOrdersUnderNonsenseCannotBeReplaced(String lost) {
+  void noStartIsOrderedWhileOrdersBehindAMalformedBeatCannotBeReplaced(String lost) {
     serveOn(lost);
     stage.channel.deaf(lost, true);
     leaveNonsense(lost);
@@ -104,7 +104,7 @@ class OrderSenderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
-  void norAsLongAsNobodyCanReadWhetherTheyWere(String lost) {
+  void noStartIsOrderedWhileALostOwnersOrdersAreUnreadable(String lost) {
     serveOn(lost);
     lose(lost);
 
@@ -117,7 +117,7 @@ class OrderSenderTest {
   }
 
   @Test
-  void theTimeOfANextOwnerBeginsWhenItIsTold() {
+  void startTimeoutBeginsWithTheStartOrder() {
     lose("node-a");
     stage.channel.throttled("node-a", true);
     for (int minute = 0; minute < 5; minute++) {
@@ -151,7 +151,7 @@ class OrderSenderTest {
     assertEquals(Role.STANDBY, role("node-a"));
   }
 
-  /** The node dies, and nonsense lies where its beat was. */
+  /** The node dies, and its stored beat is malformed. */
   private void leaveNonsense(String node) {
     stage.node(node).die();
     stage.channel.poisonBeat(stage.spec, stage.spec.node(node).orElseThrow(), "{");

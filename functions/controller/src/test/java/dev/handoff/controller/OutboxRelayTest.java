@@ -9,13 +9,13 @@ import dev.handoff.events.ClusterEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The journal is told before people are, and nothing is struck off before both know. */
+/** Entries reach the journal before the notifier, and leave the outbox only after both. */
 class OutboxRelayTest {
 
   private final Stage stage = Stage.serving(Specs.twoNodes().spec());
 
   @Test
-  void nobodyIsMailedWhatTheJournalDoesNotHave() {
+  void noAlertIsSentBeforeItIsJournaled() {
     int before = stage.notifier.delivered().size();
     stage.journal.outage("throttled");
 
@@ -27,7 +27,7 @@ class OutboxRelayTest {
   }
 
   @Test
-  void nothingIsStruckOffThatTheJournalDoesNotHave() {
+  void entryStaysInTheOutboxUntilItIsJournaled() {
     stage.journal.outage("throttled");
 
     stage.node("node-a").leave();
@@ -37,7 +37,7 @@ class OutboxRelayTest {
   }
 
   @Test
-  void whatWaitedForTheJournalIsMailedOnceItAnswers() {
+  void pendingAlertsAreSentOnceTheJournalAnswers() {
     int before = stage.notifier.delivered().size();
     stage.journal.outage("throttled");
     stage.node("node-a").leave();
@@ -52,7 +52,7 @@ class OutboxRelayTest {
   }
 
   @Test
-  void aBeginningThatCouldNotBeToldIsToldByTheEnd() {
+  void resolvingAlertReplacesAnUnsentOpeningAlert() {
     int before = stage.notifier.delivered().size();
     stage.journal.outage("throttled");
     stage.node("node-a").leave();
@@ -71,7 +71,7 @@ class OutboxRelayTest {
   }
 
   @Test
-  void whoWasToldThatANodeIsSilentIsToldThatItIsBackThoughAHoldCameBetween() {
+  void returnOfASilentNodeIsAlertedEvenAfterAHold() {
     lose("node-b");
     stage.schedule();
     stage.node("node-a").die();

@@ -57,7 +57,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void peopleAreToldWhatRunsAndWhatDoesNot() {
+  void alertNamesTheRunningAndTheStoppedResources() {
     Stage stage = failedEverywhere();
 
     Alert alert = stage.notifier.delivered().getLast().alert();
@@ -91,7 +91,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void theAddressOfAPartIsTakenFromALostNodeToo() {
+  void addressOfAPartialGroupMovesOffALostNode() {
     Stage stage = failedEverywhere();
 
     stage.node("node-b").die();
@@ -106,7 +106,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void onlyWhatIsWantedRunsWhenAMemberHasTargetRoleStopped() {
+  void memberWithTargetRoleStoppedDoesNotRun() {
     Stage stage = new Stage(httpd(GroupSpec.TargetRole.STOPPED));
     stage.apply(stage.spec);
     stage.play(6);
@@ -120,7 +120,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void aMemberThatIsWantedAgainIsStarted() {
+  void memberStartsWhenItsTargetRoleIsStartedAgain() {
     Stage stage = new Stage(httpd(GroupSpec.TargetRole.STOPPED));
     stage.apply(stage.spec);
     stage.play(6);
@@ -151,7 +151,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void anAddressThatIsNotToRunIsNotMoved() {
+  void inactiveAddressIsNotMoved() {
     Stage stage =
         Stage.serving(
             Specs.twoNodes()

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a node writes under its own key: its cluster goes on, and nothing of it runs wild. */
+/** Whatever a node writes under its own key, the cluster keeps working and sizes stay bounded. */
 class PoisonBeatTest {
 
   /** A record of two nodes and one group has two kilobytes. */
@@ -45,13 +45,13 @@ class PoisonBeatTest {
   private long epoch;
 
   @Test
-  void aClusterOutlivesWhateverANodeWrites() {
+  void clusterSurvivesWhateverANodeWrites() {
     List<String> good = List.of(beat("node-a", State.RUNNING), beat("node-b", State.FAILED));
     Fuzz.run("beat", good, 500, this::poisoned);
   }
 
   @Test
-  void aSilenceOfAgesIsToldLikeAnyOther() {
+  void extremelyLongSilenceIsReportedNormally() {
     String witness = beat("node-a", State.RUNNING).replace("PT8S", "PT9223372036854775807S");
     stage.node("node-b").die();
     long sequence = sequenceOf("node-b");
@@ -64,7 +64,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aBeatFromTheBeginningOfTimeMovesItsGroupLikeAnyOther() {
+  void beatWithTheEarliestTimestampMovesItsGroupNormally() {
     String failed = beat("node-a", State.FAILED).replace("\"active\"", "\"failed\"");
     poison("node-a", failed.replace(Stage.NOON.toString(), "-1000000000-01-01T00:00:00Z"));
     evaluated(Trigger.BEAT);
@@ -100,7 +100,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aBeatOfAMillionResourcesIsNonsense() {
+  void beatWithTooManyResourcesIsMalformed() {
     String one = "{\"resource\":\"r\",\"state\":\"failed\",\"failures\":1}";
     String json = beat("node-a", State.RUNNING);
     String many = String.join(",", Collections.nCopies(10_000, one));
@@ -111,7 +111,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aBootIdBeyondAllMeasureIsNonsense() {
+  void beatWithAnOversizedBootIdIsMalformed() {
     poison("node-a", beat("node-a", State.RUNNING).replaceFirst("boot-1", "b".repeat(100_000)));
 
     assertInstanceOf(NodeReading.Malformed.class, stage.channel.read(stage.spec).get("node-a"));
@@ -119,7 +119,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aNodeThatDiesWithNonsenseOnItsLipsLosesItsGroup() {
+  void nodeThatDiesAfterAMalformedBeatLosesItsGroup() {
     stage.node("node-a").die();
     poison("node-a", "{\"cluster\":\"nonsense\"");
     stage.evaluate(Trigger.SCHEDULE);
@@ -131,7 +131,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aNodeThatHasDiedWithNonsenseOnItsLipsReturnsWithABeat() {
+  void nodeThatDiedAfterAMalformedBeatReturnsWithAValidOne() {
     stage.node("node-a").die();
     poison("node-a", "{\"cluster\":\"nonsense\"");
     stage.evaluate(Trigger.SCHEDULE);
@@ -145,7 +145,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aNodeThatLivesAndWritesNonsenseOnceInAWhileKeepsItsGroup() {
+  void liveNodeWithOccasionalMalformedBeatsKeepsItsGroup() {
     for (int i = 0; i < 3; i++) {
       poison("node-a", "{\"cluster\":\"nonsense\"");
       stage.evaluate(Trigger.SCHEDULE);
@@ -157,7 +157,7 @@ class PoisonBeatTest {
   }
 
   @Test
-  void aThousandFailuresAreTakenInBitByBit() {
+  void manyFailuresAreRecordedInBatches() {
     Service[] services =
         IntStream.range(0, 400)
             .mapToObj(i -> Specs.service("s" + i, Service.Runs.EVERYWHERE))
@@ -241,7 +241,7 @@ class PoisonBeatTest {
     }
   }
 
-  /** The nodes go on as if nothing had been. */
+  /** The nodes return to normal. */
   private void heal() {
     stage.actors.values().forEach(Actor::heal);
     stage.play(3);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** What has to hold on a stage at every moment, and what once all troubles have ended. */
+/** The invariants of a test cluster: those for every moment, and those after all faults end. */
 final class Promises {
 
   private final Stage stage;
@@ -46,7 +46,7 @@ final class Promises {
     callsSeen = calls.size();
   }
 
-  /** Where the history says that the group was to go; the outbox is part of it. */
+  /** Returns the handover targets in the journal and the outbox. */
   private List<String> announced() {
     List<JournalEntry> history = new ArrayList<>(stage.journal.newest(stage.spec.cluster(), 1000));
     history.addAll(stage.record().outbox());
@@ -57,7 +57,7 @@ final class Promises {
         .toList();
   }
 
-  /** Ends every trouble, as people would, and lets enough time pass. */
+  /** Ends every fault, as an operator would, and lets enough time pass. */
   void heal() {
     stage.actors.values().forEach(Actor::heal);
     stage.addresses.heal();
@@ -76,7 +76,7 @@ final class Promises {
     }
   }
 
-  /** One node serves, the address is there, nobody else runs it, and everything has been told. */
+  /** Checks that exactly one node serves, that it has the address, and that all alerts are sent. */
   void checkServed() {
     checkSafety();
     String owner = stage.owner();

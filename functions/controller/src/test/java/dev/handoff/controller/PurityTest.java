@@ -12,8 +12,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Set;
 
 /**
- * The controller takes values and ports and nothing else: what it decides can be replayed from what
- * it was given. Time comes by the port {@code Time}, chance not at all.
+ * The controller uses only values and ports, so its decisions can be replayed from its input. It
+ * gets time from the port {@code Time}, and uses no randomness.
  */
 @AnalyzeClasses(
     packages = "dev.handoff.controller",

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.RepeatedTest;
 class RaceTest {
 
   @RepeatedTest(20)
-  void ofTwoEvaluationsAtOnceOneActsAndTheOtherMakesNoCallToTheCloud() throws Exception {
+  void onlyOneOfTwoConcurrentEvaluationsCallsTheCloud() throws Exception {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.node("node-a").leave();
     int before = stage.addresses.calls().size();

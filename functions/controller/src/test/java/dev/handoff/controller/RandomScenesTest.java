@@ -17,9 +17,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Random troubles against the promises: nodes die, freeze, reboot and leave; services fail; calls
- * are refused, lost or late; evaluations are killed; operators interfere; clocks jump. Safety is
- * checked at every step, and when the troubles end the group must be served again.
+ * Checks the invariants under random faults: nodes die, pause, reboot and leave; services fail;
+ * calls are refused, lost or late; evaluations are killed; operators interfere; clocks jump. Safety
+ * is checked at every step. When the faults end, the group must be served again.
  */
 class RandomScenesTest {
 
@@ -31,7 +31,7 @@ class RandomScenesTest {
   private static final int TROUBLES = 40;
 
   @TestFactory
-  Stream<DynamicTest> keepsItsPromisesThroughRandomTroubles() {
+  Stream<DynamicTest> invariantsHoldUnderRandomFaults() {
     return IntStream.range(0, SEEDS)
         .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Run(seed).play()));
   }

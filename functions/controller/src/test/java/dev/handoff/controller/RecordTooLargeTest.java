@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A record that has outgrown its store holds its cluster, says so, and comes back by itself. */
+/** An oversized record puts the cluster on hold with an alert, until it fits again. */
 class RecordTooLargeTest {
 
   /** Characters that are enough for the hold, and not for a handover. */
@@ -32,7 +32,7 @@ class RecordTooLargeTest {
   }
 
   @Test
-  void peopleAreToldOnceThatNothingIsMoved() {
+  void holdIsAlertedOnce() {
     fill();
     stage.play(1);
 
@@ -51,7 +51,7 @@ class RecordTooLargeTest {
   }
 
   @Test
-  void theClusterGoesOnOnceItFitsAgain() {
+  void clusterResumesOnceTheRecordFits() {
     fill();
     stage.play(1);
     stage.store.limit(Integer.MAX_VALUE);
@@ -63,7 +63,7 @@ class RecordTooLargeTest {
   }
 
   @Test
-  void aHoldThatDoesNotFitEitherIsLeftToTheOutcome() {
+  void holdThatDoesNotFitIsReportedInTheOutcome() {
     stage.store.limit(Json.write(stage.record()).length() - 1);
     stage.node("node-a").fail("web", "httpd", true);
     stage.play(1);
@@ -121,7 +121,7 @@ class RecordTooLargeTest {
         Collections.nCopies(times, MemoryNotifier.Fault.FAIL).toArray(MemoryNotifier.Fault[]::new));
   }
 
-  /** Commits news that nobody has been told of. */
+  /** Commits events whose alerts are not sent yet. */
   private void owe(int alerts) {
     ClusterRecord record = stage.record();
     for (int i = 0; i < alerts; i++) {

@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ResourceOptions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What one resource says for itself outweighs what its group says. */
+/** A resource's own options override those of its group. */
 class ResourceOptionsTest {
 
   @Test
@@ -47,7 +47,7 @@ class ResourceOptionsTest {
   }
 
   @Test
-  void aServiceThatIsOnlyWatchedKeepsItsGroupInPlace() {
+  void unmanagedServiceKeepsItsGroupInPlace() {
     ClusterSpec spec =
         Specs.twoNodes()
             .with("httpd", o -> new ResourceOptions(o.meta(), o.targetRole(), false, true));

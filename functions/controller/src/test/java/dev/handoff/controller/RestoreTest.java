@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A person puts the record back from a backup: it is older than what the nodes were told. */
+/** The record is restored from a backup that is older than the nodes' orders. */
 class RestoreTest {
 
   private final Stage stage = Stage.serving(Specs.twoNodes().spec());
@@ -54,7 +54,7 @@ class RestoreTest {
   }
 
   @Test
-  void nothingStartsBeforeItHasStoppedWhereTheRecordDoesNotLookForIt() {
+  void nothingStartsBeforeAnUnrecordedHolderHasStopped() {
     moveAway();
     restore();
 
@@ -70,7 +70,7 @@ class RestoreTest {
   }
 
   @Test
-  void theNextEpochIsHigherThanAnyThatANodeWasTold() {
+  void nextEpochExceedsAllOrderedEpochs() {
     moveAway();
     long told = stage.group().epoch();
     restore();
@@ -105,7 +105,7 @@ class RestoreTest {
   }
 
   @Test
-  void aNodeIsToldNothingOlderThanWhatLiesThereWhileNobodyDecides() {
+  void storedOrdersAreNotReplacedByOlderOnesBeforeADecision() {
     orderToStart(stage.orders("node-b").boot());
     stage.channel.throttled("node-a", true);
 
@@ -117,7 +117,7 @@ class RestoreTest {
   }
 
   @Test
-  void anEpochThatAnEarlierBootWasToldIsNotGivenAgain() {
+  void epochOrderedToAnEarlierBootIsNotReused() {
     orderToStart("an earlier boot");
 
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
@@ -126,7 +126,7 @@ class RestoreTest {
   }
 
   @Test
-  void aNodeThatWasToldToStartAndLeftNonsenseIsPoweredOffBeforeTheOwnerStartsAgain() {
+  void nodeWithAStartOrderAndAMalformedBeatIsFencedBeforeTheOwnerRestarts() {
     Stage fencing = Stage.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
     orderToStart(fencing, fencing.orders("node-b").boot());
     fencing.node("node-b").die();
@@ -141,7 +141,7 @@ class RestoreTest {
     assertTrue(fencing.node("node-a").isActive("web"));
   }
 
-  /** node-b was given the group under epoch 9, which the record has forgotten. */
+  /** node-b got the group under epoch 9, which the restored record does not know. */
   private void orderToStart(String boot) {
     orderToStart(stage, boot);
   }
@@ -168,7 +168,7 @@ class RestoreTest {
   }
 
   @Test
-  void whatANodeDoesNotTellOfIsAskedForOnceTheRecordIsFoundToBeOutdated() {
+  void unreportedServicesAwaitProbesAfterARestore() {
     moveAway();
     stage.node("node-b").knowsNoPlan(true);
     stage.play(1);

@@ -16,13 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that are not heard: whose silence counts, and what is done about it. */
+/** When a node counts as silent, and how the controller reacts. */
 class SilenceTest {
 
   private static final Duration LONG_SILENCE = Duration.ofSeconds(5);
 
   @Test
-  void movesWhatASilentNodeHad() {
+  void movesTheGroupsOfASilentNode() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").die();
@@ -38,7 +38,7 @@ class SilenceTest {
   }
 
   @Test
-  void findsASilentNodeByTheScheduleWhenNobodyWatches() {
+  void scheduleFindsASilentNodeWithoutWatchers() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
     stage.schedule();
@@ -50,7 +50,7 @@ class SilenceTest {
     assertEquals("node-b", stage.owner());
   }
 
-  /** Which is asked about every interval, when three of these and a half are a timeout. */
+  /** The new group is checked every interval, and the timeout is 3.5 intervals. */
   @Test
   void findsASilentNodeAlsoWhileANewGroupWaitsForItsAnswer() {
     ClusterSpec spec = rare(Specs.twoNodes().spec());
@@ -68,7 +68,7 @@ class SilenceTest {
     assertEquals("node-b", stage.owner());
   }
 
-  /** The same cluster, with a beat each half minute. */
+  /** Returns the spec with a beat every 30 s. */
   private static ClusterSpec rare(ClusterSpec spec) {
     return new ClusterSpec(
         spec.cluster(),
@@ -85,7 +85,7 @@ class SilenceTest {
   }
 
   @Test
-  void dismissesAReportWhoseNodeHasBeatenSince() {
+  void ignoresAPeerReportAfterANewerBeat() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
     stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
@@ -114,7 +114,7 @@ class SilenceTest {
   }
 
   @Test
-  void givesEveryNodeAFreshWindowAfterAHold() {
+  void givesEveryNodeAGracePeriodAfterAHold() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     stage.node("node-a").die();
@@ -150,7 +150,7 @@ class SilenceTest {
   }
 
   @Test
-  void takesFromALostNodeOnceTheOthersAreHeardAgain() {
+  void failsOverOnceSelfPreservationEnds() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
     for (String other : List.of("c2", "c3", "c4")) {
       stage.fleet.noteLoss(other, stage.clock.now(), Duration.ofMinutes(5));
@@ -178,7 +178,7 @@ class SilenceTest {
   }
 
   @Test
-  void takesFromANodeThatSaidGoodbyeWithoutWaiting() {
+  void failsOverAtOnceFromANodeThatShutDown() {
     Stage stage = Stage.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").leave();

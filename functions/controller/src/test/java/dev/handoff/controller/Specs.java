@@ -200,7 +200,7 @@ record Specs(
     return with(ClusterOption.START_FAILURES_COUNT_ONE);
   }
 
-  /** The spec with a cluster option that is not as it is by default. */
+  /** Returns the spec with a non-default cluster option. */
   ClusterSpec with(ClusterOption option) {
     ClusterSpec spec = spec();
     return new ClusterSpec(

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A cluster to play scenes on: ports in memory, virtual time, and an actor for each node. */
+/** A test cluster: ports in memory, virtual time, and a fake for each node. */
 final class Stage {
 
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -50,7 +50,7 @@ final class Stage {
     spec.nodes().forEach(node -> actors.put(node.name(), new Actor(this, node)));
   }
 
-  /** A two-node cluster that serves: every node heard, the group settled on node-a. */
+  /** Returns a serving cluster: every node has reported, and the group is settled on node-a. */
   static Stage serving(ClusterSpec spec) {
     Stage stage = new Stage(spec);
     stage.apply(spec);
@@ -107,7 +107,7 @@ final class Stage {
     return outcome;
   }
 
-  /** The schedule, a minute later; living nodes have gone on beating. */
+  /** Runs the schedule a minute later. Live nodes keep beating meanwhile. */
   Outcome schedule() {
     int beats = (int) (Duration.ofMinutes(1).toMillis() / spec.beat().interval().toMillis());
     play(beats);

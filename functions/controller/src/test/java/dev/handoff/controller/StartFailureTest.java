@@ -40,7 +40,7 @@ class StartFailureTest {
   }
 
   @Test
-  void theThresholdDecidesAboutStartsThatGoOnFailing() {
+  void thresholdLimitsRepeatedStartFailures() {
     Stage stage = Stage.serving(Specs.twoNodes().lenient());
     stage.node("node-b").startsFail(true);
 
@@ -57,7 +57,7 @@ class StartFailureTest {
   }
 
   @Test
-  void aNodeThatStillTriesIsNotTakenForOneThatDoesNotObey() {
+  void retryingNodeDoesNotCountAsUnresponsive() {
     Stage stage =
         Stage.serving(Specs.twoNodes().meta(Specs.failing(1_000_000, Duration.ZERO)).lenient());
     stage.node("node-b").startsForeverFail();
@@ -82,7 +82,7 @@ class StartFailureTest {
   }
 
   @Test
-  void ordersThatComeAfterAllStartNothingBesideTheNextNode() {
+  void lateOrdersStartNothingBesideTheNextOwner() {
     Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
     stage.node("node-b").ignoresOrders(true);
     stage.node("node-a").leave();

@@ -53,7 +53,7 @@ enum Trouble {
     happening.accept(stage);
   }
 
-  /** The peers of whoever is silent have waited long enough to say so. */
+  /** Waits until the peers of each silent node report it. */
   private static void noticed(Stage stage) {
     stage.play(5);
     for (String name : stage.actors.keySet()) {

@@ -10,7 +10,7 @@ import dev.handoff.events.spec.Score;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A table that answers for some nodes only: of the others nothing new is known, good or bad. */
+/** The table answers for some nodes only, so nothing new is known about the others. */
 class UnreadableNodeTest {
 
   private static final Rule NO_GATEWAY = new Rule.NotDefined("ping");
@@ -28,7 +28,7 @@ class UnreadableNodeTest {
   }
 
   @Test
-  void aRuleDoesNotTakeAnAttributeThatCannotBeReadForOneThatIsUndefined() {
+  void unreadableAttributeDoesNotCountAsUndefined() {
     stage.apply(Specs.twoNodes().ruled(NO_GATEWAY, Score.MINUS_INFINITY).spec());
 
     unreadable("node-a");
@@ -61,7 +61,7 @@ class UnreadableNodeTest {
   }
 
   @Test
-  void anOperatorsWordCountsForANodeThatCannotBeRead() {
+  void operatorCommandAppliesToAnUnreadableNode() {
     unreadable("node-a");
 
     stage.operate(new OperatorCommand.Standby("node-a"));
@@ -70,7 +70,7 @@ class UnreadableNodeTest {
   }
 
   @Test
-  void anOperatorWhoAsksIsToldThatItStaysForThat() {
+  void explainSaysThatTheGroupStaysBecauseItsOwnerIsUnreadable() {
     unreadable("node-a");
 
     assertEquals(

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one invocation has to tell of one cluster in numbers.
+ * The metrics of one cluster in one invocation.
  *
- * @param evaluations by the schedule or a beat that ran to their end
- * @param conflicts how often somebody else had changed the record first
+ * @param evaluations completed evaluations that the schedule or a beat triggered
+ * @param conflicts how often another writer changed the record first
  * @param silentNodes nodes whose beats have stopped, as the evaluation left the record
  * @param moves handovers that were completed
  */
@@ -42,7 +42,7 @@ public record ClusterMetrics(
     return new ClusterMetrics(cluster, 0, 0, 0, List.of(new Move(detect, changed.move())));
   }
 
-  /** Of an evaluation that did not run to its end there is nothing to tell. */
+  /** An evaluation that did not complete has no metrics. */
   static ClusterMetrics of(String cluster, Outcome outcome) {
     return switch (outcome) {
       case Outcome.Evaluated evaluated ->
@@ -60,7 +60,7 @@ public record ClusterMetrics(
             .count());
   }
 
-  /** Both together; at most one of them may come of an evaluation. */
+  /** Returns the sum of both. At most one of them may come from an evaluation. */
   ClusterMetrics and(ClusterMetrics other) {
     return new ClusterMetrics(
         cluster,
@@ -70,7 +70,7 @@ public record ClusterMetrics(
         Stream.concat(moves.stream(), other.moves.stream()).toList());
   }
 
-  /** Whether there is nothing to tell. */
+  /** Whether there is nothing to report. */
   boolean isEmpty() {
     return evaluations == 0 && conflicts == 0 && silentNodes == 0 && moves.isEmpty();
   }

@@ -27,8 +27,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
- * Looks at clusters, and carries out what operators ask for. Each cluster is evaluated on its own,
- * so that what is wrong with one harms no other.
+ * Evaluates clusters and carries out operators' commands. Each cluster is evaluated separately, so
+ * an error in one does not affect the others.
  */
 public final class Dispatcher {
 
@@ -49,7 +49,7 @@ public final class Dispatcher {
    * Makes a dispatcher.
    *
    * @param dryRuns asks the cloud what it would permit for a spec, without doing it
-   * @param metrics hears the figures of each invocation at its end
+   * @param metrics receives the metrics at the end of each invocation
    */
   public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns, Metrics metrics) {
     this.ports = ports;
@@ -63,9 +63,9 @@ public final class Dispatcher {
   }
 
   /**
-   * Looks at every cluster, for the schedule.
+   * Evaluates every cluster, for the schedule.
    *
-   * @return JSON for whoever invoked the function
+   * @return JSON for the caller of the function
    * @throws CloudUnavailable if the clusters cannot be listed
    * @throws EvaluationsFailed if some clusters could not be evaluated; all others were
    */
@@ -88,7 +88,7 @@ public final class Dispatcher {
   }
 
   /**
-   * Carries out what an operator asks for.
+   * Carries out an operator's command.
    *
    * @return the reply as JSON, see {@link Reply}
    */
@@ -125,7 +125,7 @@ public final class Dispatcher {
   }
 
   /**
-   * Says what this function is permitted, for {@code handoff doctor}.
+   * Reports this function's permissions, for {@code handoff doctor}.
    *
    * @return a {@link DoctorReport} as JSON
    * @throws CloudUnavailable if the clusters cannot be listed
@@ -147,7 +147,7 @@ public final class Dispatcher {
     return Json.write(new DoctorReport(version == null ? "" : version, permissions, unreadable));
   }
 
-  /** Evaluates clusters side by side. */
+  /** Evaluates clusters in parallel. */
   public EvaluationSummary evaluate(Set<String> clusters, Trigger trigger, EventLog log) {
     MetricsCollector tally = new MetricsCollector();
     Evaluation evaluation = new Evaluation(watched(log, tally), plans);
@@ -181,7 +181,7 @@ public final class Dispatcher {
             failures.put(cluster, tooLarge.detail());
           }
         } catch (ExecutionException e) {
-          // Whatever it was, errors included: it is this cluster's, and the others go on.
+          // Any exception or error affects only this cluster. The others continue.
           failures.put(cluster, String.valueOf(e.getCause()));
           EvaluationLine.crashed(log, cluster, trigger, e);
         }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the function answers to {@code {"doctor": {}}}: only it can say what it is permitted.
+ * The reply to {@code {"doctor": {}}}. Only the function itself can check its permissions.
  *
  * @param version of the function; empty if it was not packaged
- * @param permissions by cluster: what EC2 said of each call that its spec may lead to
+ * @param permissions by cluster: EC2's answer for each call that its spec may cause
  * @param unreadable why a cluster's record could not be read, by cluster
  */
 public record DoctorReport(

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /** The line that an evaluation leaves in the log. */
 final class EvaluationLine {
 
-  /** Frames that are worth a line's length. */
+  /** Maximum number of stack frames in a line. */
   private static final int FRAMES = 12;
 
   private EvaluationLine() {}
 
-  /** Writes what an evaluation came to; one by the schedule that found nothing to do is silent. */
+  /** Logs the result of an evaluation, unless it was scheduled and found nothing to do. */
   static void write(EventLog log, String cluster, Trigger trigger, Outcome outcome) {
     Map<String, Object> members = members(cluster, trigger);
     switch (outcome) {
@@ -50,7 +50,7 @@ final class EvaluationLine {
     }
   }
 
-  /** Writes that an evaluation ended with an exception, which it should not. */
+  /** Logs that an evaluation ended with an unexpected exception. */
   static void crashed(EventLog log, String cluster, Trigger trigger, ExecutionException e) {
     Map<String, Object> members = members(cluster, trigger);
     Throwable cause = e.getCause() == null ? e : e.getCause();
@@ -74,7 +74,7 @@ final class EvaluationLine {
             && decision.steps().values().stream().anyMatch(s -> !(s instanceof Step.NoChange)));
   }
 
-  /** The groups that something is done with, or that are held; all others are as they were. */
+  /** Returns the groups with a step or a hold. All others are unchanged. */
   private static Map<String, Object> groups(Outcome.Evaluated evaluated) {
     Map<String, Object> groups = new TreeMap<>();
     evaluated
@@ -89,7 +89,7 @@ final class EvaluationLine {
     return groups;
   }
 
-  /** Null: nothing is done with it. */
+  /** Returns the group's step; null: it is unchanged. */
   private static @Nullable Step step(Outcome.Evaluated evaluated, String group) {
     Decision decision = evaluated.decision();
     Step step = decision == null ? null : decision.steps().get(group);

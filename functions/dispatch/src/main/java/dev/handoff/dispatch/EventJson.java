@@ -7,15 +7,15 @@ import com.google.gson.JsonParser;
 import dev.handoff.events.json.MalformedEvent;
 import org.jspecify.annotations.Nullable;
 
-/** Reads events of others, of which nothing can be taken for granted. */
+/** Reads external events without assuming their structure. */
 public final class EventJson {
 
   private EventJson() {}
 
   /**
-   * An event as a whole.
+   * Parses a whole event.
    *
-   * @throws MalformedEvent if it is no JSON object
+   * @throws MalformedEvent if it is not a JSON object
    */
   public static JsonObject parse(String json) throws MalformedEvent {
     try {

@@ -21,7 +21,7 @@ public final class EventLog {
   /**
    * Makes a log.
    *
-   * @param lines takes each line, without its end; must bear many threads
+   * @param lines receives each line without its terminator; must be thread-safe
    * @param request id of the invocation
    */
   public EventLog(Consumer<String> lines, String request) {
@@ -29,7 +29,7 @@ public final class EventLog {
     this.request = request;
   }
 
-  /** Writes what went as it should. */
+  /** Logs a normal event. */
   public void info(String event, Map<String, ?> members) {
     write("info", event, members);
   }

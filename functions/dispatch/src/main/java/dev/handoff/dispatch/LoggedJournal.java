@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Logs what is appended to the journal, with its epoch and cause, so that the log tells the story
- * beside the request that it happened in. An entry that is appended again is logged again.
+ * Logs each appended journal entry with its epoch and cause, so that the log links it to its
+ * request. An entry that is appended again is logged again.
  */
 record LoggedJournal(Journal journal, EventLog log) implements Journal {
 

@@ -1,14 +1,12 @@
 package dev.handoff.dispatch;
 
-/** Where a cloud keeps metrics. Nothing may depend on a figure. */
+/** A cloud's sink for metrics. No behaviour may depend on a metric. */
 @FunctionalInterface
 public interface Metrics {
 
-  /** Nobody wants figures. */
+  /** Discards all metrics. */
   Metrics NONE = _ -> {};
 
-  /**
-   * Takes the figures of a cluster, of which at least one is not zero; at once, and never throws.
-   */
+  /** Accepts a cluster's metrics, of which at least one is not zero. Never blocks or throws. */
   void tell(ClusterMetrics figures);
 }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Counts during one invocation what its ports see, by cluster. Safe for many threads. */
+/** Collects metrics from the ports during one invocation, by cluster. Thread-safe. */
 final class MetricsCollector {
 
   private final Map<String, ClusterMetrics> figures = new ConcurrentSkipListMap<>();
 
-  /** The same ports, being watched. */
+  /** Returns the ports, wrapped to collect metrics. */
   Ports watching(Ports ports) {
     return new Ports(
         new WatchedStore(ports.store()),
@@ -29,12 +29,12 @@ final class MetricsCollector {
         ports.time());
   }
 
-  /** Notes what an evaluation came to. */
+  /** Records the result of an evaluation. */
   void note(String cluster, Outcome outcome) {
     add(ClusterMetrics.of(cluster, outcome));
   }
 
-  /** Passes on what there is to tell. */
+  /** Publishes the metrics that are not empty. */
   void tell(Metrics metrics) {
     figures.values().stream().filter(each -> !each.isEmpty()).forEach(metrics::tell);
   }
@@ -43,7 +43,7 @@ final class MetricsCollector {
     figures.merge(more.cluster(), more, ClusterMetrics::and);
   }
 
-  /** Sees who was late. */
+  /** Counts commit conflicts. */
   private final class WatchedStore implements ClusterStore {
     private final ClusterStore store;
 
@@ -80,8 +80,8 @@ final class MetricsCollector {
   }
 
   /**
-   * Sees what has moved. An entry that did not arrive is appended again, and counts then; one that
-   * waits for a topic that refuses it is appended each minute, and has been counted.
+   * Counts moves, each once. An entry whose append failed counts at the retry. One that waits for a
+   * refusing topic is appended every minute, but has already been counted.
    */
   private final class WatchedJournal implements Journal {
     private final Journal journal;

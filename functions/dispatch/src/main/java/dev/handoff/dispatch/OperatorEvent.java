@@ -14,11 +14,11 @@ public sealed interface OperatorEvent {
   /**
    * A command.
    *
-   * @param by who gives it, for the log
+   * @param by the caller, for the log
    */
   record Operation(String cluster, String by, OperatorCommand command) implements OperatorEvent {}
 
-  /** It cannot be carried out as it stands. */
+  /** The event is invalid. */
   record BadOperation(String why) implements OperatorEvent {}
 
   /** Reads the member. */

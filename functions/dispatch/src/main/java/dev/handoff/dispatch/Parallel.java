@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Does several things at a time. */
+/** Runs calls in parallel. */
 public final class Parallel {
 
   /** Below the connections that the clouds' transports open to one host. */
@@ -17,7 +17,7 @@ public final class Parallel {
 
   private Parallel() {}
 
-  /** What two calls came to. */
+  /** The results of two calls. */
   public record Both<A, B>(A first, B second) {}
 
   /** Makes two calls at the same time; if both fail, throws what the second threw. */

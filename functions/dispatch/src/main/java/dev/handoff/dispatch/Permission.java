@@ -1,15 +1,15 @@
 package dev.handoff.dispatch;
 
 /**
- * What the cloud said when it was asked whether a call would be permitted.
+ * The cloud's answer to a permission check of one call.
  *
  * @param call the cloud's name of it
- * @param on what it would change, as a person names it
+ * @param on the display name of what it would change
  * @param detail empty if it is permitted; else the cloud's answer, or why it was not asked
  */
 public record Permission(String call, String on, Ruling ruling, String detail) {
 
-  /** Whether the call would be let through. */
+  /** Whether the call would be permitted. */
   public enum Ruling {
     PERMITTED,
     REFUSED,
@@ -17,7 +17,7 @@ public record Permission(String call, String on, Ruling ruling, String detail) {
     RELEASE_REFUSED,
     /** The cloud objected to something else, or did not answer. */
     UNCLEAR,
-    /** The cloud was not asked, because it can only carry out this call. */
+    /** The call was not checked, because it has no dry run. */
     NOT_TRIED
   }
 }

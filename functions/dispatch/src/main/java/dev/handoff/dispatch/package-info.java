@@ -1,4 +1,4 @@
-/** What a function does with what has invoked it, whatever cloud it runs in. */
+/** Handles the invocations of a function, independently of the cloud. */
 @NullMarked
 package dev.handoff.dispatch;
 

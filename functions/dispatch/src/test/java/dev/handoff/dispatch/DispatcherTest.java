@@ -53,7 +53,7 @@ class DispatcherTest {
   private final EventLog log = new EventLog(lines::add, "request-1");
 
   @Test
-  void theScheduleLooksAtEveryCluster() {
+  void scheduleEvaluatesEveryCluster() {
     apply("one");
     apply("two");
     lines.clear();
@@ -63,7 +63,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aDoctorHearsWhatIsPermittedForEachCluster() throws Exception {
+  void doctorReportsThePermissionsOfEachCluster() throws Exception {
     apply("one");
     apply("two");
 
@@ -77,7 +77,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aDoctorHearsWhichClusterCannotBeRead() throws Exception {
+  void doctorReportsUnreadableClusters() throws Exception {
     apply("good");
     store.poison("bad", "no record");
 
@@ -89,7 +89,7 @@ class DispatcherTest {
 
   @Test
   void theScheduleCountsGroupsThatRunNowhere() {
-    apply("one"); // its nodes have not been heard yet
+    apply("one"); // its nodes have not reported yet
     lines.clear();
 
     dispatcher.schedule(log);
@@ -111,13 +111,13 @@ class DispatcherTest {
 
   /** An alarm of the templates watches for troubles. */
   @Test
-  void aTopicThatIsGoneIsATroubleInTheLog() {
+  void missingTopicIsLogged() {
     apply("one");
     hear("one");
     dispatcher.schedule(log);
     notifier.drop(String.valueOf(Samples.spec("one", 2).topic()));
 
-    time.pause(Duration.ofHours(1)); // both are silent by then, which is told
+    time.pause(Duration.ofHours(1)); // both are silent by then, which is alerted
     dispatcher.schedule(log);
 
     assertTrue(last("evaluated").getAsJsonArray("troubles").size() > 0, lines::toString);
@@ -125,7 +125,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aPoisonousClusterFailsTheScheduleOnlyAfterAllOthers() {
+  void malformedClusterFailsTheScheduleOnlyAfterAllOthers() {
     apply("good");
     hear("good");
     store.poison("bad", "no record");
@@ -150,7 +150,7 @@ class DispatcherTest {
   }
 
   @Test
-  void oneClusterIsLookedAtAlone() {
+  void evaluatesOnlyTheNamedCluster() {
     apply("web");
     apply("other");
     hear("web");
@@ -165,7 +165,7 @@ class DispatcherTest {
   }
 
   @Test
-  void anOperatorIsToldWhatBecameOfTheCommand() {
+  void operatorGetsTheResultOfTheCommand() {
     assertEquals("done", type(operate("web", new OperatorCommand.Apply(Samples.spec("web", 2)))));
     assertEquals("done", type(operate("web", new OperatorCommand.Standby("n1"))));
     assertEquals("refused", type(operate("web", new OperatorCommand.Standby("n9"))));
@@ -175,7 +175,7 @@ class DispatcherTest {
   }
 
   @Test
-  void aBadOperatorEventIsRefusedInWords() {
+  void invalidOperatorEventIsRefusedWithTheReason() {
     String reply = dispatcher.operate(new OperatorEvent.BadOperation("no command"), log);
 
     assertEquals("{\"type\":\"refused\",\"why\":\"no command\"}", reply);
@@ -197,11 +197,11 @@ class DispatcherTest {
 
   /** A cluster may have hundreds of groups, and beats come often. */
   @Test
-  void groupsWithWhichNothingIsDoneAreNotLogged() {
+  void unchangedGroupsAreNotLogged() {
     apply("one");
     lines.clear();
 
-    dispatcher.evaluate(Set.of("one"), Trigger.BEAT, log); // no node was heard, so it waits
+    dispatcher.evaluate(Set.of("one"), Trigger.BEAT, log); // it waits for the first beat
 
     assertEquals(0, last("evaluated").getAsJsonObject("groups").size(), lines::toString);
   }

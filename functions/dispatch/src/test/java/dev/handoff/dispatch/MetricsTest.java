@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What an invocation tells in numbers. */
+/** The metrics of an invocation. */
 class MetricsTest {
 
   private static final Duration DETECT = Duration.ofMillis(2_010);
@@ -58,7 +58,7 @@ class MetricsTest {
   private final Dispatcher dispatcher = new Dispatcher(ports, _ -> List.of(), told::add);
 
   @Test
-  void eachClusterThatWasEvaluatedIsTold() {
+  void eachEvaluatedClusterIsReported() {
     apply("one");
     apply("two");
     told.clear();
@@ -73,7 +73,7 @@ class MetricsTest {
   }
 
   @Test
-  void aClusterThatCouldNotBeEvaluatedIsNotTold() {
+  void clusterThatCouldNotBeEvaluatedIsNotReported() {
     store.poison("bad", "no record");
 
     assertThrows(EvaluationsFailed.class, () -> dispatcher.schedule(log));
@@ -111,7 +111,7 @@ class MetricsTest {
   }
 
   @Test
-  void aFailoverIsAMoveWithTheTimeThatItTookToBeNoticed() {
+  void failoverIsAMoveWithADetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
@@ -122,7 +122,7 @@ class MetricsTest {
   }
 
   @Test
-  void aMoveThatSomebodyAskedForHadNothingToBeNoticed() {
+  void manualMoveHasNoDetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
@@ -132,7 +132,7 @@ class MetricsTest {
   }
 
   @Test
-  void whatIsOnlyBegunIsNoMove() {
+  void unfinishedHandoverDoesNotCountAsAMove() {
     MetricsCollector tally = new MetricsCollector();
 
     tally.watching(ports).journal().append(List.of(Samples.entry("one", 3)));
@@ -141,7 +141,7 @@ class MetricsTest {
     assertEquals(List.of(), told);
   }
 
-  /** As each minute while the topic refuses its alert. */
+  /** This happens every minute while the topic refuses its alert. */
   @Test
   void aMoveThatIsAppendedAgainCountsOnce() {
     JournalEntry moved = moved(1, new Cause.NodeSilent("n1"));

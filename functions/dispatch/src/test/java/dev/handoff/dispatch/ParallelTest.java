@@ -39,7 +39,7 @@ class ParallelTest {
   }
 
   @Test
-  void whatTheFirstOneThrowsIsThrownAndTheOthersAreDone() {
+  void firstExceptionIsThrownAndTheOtherCallsComplete() {
     AtomicInteger done = new AtomicInteger();
 
     CloudUnavailable thrown =
@@ -80,7 +80,7 @@ class ParallelTest {
   }
 
   @Test
-  void ofTwoCallsEitherMayFail() {
+  void eitherOfTwoCallsMayFail() {
     assertThrows(CloudUnavailable.class, () -> Parallel.both(ParallelTest::fail, () -> 2));
     assertThrows(CloudUnavailable.class, () -> Parallel.both(() -> 1, ParallelTest::fail));
   }

@@ -47,7 +47,7 @@ public class GrowthBenchmark {
   })
   public String size = "8x64x64";
 
-  /** What the constraints are, and how they hang together. */
+  /** The kind and the topology of the constraints. */
   @Param({"order-chain", "colocation-chain", "colocation-star"})
   public String constraints = "order-chain";
 

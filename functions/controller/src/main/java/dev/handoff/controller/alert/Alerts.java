@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns an entry of the journal into what a person receives; most entries are not worth a mail.
- * Whether there is an alert, its subject, its JSON and its attributes depend on the entry alone;
- * the text also tells how the cluster stands when it is sent.
+ * Converts a journal entry to an alert; most entries need none. Whether there is an alert, its
+ * subject, its JSON and its attributes depend only on the entry. The text also shows the state of
+ * the cluster at the time of sending.
  */
 public final class Alerts {
 
@@ -50,14 +50,14 @@ public final class Alerts {
     return news(entry) != null;
   }
 
-  /** Whether an entry tells the end of its incident. */
+  /** Whether an entry resolves its incident. */
   public static boolean resolves(JournalEntry entry) {
     return entry.incident() != null && !entry.incident().isOpen();
   }
 
   /**
-   * Whether the end of what an entry begins waits in the same outbox: then its alert, which tells
-   * the beginning too, is the only one.
+   * Whether an entry reports a beginning whose resolution is in the same outbox. Then only the
+   * resolution is alerted, which reports the beginning too.
    */
   public static boolean isOvertaken(JournalEntry entry, List<JournalEntry> outbox) {
     Incident begun = entry.incident();
@@ -74,7 +74,7 @@ public final class Alerts {
   }
 
   /**
-   * What machines read: the members of the journal entry, and what its alert makes of it.
+   * The machine-readable alert: the fields of the journal entry, and those of its alert.
    *
    * @param resolves whether the incident is over
    */

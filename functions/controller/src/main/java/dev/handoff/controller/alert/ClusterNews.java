@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What people are told of nodes, of what holds the controller, and of the cluster as a whole. */
+/** The alerts about nodes, holds, and the whole cluster. */
 final class ClusterNews {
 
   private static final Command STATUS = new Command("status", "what is served, and by whom");
 
   private ClusterNews() {}
 
-  /** Who was told that a node is silent is not told again when a hold has ended meanwhile. */
+  /** The alert about a silent node is not repeated after a hold has ended. */
   static @Nullable News silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
     Incident incident = entry.incident();
     if (incident != null && !(incident.id().equals(entry.id()) && incident.isWorthTelling())) {
@@ -39,7 +39,7 @@ final class ClusterNews {
         .about(null, silent.node());
   }
 
-  /** A node that comes back is news to whoever was told that it is silent. */
+  /** The return of a node is alerted only if its silence was. */
   static @Nullable News returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
     if (incident == null || !incident.isWorthTelling()) {
@@ -98,7 +98,7 @@ final class ClusterNews {
         .about(ended.group(), null);
   }
 
-  /** An incident about a group counts its failovers too, of which each is news. */
+  /** Never true for a group: its incident also counts failovers, and each of them is alerted. */
   private static boolean isRepeated(JournalEntry entry, @Nullable String group) {
     return group == null && entry.incident() != null && !entry.incident().isWorthTelling();
   }

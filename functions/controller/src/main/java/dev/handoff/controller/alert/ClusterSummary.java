@@ -118,7 +118,7 @@ final class ClusterSummary {
     if (fit.isEmpty()) {
       return "NO OTHER NODE can take over";
     }
-    // What rules make of attributes at this moment the record does not know.
+    // The record does not show how rules evaluate with the current attributes.
     String verb =
         hasRules(group)
             ? (fit.size() == 1 ? " is online" : " are online")

@@ -2,7 +2,7 @@ package dev.handoff.controller.alert;
 
 import dev.handoff.events.ResourceReport;
 
-/** Fail-counts in words. */
+/** Formats fail-counts. */
 final class Counts {
 
   private Counts() {}

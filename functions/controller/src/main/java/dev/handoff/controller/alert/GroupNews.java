@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What people are told of where a group runs. */
+/** The alerts about where a group runs. */
 final class GroupNews {
 
   private GroupNews() {}
@@ -91,7 +91,7 @@ final class GroupNews {
     };
   }
 
-  /** From the failure, as far as it is known when that was, or from the wish. */
+  /** Returns the time since the failure, as far as that is known, or since the request. */
   private static Duration total(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Duration own =
         changed.cause().isUnplanned() ? changed.detect().plus(changed.serve()) : changed.serve();
@@ -225,7 +225,7 @@ final class GroupNews {
     return lines.stream().map(line -> "- " + line).toList();
   }
 
-  /** The cause with its place. */
+  /** Describes the cause, including its node. */
   static String cause(Cause cause) {
     return switch (cause) {
       case Cause.ServiceFailed failed -> cause.inWords() + " on " + failed.node();

@@ -5,16 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a happening is to people. It depends on the journal entry alone, so that an alert which is
- * sent twice says the same twice.
+ * The content of an event's alert. It depends only on the journal entry, so an alert that is sent
+ * twice has the same content.
  *
  * @param group the group it is about; null: it is about no group
  * @param node the node it is about; null: it is about no single node
- * @param subjects the whole news in one line, from the fullest wording to the shortest
- * @param summary what it means to somebody who has just been woken
+ * @param subjects one-line summaries, from the most detailed to the shortest
+ * @param summary what the event means for the person on call
  * @param why the cause, a line each; empty: the summary says it
- * @param timeline when what happened, a line each; empty: the alert's own moment is all
- * @param next what to type, with what it does
+ * @param timeline the events with their times, one per line; empty: only the alert's time
+ * @param next the suggested commands
  */
 record News(
     Severity severity,
@@ -41,7 +41,7 @@ record News(
    */
   record Command(String line, String does) {}
 
-  /** News of one wording, without a timeline. */
+  /** Creates content with one subject and no timeline. */
   static News of(Severity severity, String subject, String summary, Command... next) {
     return new News(
         severity, null, null, List.of(subject), summary, List.of(), List.of(), List.of(next));
@@ -59,7 +59,7 @@ record News(
     return new News(severity, group, node, subjects, summary, why, lines, next);
   }
 
-  /** With shorter wordings of the subject, for names that are long. */
+  /** Returns a copy with shorter alternative subjects, for long names. */
   News orShorter(String... shorter) {
     List<String> all = new ArrayList<>(subjects);
     all.addAll(List.of(shorter));

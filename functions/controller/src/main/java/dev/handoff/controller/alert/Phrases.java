@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The small words of alerts: durations, moments, names. */
+/** Formats durations, times and names for alerts. */
 final class Phrases {
 
   private static final DateTimeFormatter CLOCK =
@@ -21,7 +21,7 @@ final class Phrases {
 
   private Phrases() {}
 
-  /** A duration as people say it: {@code 2.1 s}, {@code 3 min 20 s}, {@code 2 h 5 min}. */
+  /** Formats a duration: {@code 2.1 s}, {@code 3 min 20 s}, {@code 2 h 5 min}. */
   static String span(Duration duration) {
     Duration d = duration.isNegative() ? Duration.ZERO : duration;
     if (d.toSeconds() < 60) {
@@ -47,7 +47,7 @@ final class Phrases {
     return MOMENT.format(instant);
   }
 
-  /** What an alert is about, in front of its subject: the group with its cluster. */
+  /** Returns the prefix of an alert's subject: the cluster and the group. */
   static String place(JournalEntry entry, @Nullable String group) {
     return group == null || group.equals(entry.cluster())
         ? entry.cluster()
@@ -62,7 +62,7 @@ final class Phrases {
         : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
   }
 
-  /** The lines of two columns, with the second one under itself. */
+  /** Formats two aligned columns. */
   static List<String> columns(List<String> first, List<String> second) {
     int width = first.stream().mapToInt(String::length).max().orElse(0);
     List<String> lines = new ArrayList<>();
@@ -73,7 +73,7 @@ final class Phrases {
     return lines;
   }
 
-  /** A count in front of what is counted. */
+  /** Formats a number of occurrences. */
   static String times(int count) {
     return switch (count) {
       case 1 -> "once";

@@ -2,10 +2,10 @@ package dev.handoff.controller.alert;
 
 /** How urgent an alert is. */
 enum Severity {
-  /** Good to know: something is over, or somebody has asked for it. */
+  /** No action is needed: an incident has ended, or the change was requested. */
   INFO,
-  /** The controller deals with it; somebody should look within the day. */
+  /** The controller handles it. A person should check within the day. */
   WARNING,
-  /** It waits for a person. */
+  /** A person must act. */
   CRITICAL
 }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Moments in order, each with the time since the first. */
+/** Events in order, each with the time since the first. */
 final class Timeline {
 
   private record Moment(Instant at, String what) {}

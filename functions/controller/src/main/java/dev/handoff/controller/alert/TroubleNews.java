@@ -12,7 +12,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What people are told of services that fail, and of addresses that are not where they belong. */
+/** The alerts about failed services and misplaced addresses. */
 final class TroubleNews {
 
   private static final String MAY_RUN_TWICE =
@@ -69,7 +69,7 @@ final class TroubleNews {
         .about(drift.group(), null);
   }
 
-  /** A failure that is answered by a restart is no news yet; one that waits for a person is. */
+  /** A failure that needs a person is alerted. One that leads to a restart is not alerted yet. */
   static @Nullable News failed(JournalEntry entry, ClusterEvent.ResourceFailed failed) {
     OnFail onFail = failed.onFail();
     if (onFail == null) {

@@ -1,4 +1,4 @@
-/** What people are told. Pure. */
+/** Builds alerts. Pure. */
 @NullMarked
 package dev.handoff.controller.alert;
 

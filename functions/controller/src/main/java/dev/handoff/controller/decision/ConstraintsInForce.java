@@ -43,7 +43,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     return all;
   }
 
-  /** By default a follower that is not critical moves nothing. */
+  /** By default a dependent that is not critical does not move its primary. */
   private boolean influence(Constraint.Colocation colocation) {
     Boolean said = colocation.influence();
     return said != null
@@ -67,7 +67,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     };
   }
 
-  /** An attribute that cannot be read is not one that is undefined. */
+  /** An unreadable attribute must not count as undefined. */
   private Rule ofReadableNodes(Rule rule) {
     List<Rule> all = new ArrayList<>(List.of(rule));
     for (NodeSpec node : record.spec().nodes()) {
@@ -107,8 +107,8 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
   }
 
   /**
-   * A group is not brought to a node whose beat cannot be read, nor to one where a service that
-   * should already run there does not: a new node must not take the address before it is healthy.
+   * A group does not move to a node whose beat is unreadable, or where a service that should
+   * already run is down. A new node must not take the address before it is healthy.
    */
   private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
     if (node.equals(record.group(group.name()).owner())) {
@@ -145,7 +145,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
                 null));
   }
 
-  /** A failure that is to be ignored is none here either. */
+  /** A failure with {@code on-fail: ignore} does not count here either. */
   private static boolean mayServe(Service service, Optional<State> state) {
     boolean ignored =
         !service.monitors().isEmpty()

@@ -34,16 +34,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The decision function: what was read in, what is to be committed and done out. The same code runs
- * in the functions, in the lab and in the simulation.
+ * The decision function: it maps what was read to what must be committed and done. The same code
+ * runs in the functions, in the lab and in the simulation.
  *
- * <p>Static stability: while every node is silent the fault is more likely on our side than on all
- * of theirs, so nothing is moved and nobody is declared lost until one is heard again. The same
- * while too many clusters lose nodes at once.
+ * <p>Static stability: if every node is silent, the fault is more likely on the controller's side.
+ * So nothing moves and no node is declared lost until one reports again. The same applies while too
+ * many clusters lose nodes at once.
  */
 public final class Controller {
 
-  /** Nodes that clusters lose within this time of each other are lost at once. */
+  /** Node losses within this time of each other count as simultaneous. */
   public static final Duration LOSSES_COUNT_FOR = Duration.ofMinutes(5);
 
   private Controller() {}
@@ -214,7 +214,7 @@ public final class Controller {
     return verdicts.values().stream().noneMatch(Verdict.Alive.class::isInstance);
   }
 
-  /** Nobody can be read: nothing may be concluded. */
+  /** Whether no node can be read. Then nothing may be concluded. */
   private static boolean unreadable(Map<String, Verdict> verdicts) {
     return verdicts.values().stream().allMatch(Verdict.Unreadable.class::isInstance);
   }
@@ -224,7 +224,7 @@ public final class Controller {
     return sameKind ? record : record.held(hold).withEvent(now, new ClusterEvent.Held(null, hold));
   }
 
-  /** On leaving a hold every node gets a fresh window: the silence so far may have been ours. */
+  /** After a hold every node gets a grace period: the fault may have been the controller's. */
   private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
     record.nodes().forEach((name, node) -> nodes.put(name, freshened(node, now)));

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What an evaluation came to.
+ * The result of the decision function.
  *
  * @param next the record to commit before anything is done
  * @param verdicts who is alive, by node
  * @param steps what is done about each group, by name; empty while the whole cluster is held
- * @param deletionStep what is done to forget the cluster
+ * @param deletionStep the next step in deleting the cluster
  */
 public record Decision(
     ClusterRecord next,
@@ -24,18 +24,18 @@ public record Decision(
     Map<String, Step> steps,
     DeletionStep deletionStep) {
 
-  /** A decision that takes no step to forget the cluster. */
+  /** Creates a decision without a deletion step. */
   public Decision(ClusterRecord next, Map<String, Verdict> verdicts, Map<String, Step> steps) {
     this(next, verdicts, steps, new DeletionStep.Nothing());
   }
 
-  /** What is done to forget the cluster. */
+  /** The next step in deleting the cluster. */
   public sealed interface DeletionStep {
 
-    /** Nobody wants that, or its groups have to be stopped or moved first. */
+    /** No deletion is requested, or the groups must stop or move first. */
     record Nothing() implements DeletionStep {}
 
-    /** The addresses are to be taken off, now, by this evaluation. */
+    /** This evaluation must release the addresses now. */
     record Release(List<String> groups) implements DeletionStep {
       public Release {
         groups = List.copyOf(groups);
@@ -43,16 +43,16 @@ public record Decision(
     }
 
     /**
-     * Time has to pass first.
+     * The deletion must wait.
      *
-     * @param lookAgain after this time
+     * @param lookAgain the time until the next check
      */
     record Await(Duration lookAgain) implements DeletionStep {}
 
-    /** The cloud objects; the schedule tries again. */
+    /** The cloud refuses. The schedule retries. */
     record Stuck() implements DeletionStep {}
 
-    /** All is as it was asked for; the record is to be removed once its news are delivered. */
+    /** The deletion is complete. The record is removed once its outbox is delivered. */
     record Done() implements DeletionStep {}
   }
 
@@ -72,7 +72,7 @@ public record Decision(
         .toList();
   }
 
-  /** Nodes that are lost in this very evaluation, if what it decided stands. */
+  /** Whether this decision declares a node silent that was not silent before. */
   public boolean losesNodes(ClusterRecord before) {
     return verdicts.entrySet().stream()
         .anyMatch(verdict ->
@@ -92,7 +92,7 @@ public record Decision(
                 });
   }
 
-  /** The time until the last of all suspects can be looked at again; zero if there are none. */
+  /** Returns the time until all suspect nodes can be checked again; zero if there are none. */
   public Duration suspectsNeed() {
     return suspects().max(Duration::compareTo).orElse(Duration.ZERO);
   }
@@ -110,10 +110,10 @@ public record Decision(
   }
 
   /**
-   * When to look again although nothing has progressed; empty: an event will come.
+   * Returns when to check again if there was no progress; empty: an event will trigger that.
    *
-   * @param looked how long ago the first look was: a suspect needs no more than what is left of its
-   *     time, however often groups were looked at meanwhile
+   * @param looked the time since the first read. A suspect node needs only the rest of its wait,
+   *     however often groups were checked meanwhile
    */
   public Optional<Duration> lookAgain(Duration looked) {
     Stream<Duration> suspects =

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster is forgotten. Each step depends only on the record and on what was read, so whoever
- * comes next can go on where a dead evaluation stopped:
+ * The steps that delete a cluster. Each depends only on the record and on what was read, so the
+ * next evaluation can continue where a dead one stopped:
  *
  * <pre>
  *   keep      ────────────────────────────────────────────────► done
@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  *   done      news delivered ── nodes forgotten ── record removed
  * </pre>
  *
- * <p>Groups that are not managed are never touched, here as elsewhere. Stopping does not wait for
- * silent nodes, and not for all of them to be heard: there is nobody left to be protected.
+ * <p>As elsewhere, unmanaged groups are never touched. Stopping does not wait for silent nodes,
+ * even if all are silent: there is no new owner to protect.
  */
 final class DeletionSteps {
 
@@ -49,7 +49,7 @@ final class DeletionSteps {
 
   private DeletionSteps() {}
 
-  /** The next step to keep, or to release. */
+  /** Returns the next step under the policies keep and release. */
   static Decision next(
       Snapshot snapshot, ClusterRecord record, Map<String, Verdict> verdicts, Deletion deletion) {
 
@@ -63,7 +63,7 @@ final class DeletionSteps {
     };
   }
 
-  /** Whether every group has come to the node that it was to be led to. */
+  /** Completes the deletion if every managed group has settled on the target node. */
   static Decision ifArrived(Decision decision, Deletion deletion, Instant now) {
     boolean arrived =
         deletion.policy() instanceof DeletionPolicy.MoveTo(String node)
@@ -101,7 +101,7 @@ final class DeletionSteps {
     return new PlacementDecision(stays, stopped, new Cause.Operator(DESTROY), List.of());
   }
 
-  /** Groups that others were started after, and that therefore stop after those. */
+  /** Returns the groups that must not stop yet, because groups ordered after them still run. */
   private static Set<String> waiting(ClusterRecord record) {
     ClusterSpec spec = record.spec();
     Set<String> running =
@@ -118,7 +118,7 @@ final class DeletionSteps {
             .map(order -> name(spec, order.first()))
             .filter(running::contains)
             .collect(Collectors.toSet());
-    // Orders in a circle: somebody has to begin.
+    // If the order constraints form a cycle, no group waits.
     return waiting.size() == running.size() ? Set.of() : waiting;
   }
 
@@ -134,7 +134,7 @@ final class DeletionSteps {
     return spec.groups().stream().filter(GroupSpec::managed);
   }
 
-  /** All groups have stopped: the addresses may go, unless an earlier call could still land. */
+  /** All groups have stopped. Releases the addresses, unless an earlier call may still land. */
   private static Decision takeOff(Snapshot snapshot, Decision decision, Deletion deletion) {
     Map<String, Moved> results = snapshot.releases();
     List<Address> addresses =
@@ -157,7 +157,7 @@ final class DeletionSteps {
     return with(decision, marked, new DeletionStep.Release(groups));
   }
 
-  /** How long a call of somebody else may still take effect; at most the bound of any call. */
+  /** Returns how long another evaluation's call may still take effect; at most the late bound. */
   private static Duration late(ClusterRecord record, Deletion deletion, Snapshot snapshot) {
     Duration longest = remaining(deletion.callsMayLandUntil(), snapshot);
     for (Assignment assignment : record.groups().values()) {
@@ -172,7 +172,7 @@ final class DeletionSteps {
       return Duration.ZERO;
     }
     Duration left = Duration.between(snapshot.now(), until);
-    // A mark further ahead was written by a clock that was wrong.
+    // A time beyond the bound was written by a wrong clock.
     return left.compareTo(snapshot.lateBound()) > 0 ? Duration.ZERO : left;
   }
 

@@ -14,17 +14,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells of operators' wishes that are about to end, while there is time to prolong them: of every
- * ban, and of a move whose end would take the group elsewhere.
+ * Warns of operator constraints that expire soon, while there is time to extend them: every ban,
+ * and each move whose expiry would move the group.
  */
 final class ExpiryWarnings {
 
   private ExpiryWarnings() {}
 
-  /** The record, with what is to be told. */
+  /** Returns the record with an event for each warning that is due. */
   static ClusterRecord of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
     if (record.deletion() != null) {
-      return record; // Nobody is left to whom the wish would matter.
+      return record; // Constraints do not matter in a cluster that is being deleted.
     }
     ClusterRecord told = record;
     for (OperatorConstraint constraint : record.constraints()) {
@@ -52,7 +52,7 @@ final class ExpiryWarnings {
     return told;
   }
 
-  /** Where the group would be if the wish were over. */
+  /** Returns where the group would be without the constraint. */
   private static @Nullable String nodeWithout(
       ClusterRecord record,
       OperatorConstraint constraint,

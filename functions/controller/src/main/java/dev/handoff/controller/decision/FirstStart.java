@@ -72,7 +72,7 @@ final class FirstStart {
     return Optional.of(new Step.Advance(next, begun));
   }
 
-  /** How long to wait yet; zero or negative: not at all. */
+  /** Returns the remaining wait; zero or negative: none. */
   static Duration remainingWait(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
     Instant begun = record.firstStartSince();
     if (begun == null
@@ -113,7 +113,7 @@ final class FirstStart {
         .anyMatch(probe -> !beat.attributes().containsKey(probe.name()));
   }
 
-  /** One that has failed is not waited for: it may never come. */
+  /** A failed service is not awaited: it may never start. */
   private static boolean startsYet(ClusterRecord record, Beat beat) {
     return record.spec().groups().stream()
         .filter(GroupSpec::managed)

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What keeps a group from a node, in words for people, and the commands that end it. */
+/** Describes what keeps a group off a node, and the commands that fix it. */
 final class IneligibilityReasons {
 
   private IneligibilityReasons() {}
@@ -37,7 +37,7 @@ final class IneligibilityReasons {
     }
   }
 
-  /** Why each node may not run the whole group, a line each; or what else it fails by. */
+  /** Returns why each node may not run the whole group, one line each; or the general reason. */
   static List<String> lines(
       ClusterRecord record, Map<String, Verdict> verdicts, Explanation explanation) {
     MemberExplanation whole = explanation.whole();
@@ -89,8 +89,8 @@ final class IneligibilityReasons {
   }
 
   /**
-   * All that keeps a group from a node: what each of its members has against it for its own part.
-   * If that is nothing, what came of the node.
+   * Returns all that keeps a group off a node: the reasons of each member on its own. If there are
+   * none, returns placement's verdict on the node.
    */
   static List<Obstacle> of(
       ClusterRecord record, Explanation group, String node, Map<String, Verdict> verdicts) {
@@ -164,7 +164,7 @@ final class IneligibilityReasons {
     return "handoff cleanup " + group + " " + node;
   }
 
-  /** Why a node is not there to run anything; placement only knows that it is not. */
+  /** Returns why a node is unavailable. Placement only knows that it is. */
   static Optional<String> absence(@Nullable Verdict verdict) {
     return switch (verdict) {
       case Verdict.NeverHeard _ -> Optional.of("has never been heard");

@@ -20,17 +20,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators' moves mean for placement. A move that cannot be fulfilled at the moment holds and
- * stops nothing: it is as if it had not been asked for, until it can.
+ * Applies manual moves to placement. A move that cannot be fulfilled now blocks and stops nothing:
+ * it has no effect until it can be fulfilled.
  */
 final class Moves {
 
   private Moves() {}
 
   /**
-   * The record with those wishes only that placement is to follow now: what has run out is gone, a
-   * move whose node cannot have the group is an ordinary preference, and a move away that would
-   * stop the group is left out.
+   * Returns the record with the operator constraints that placement must follow now. Expired ones
+   * are removed. A move to a node that cannot run the group becomes a preference. A move away that
+   * would stop the group is omitted.
    */
   static ClusterRecord inForce(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
     ClusterRecord candidate = withoutExpired(record, now);
@@ -42,14 +42,14 @@ final class Moves {
     return candidate;
   }
 
-  /** The record without wishes whose time is over. */
+  /** Returns the record without expired operator constraints. */
   static ClusterRecord withoutExpired(ClusterRecord record, Instant now) {
     List<OperatorConstraint> left =
         record.constraints().stream().filter(constraint -> !constraint.isOver(now)).toList();
     return left.size() == record.constraints().size() ? record : record.withConstraints(left);
   }
 
-  /** A move that placement, if it followed all of them, would not fulfil. */
+  /** Finds a move that placement would not fulfil with all moves in force. */
   private static Optional<OperatorConstraint> vain(
       ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
     List<OperatorConstraint> pending =
@@ -80,7 +80,7 @@ final class Moves {
     return record.withConstraints(left);
   }
 
-  /** Groups whose stickiness does not hold them: those that are moved, and what goes along. */
+  /** Returns the groups whose stickiness is ignored: the moved ones, and those colocated. */
   static Set<String> released(ClusterRecord record) {
     Set<String> released = new HashSet<>();
     record.constraints().stream()
@@ -110,7 +110,7 @@ final class Moves {
         && !constraint.node().equals(record.group(constraint.group()).owner());
   }
 
-  /** The wishes, where those that their group has fulfilled by now are ordinary preferences. */
+  /** Returns the constraints, with each fulfilled move changed to a preference. */
   static List<OperatorConstraint> arrived(
       List<OperatorConstraint> constraints, Map<String, Assignment> groups) {
     return constraints.stream()
@@ -134,7 +134,7 @@ final class Moves {
     };
   }
 
-  /** The operator's wish that brings a group to a node, if one does. */
+  /** Returns the operator constraint that moves a group to a node, or null. */
   static @Nullable OperatorConstraint towards(ClusterRecord record, String group, String node) {
     return record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group) && constraint.isOn(node))

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the record wants of one node. */
+/** Derives a node's orders from the record. */
 public final class NodeOrders {
 
   private NodeOrders() {}
@@ -23,7 +23,7 @@ public final class NodeOrders {
    * The orders of a node.
    *
    * @param version of the committed record, which becomes the orders' revision
-   * @param boot of the node that they are given to
+   * @param boot the boot of the node that receives the orders
    */
   public static Orders of(
       ClusterRecord record, long version, String node, String boot, String planVersion) {
@@ -36,11 +36,11 @@ public final class NodeOrders {
   }
 
   /**
-   * The same, but for groups of which the node was told something under a later epoch: only a
-   * record that was restored from a backup wants what is older, and until it has been renewed
-   * nobody goes by it. A beacon that is started again knows no epoch, and would.
+   * Returns the wanted orders, except for groups whose stored order has a later epoch. Only a
+   * restored record has an older epoch, and no node may obey it until it has a new one. A restarted
+   * beacon knows no epoch, so it would obey.
    *
-   * @param told what lies there for the node, also for another boot of it; null: nothing
+   * @param told the node's stored orders, possibly for another boot; null: none
    */
   public static Orders noOlderThan(@Nullable Orders told, Orders wanted) {
     if (told == null) {
@@ -90,7 +90,7 @@ public final class NodeOrders {
         active ? assignment.inactive() : List.of());
   }
 
-  /** The spec as a node is to see it: an owner knows nothing of what others have yet to tell of. */
+  /** Returns the spec for a node. For an owner it omits services that await other nodes' probes. */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
     boolean allAsked =
         record.groups().values().stream().allMatch(a -> a.awaitingProbes().isEmpty());
@@ -113,7 +113,7 @@ public final class NodeOrders {
         && !assignment.isRestored();
   }
 
-  /** The part of each failure counter that counts no more, by resource. */
+  /** Returns the forgiven part of each failure counter, by resource. */
   static Map<String, Long> forgiven(NodeRecord node, GroupSpec group) {
     Map<String, Long> forgiven = new TreeMap<>();
     for (Service service : group.services()) {

@@ -26,10 +26,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Takes over into the record what the beats say: who came and went, and what failed. */
+/** Updates the record from the beats: which nodes joined or left, and what failed. */
 final class NodeStatusUpdate {
 
-  /** News of one evaluation: a record that tells of more at once might not fit into its store. */
+  /** Limit per evaluation: with more events the record might not fit into the store. */
   private static final int MAX_EVENTS = 100;
 
   private final ClusterRecord record;
@@ -50,7 +50,7 @@ final class NodeStatusUpdate {
         (name, verdict) -> nodes.put(name, update.node(name, record.node(name), verdict)));
     ClusterRecord next = record.withNodes(nodes).withConstraints(update.constraints);
     if (isUnseen(record) && !isUnseen(next)) {
-      next = next.firstStartSince(now); // The first start waits for the others from here.
+      next = next.firstStartSince(now); // The first start's wait begins now.
     }
     for (ClusterEvent happening : update.events) {
       next = next.withEvent(now, happening);
@@ -108,7 +108,7 @@ final class NodeStatusUpdate {
     return known.present(presence).withLastBeat(newest).withFailures(failures(failures, beat));
   }
 
-  /** After a hold a node counts as present at once; people wait to hear that it beats again. */
+  /** After a hold a node counts as present at once, but its incident ends only with a new beat. */
   private boolean isMissedStill(@Nullable LastBeat before, Beat beat) {
     return before != null
         && !before.isOf(beat.boot(), beat.sequence())
@@ -121,11 +121,11 @@ final class NodeStatusUpdate {
     for (ResourceReport report : beat.resources()) {
       Optional<GroupSpec> group = record.spec().groupOf(report.resource());
       if (group.isEmpty() || !seen.add(report.resource())) {
-        continue; // The node has not taken over the newest plan yet, or says everything twice.
+        continue; // The node has an outdated plan, or reports a resource twice.
       }
       Meta meta = group.get().options(report.resource()).meta();
       Failures before = known.getOrDefault(report.resource(), Failures.NONE);
-      // In maintenance people stop services by hand, and no cluster counts that against a node.
+      // In maintenance operators stop services by hand. That does not count as a failure.
       Failures reported =
           record.maintenance()
               ? before.disregarding(report.failures())
@@ -134,7 +134,7 @@ final class NodeStatusUpdate {
       if (after.count() > before.count()) {
         if (events.size() >= MAX_EVENTS) {
           next.put(report.resource(), before);
-          continue; // The next evaluation takes it in.
+          continue; // The next evaluation records it.
         }
         events.add(failed(beat, report, before, after, meta));
       }
@@ -147,7 +147,7 @@ final class NodeStatusUpdate {
     return next;
   }
 
-  /** A service that people know to have failed here runs, and no failure asks for a person. */
+  /** Reports that a service with a known failure here runs again, if no failure needs a person. */
   private Optional<ClusterEvent> recovered(
       Beat beat, ResourceReport report, Failures after, Meta meta) {
     if (report.state() != State.RUNNING || after.onFail() != null || events.size() >= MAX_EVENTS) {
@@ -164,7 +164,7 @@ final class NodeStatusUpdate {
             report.resource(), beat.node(), after.count(), threshold, time));
   }
 
-  /** Whether the same beat tells of the failure and of its end. */
+  /** Whether one beat reports both the failure and the recovery. */
   private boolean hasJustFailed(ResourceReport report, Beat beat) {
     return !events.isEmpty()
         && events.getLast() instanceof ClusterEvent.ResourceFailed failed

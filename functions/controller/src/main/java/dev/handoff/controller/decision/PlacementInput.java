@@ -31,13 +31,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a cluster's record and the verdicts on its nodes as a placement problem. */
+/** Converts a cluster's record and the verdicts on its nodes to a placement problem. */
 final class PlacementInput {
 
   private final ClusterRecord record;
   private final Map<String, Verdict> verdicts;
 
-  /** Groups whose stickiness does not hold them, because of an operator's move. */
+  /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
   private PlacementInput(ClusterRecord record, Map<String, Verdict> verdicts) {
@@ -105,8 +105,8 @@ final class PlacementInput {
   }
 
   /**
-   * A handover under way is not turned round for a better node, only for a ban or a loss; nor is a
-   * group taken from a node of which nothing can be learned at present, or a parked one moved.
+   * A running handover is redirected only by a ban or a node loss, not by a better node. A group
+   * also stays if its owner is unreadable, or if it is parked.
    */
   private Stay stay(Assignment assignment) {
     if (assignment.phase().handoverUnderWay() != null) {
@@ -126,7 +126,7 @@ final class PlacementInput {
     return node != null && verdicts.get(node) instanceof Verdict.Unreadable;
   }
 
-  /** A group that an operator has moved is not held where it was. */
+  /** Removes the stickiness of a group that an operator has moved. */
   private static Meta notSticking(Meta meta) {
     return new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
   }
@@ -148,8 +148,8 @@ final class PlacementInput {
   }
 
   /**
-   * What failures have asked for. One that blocks a service does so where its group is; elsewhere
-   * the node will not touch the service, and so cannot take the group.
+   * Returns the on-fail actions in force. On the owner, block freezes the service. Any other node
+   * will not touch the blocked service, so it cannot take the group.
    */
   private List<Member.Failure> failures(Assignment assignment, String resource) {
     List<Member.Failure> failures = new ArrayList<>();
@@ -176,8 +176,8 @@ final class PlacementInput {
   }
 
   /**
-   * Where a service runs that is only watched: nobody but the nodes knows. If it runs on several,
-   * the owner of its group counts.
+   * Returns where a service runs that is only monitored; only the nodes know that. If it runs on
+   * several nodes, the owner of its group takes precedence.
    */
   private List<String> runningOn(Assignment assignment, String service) {
     List<String> nodes =
@@ -190,8 +190,8 @@ final class PlacementInput {
   }
 
   /**
-   * After a reboot nothing runs any more, whatever the record says. A parked group is not to move
-   * all the same: it starts again where it was.
+   * After a reboot nothing runs, whatever the record says. A parked group still must not move: it
+   * restarts on the same node.
    */
   private List<String> activeOn(Assignment assignment, Resource resource) {
     String owner = assignment.owner();

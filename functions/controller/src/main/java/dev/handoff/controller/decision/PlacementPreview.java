@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where the groups of a cluster belong, and why: the placement that a decision would make of the
- * same evidence, or of a record as it might be.
+ * Shows where the groups of a cluster belong, and why: the placement that a decision would compute
+ * from the same evidence, or from a hypothetical record.
  */
 public final class PlacementPreview {
 
@@ -39,20 +39,20 @@ public final class PlacementPreview {
     this.placed = Placement.place(problem);
   }
 
-  /** As things are. */
+  /** Returns the preview of the current state. */
   public static PlacementPreview of(Evidence evidence) {
     Map<String, Verdict> verdicts = Liveness.judge(evidence);
     ClusterRecord record = NodeStatusUpdate.apply(evidence.record(), verdicts, evidence.now());
     return new PlacementPreview(record, verdicts, evidence.now());
   }
 
-  /** Why no placement can be made of such evidence in bounded time; nothing if it can. */
+  /** Returns why placement cannot finish in bounded time; empty if it can. */
   public static Optional<String> obstacle(Evidence evidence) {
     Map<String, Verdict> verdicts = Liveness.judge(evidence);
     return Placement.obstacle(PlacementInput.of(evidence.record(), verdicts, evidence.now()));
   }
 
-  /** As things would be with another record of the same cluster, on the same nodes. */
+  /** Returns the preview for another record of the same cluster, with the same nodes. */
   public PlacementPreview with(ClusterRecord other) {
     return new PlacementPreview(NodeStatusUpdate.apply(other, verdicts, now), verdicts, now);
   }
@@ -72,24 +72,24 @@ public final class PlacementPreview {
     return placed.unit(group).filter(UnitPlacement::complete).flatMap(UnitPlacement::node);
   }
 
-  /** Why a group is to be there. */
+  /** Explains the placement of a group. */
   public Explanation explain(String group) {
     return Placement.explain(problem, group).orElseThrow();
   }
 
-  /** Whether a node that has no part of a group now could have the whole of it. */
+  /** Whether a node that now runs no part of a group could run all of it. */
   public boolean couldTake(String group, String node) {
     return absence(node).isEmpty()
         && explain(group).whole().nodes().stream()
             .anyMatch(score -> score.node().equals(node) && !score.total().isMinusInfinity());
   }
 
-  /** All that keeps a group from a node that it is not to be on, in words. */
+  /** Describes all that keeps a group off a node that was not chosen. */
   public List<String> obstacles(String group, String node) {
     return found(group, node).stream().map(IneligibilityReasons.Obstacle::words).toList();
   }
 
-  /** The commands that would end what keeps a group from a node, as far as commands can. */
+  /** Returns the commands, if any, that remove what keeps a group off a node. */
   public List<String> remedies(String group, String node) {
     return found(group, node).stream()
         .flatMap(obstacle -> Optional.ofNullable(obstacle.remedy()).stream())
@@ -106,12 +106,12 @@ public final class PlacementPreview {
     return IneligibilityReasons.of(record, explain(group), node, verdicts);
   }
 
-  /** Why a node is not there to run anything, if it is not. */
+  /** Returns why a node is unavailable; empty if it is available. */
   public Optional<String> absence(String node) {
     return IneligibilityReasons.absence(verdicts.get(node));
   }
 
-  /** The boot of a node that is heard. */
+  /** Returns the boot of a reachable node. */
   public Optional<String> boot(String node) {
     return Optional.ofNullable(verdicts.get(node)).flatMap(Verdict::heard).map(Beat::boot);
   }

@@ -40,7 +40,7 @@ final class Reasons {
         : new Cause.Operator("move " + group.name() + " " + best, asked.until(), asked.lift());
   }
 
-  /** A failure somewhere on the node that keeps everything away from it. */
+  /** Finds a failure that puts the whole node on standby. */
   static Optional<Cause.FailureDemands> standby(ClusterRecord record, String node) {
     return record.node(node).failures().entrySet().stream()
         .filter(failures -> failures.getValue().onFail() == OnFail.STANDBY)
@@ -67,7 +67,7 @@ final class Reasons {
         : Optional.of(new Cause.NodeRebooted(owner));
   }
 
-  /** What speaks against a node that is there. */
+  /** Returns why a reachable node may not run the group. */
   private static Optional<Cause> against(ClusterRecord record, GroupSpec group, String node) {
     if (record.spec().stopsAll()) {
       return Optional.of(new Cause.StopAll());
@@ -120,7 +120,7 @@ final class Reasons {
                   "ban " + constraint.group() + " " + constraint.node(),
                   constraint.until(),
                   constraint.lift()));
-      // Once it has arrived it becomes a preference of the new owner, which this command lifts too.
+      // On arrival the move becomes a preference for the new owner. This command clears that too.
       case AWAY ->
           Optional.of(
               new Cause.Operator(

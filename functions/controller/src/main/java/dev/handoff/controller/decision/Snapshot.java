@@ -16,14 +16,13 @@ import org.jspecify.annotations.Nullable;
  * All that one evaluation has read.
  *
  * @param evidence the record, the nodes' beats, and the time
- * @param places where the cloud leads addresses, by the address's name; those that were not asked
- *     for are absent
- * @param results what this evaluation's own calls came to, by the address's name
- * @param ownMoves groups whose move under way is this evaluation's own
- * @param fences what powering off came to, by node
+ * @param places where addresses point, by address name; those that were not queried are absent
+ * @param results the results of this evaluation's move calls, by address name
+ * @param ownMoves the groups whose addresses this evaluation is moving
+ * @param fences the results of power-off calls, by node
  * @param losses how many clusters are losing nodes; null: this one is not
- * @param releases what this evaluation's own calls to take addresses off came to, by the address's
- *     name; empty: it has made none
+ * @param releases the results of this evaluation's release calls, by address name; empty: it has
+ *     made none
  * @param lateBound the longest time after which a call that was given up may still take effect
  */
 public record Snapshot(
@@ -44,7 +43,7 @@ public record Snapshot(
     return evidence.now();
   }
 
-  /** The same, with what happens to other clusters. */
+  /** Returns a copy with the node losses of all clusters. */
   public Snapshot with(Losses all) {
     return new Snapshot(evidence, places, results, ownMoves, fences, all, releases, lateBound);
   }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Asks placement about every group, and puts its answer in the words of a handover. */
+/** Runs placement, and converts each group's result to the input of a handover. */
 final class TargetSelection {
 
   private TargetSelection() {}

@@ -1,4 +1,4 @@
-/** One evaluation's judgement: from all that was read to all that is to be committed. Pure. */
+/** The decision of one evaluation: maps what was read to what must be committed. Pure. */
 @NullMarked
 package dev.handoff.controller.decision;
 

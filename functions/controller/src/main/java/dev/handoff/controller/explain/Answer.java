@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The answer to "why is it there?", in the order in which people ask.
  *
  * @param owner where the group is; null: nowhere
- * @param belongs where placement would have the whole of it; null: nowhere
- * @param why it is there, or stopped; what is being done about it; and wishes that wait
+ * @param belongs where placement would put the whole group; null: nowhere
+ * @param why why it is there or stopped, the action in progress, and pending manual moves
  * @param elsewhere why it is not on each other node, a line each
  * @param movers what would move it, a line each
- * @param scores what each node is worth to it, and what that is made of
+ * @param scores each node's score, with its terms
  */
 public record Answer(
     String group,
@@ -30,10 +30,10 @@ public record Answer(
   }
 
   /**
-   * What a node is worth.
+   * The score of a node.
    *
-   * @param terms what the score is made of, in words
-   * @param verdict what came of the node, in words
+   * @param terms the parts of the score, as text
+   * @param verdict why the node was chosen or not, as text
    */
   public record NodeLine(String node, String score, List<String> terms, String verdict) {
     public NodeLine {

@@ -135,7 +135,7 @@ public final class Explain {
         : group.name() + " goes to " + belongs;
   }
 
-  /** What an operator has said, until when, and how it is taken back. */
+  /** Describes an operator constraint, its expiry, and how to clear it. */
   private String wish(OperatorConstraint constraint) {
     String node = constraint.node();
     boolean inForce = preview.record().constraints().contains(constraint);

@@ -94,7 +94,7 @@ final class WhatWouldMoveIt {
     };
   }
 
-  /** How many failures of each service would make the node give up. */
+  /** Describes how many failures of each service would move the group off the node. */
   private List<String> failures(String node) {
 
     List<String> lines = new ArrayList<>();

@@ -9,11 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that can be said about who is alive. A beat of a boot that is known to have ended says
- * nothing about that: see {@link StaleBeats}.
+ * The input for deciding which nodes are alive. A beat from a boot that is known to have ended is
+ * no evidence: see {@link StaleBeats}.
  *
  * @param readings of every node of the spec, by name
- * @param firstLook what this same evaluation has read before, if it has; by node
+ * @param firstLook this evaluation's earlier readings, if any, by node
  * @param sinceFirstLook how long ago that was, by the evaluation's own monotonic clock
  * @param now the controller's wall clock
  */

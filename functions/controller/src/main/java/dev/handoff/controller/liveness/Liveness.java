@@ -16,20 +16,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is alive. A node counts as silent only when two things agree: somebody measured its silence
- * on a monotonic clock (a watcher, or this evaluation between two looks), and the controller finds
- * the same beat still unmoved. Wall clocks decide nothing: a beat that looks old spares the second
- * look when a watcher has already measured, a beat that looks fresh only costs one.
+ * Decides which nodes are alive. A node is silent only if two things agree: its silence was
+ * measured on a monotonic clock (by a watcher, or by this evaluation between two reads), and the
+ * controller finds the same beat unchanged. Wall clocks decide nothing. A beat that looks old saves
+ * the second read if a watcher has measured; one that looks fresh only costs that read.
  *
  * <p>Not promised: that a silent node has stopped serving. That is what isolation and fencing are
  * for.
  */
 public final class Liveness {
 
-  /** An evaluation cannot stay longer to see that a beat does not move. */
+  /** The longest time that an evaluation can wait to confirm an unchanged beat. */
   private static final Duration LONGEST_LOOK = Duration.ofMinutes(10);
 
-  /** A node that was there and has nothing there any more: somebody else has deleted its beat. */
+  /** The reading of a known node whose beat was deleted externally. */
   private static final NodeReading.Malformed GONE =
       new NodeReading.Malformed("", "its beat is gone", null);
 
@@ -58,11 +58,10 @@ public final class Liveness {
   }
 
   /**
-   * Nonsense says nothing by itself: a beacon of another version may be well, and say so in words
-   * that nobody here understands. But whoever is there says something every interval. Nonsense that
-   * has stayed the same for a whole timeout comes from nobody who is still there; that no beat was
-   * accepted meanwhile the node itself must know, too, if it is. And late beats that go on coming
-   * for a whole timeout are not late.
+   * A malformed beat proves nothing: the beacon may run another version. But a live beacon
+   * overwrites it every interval. If the same text is still there after a whole timeout, the node
+   * is lost. Should it be alive after all, it knows that no beat was accepted for as long. Beats
+   * that look stale but keep arriving for a whole timeout are not stale.
    */
   private static Verdict judgeMalformed(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
@@ -88,7 +87,7 @@ public final class Liveness {
     return new Verdict.Unreadable(malformed.detail(), lookAgain);
   }
 
-  /** And has not said good-bye since. */
+  /** Whether the node has been seen, and has not announced a shutdown since. */
   private static boolean hasBeenThere(NodeRecord known) {
     return switch (known.presence()) {
       case PRESENT, SILENT -> true;
@@ -125,8 +124,8 @@ public final class Liveness {
   }
 
   /**
-   * The longest silence that a peer has measured at the very beat that is still the newest. Whoever
-   * the peer is and however old its word: the beat has not moved since.
+   * Returns the longest silence that a peer has measured for the beat that is still the newest. Any
+   * peer's report counts, however old, because the beat has not changed since.
    */
   private static Optional<Duration> peerReport(Evidence evidence, Beat accused) {
     Duration timeout = evidence.record().spec().beat().timeout();
@@ -148,9 +147,8 @@ public final class Liveness {
   }
 
   /**
-   * How far two looks must be apart where no watcher has measured anything: a whole timeout,
-   * because the sighting's age is wall clocks' word only, and a node that isolates itself counts on
-   * it.
+   * Returns the time between two reads if no watcher has measured. It is a whole timeout: the last
+   * beat's age relies on wall clocks, and a node that isolates itself needs that time.
    */
   private static Duration confirmationTime(BeatSpec spec) {
     return spec.timeout().compareTo(LONGEST_LOOK) < 0 ? spec.timeout() : LONGEST_LOOK;
@@ -164,8 +162,8 @@ public final class Liveness {
   }
 
   /**
-   * After a hold every node gets a whole timeout to be heard again. A start of the window that lies
-   * further ahead than that was written by a clock that was wrong, and opens none.
+   * After a hold every node gets a whole timeout to report again. A start time more than a timeout
+   * in the future was written by a wrong clock, and is ignored.
    */
   private static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
     Instant fresh = evidence.record().graceSince();

@@ -7,22 +7,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Beats that were sent before a reboot and are stored after the first beat that follows it. A store
- * keeps what comes last, and a network that is slow lets one call overtake another: then a machine
- * would seem to have gone back to the boot before, with all that ran in it, and to reboot once more
- * at its next beat. A boot that another one has followed does not come back, so such a beat is
- * taken for what it is: something that lies in place of the newest one, and tells nothing of the
- * node.
+ * Detects beats that were sent before a reboot but stored after the first beat of the next boot.
+ * The store keeps the last write, and a slow network can reorder calls. The machine would then seem
+ * to return to its previous boot, with all that ran in it, and to reboot again at its next beat. An
+ * ended boot never returns, so such a beat counts as malformed: it has replaced the newest beat,
+ * and proves nothing about the node.
  *
- * <p>Which of two boots was the later one only the order tells in which their beats were stored. If
- * the first beat of a boot that hardly lasted comes after those of the next, it is the living one
- * that seems to have ended. But it {@linkplain #goesOn goes on}.
+ * <p>Only the order of the stored beats shows which boot is later. If the first beat of a very
+ * short boot arrives after those of the next, the live boot seems to have ended. It is recognised
+ * because it {@linkplain #goesOn keeps beating}.
  */
 public final class StaleBeats {
 
   private StaleBeats() {}
 
-  /** The readings, with nonsense in place of each beat of a boot that has ended. */
+  /** Returns the readings, with each beat of an ended boot marked as malformed. */
   public static Map<String, NodeReading> asMalformed(
       ClusterRecord record, Map<String, NodeReading> readings) {
     Map<String, NodeReading> sorted = null;
@@ -51,7 +50,7 @@ public final class StaleBeats {
   /**
    * Whether a boot that seemed to have ended goes on beating.
    *
-   * @param before what lay there a whole timeout ago
+   * @param before the reading of a whole timeout ago
    */
   static boolean goesOn(NodeReading.Malformed before, Beat late) {
     return before.late() != null

@@ -8,23 +8,23 @@ import org.jspecify.annotations.Nullable;
 /** What the evidence says about one node. */
 public sealed interface Verdict {
 
-  /** Its beats move, or nothing speaks against it. */
+  /** The node's beats advance, or nothing suggests a failure. */
   record Alive(Beat beat) implements Verdict {}
 
   /**
-   * Something speaks against it, but its beat looks fresh: skewed clocks, or an old testimony. It
-   * is not taken from, and not given to, before a second look.
+   * The node may have failed, but its beat looks fresh: clocks are skewed, or a peer's report is
+   * old. It neither loses nor gets a group before a second read.
    *
-   * @param lookAgain after this time
+   * @param lookAgain the time until that read
    */
   record Suspect(Beat beat, Duration lookAgain) implements Verdict {}
 
   /**
-   * Its beats have stopped, and the controller has seen so itself.
+   * The node's beats have stopped, and the controller has confirmed that.
    *
-   * @param beat its last; null: what lies in its place is no beat, and stays as it is
-   * @param instead what lies there instead of a beat; empty: nothing, or a beat
-   * @param silentFor as far as it can be known
+   * @param beat the last beat; null: the stored text is malformed and does not change
+   * @param instead the malformed text; empty if nothing or a valid beat is stored
+   * @param silentFor the duration of the silence, as far as it is known
    */
   record Silent(@Nullable Beat beat, String instead, Duration silentFor) implements Verdict {
 
@@ -33,17 +33,17 @@ public sealed interface Verdict {
     }
   }
 
-  /** It said that it shuts down, and has stopped what it ran. */
+  /** The node has announced its shutdown, and has stopped its services. */
   record Left(Beat beat) implements Verdict {}
 
-  /** No beat of it has ever arrived. */
+  /** The node has never sent a beat. */
   record NeverHeard() implements Verdict {}
 
   /**
    * Its beat could not be read: nothing may be concluded.
    *
-   * @param lookAgain after this time more could be said, if it is nonsense that does not move;
-   *     zero: the store did not answer, and no wait is known to help
+   * @param lookAgain the time after which an unchanged malformed beat allows a verdict; zero: the
+   *     store did not answer, and no wait is known to help
    */
   record Unreadable(String detail, Duration lookAgain) implements Verdict {
 
@@ -52,7 +52,7 @@ public sealed interface Verdict {
     }
   }
 
-  /** The newest beat of a node that is there to be talked to. */
+  /** Returns the newest beat of a reachable node. */
   default Optional<Beat> heard() {
     return switch (this) {
       case Alive alive -> Optional.of(alive.beat());
@@ -75,7 +75,7 @@ public sealed interface Verdict {
     return this instanceof Alive;
   }
 
-  /** Whether whatever ran on this node may be taken from it without asking. */
+  /** Whether the node's groups may be taken over without its confirmation. */
   default boolean isOffline() {
     return this instanceof Silent || this instanceof Left;
   }

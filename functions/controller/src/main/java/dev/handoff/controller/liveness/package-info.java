@@ -1,4 +1,4 @@
-/** Who is alive. Pure. */
+/** Decides which nodes are alive. Pure. */
 @NullMarked
 package dev.handoff.controller.liveness;
 

@@ -21,13 +21,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps out what would wedge a cluster. The command line checks a spec in full before it sends it;
- * but whoever may invoke the function can send it anything, and a spec that no evaluation can bear
- * must not be stored.
+ * Rejects input that would block a cluster. The command line fully validates a spec, but other
+ * callers of the function can send anything. A spec that cannot be evaluated must not be stored.
  */
 public final class Admission {
 
-  /** Half of a DynamoDB item: the rest is for what happens to the cluster. */
+  /** Half of a DynamoDB item. The rest is for the cluster's state. */
   private static final int LARGEST_SPEC = 200 * 1024;
 
   private static final int LONGEST_REASON = 200;
@@ -35,14 +34,14 @@ public final class Admission {
 
   private Admission() {}
 
-  /** What speaks against a command, whatever the state of its cluster; empty: nothing does. */
+  /** Returns why a command is invalid in any cluster state; empty: it is valid. */
   public static Optional<String> objection(OperatorCommand command, Instant now) {
     return command instanceof OperatorCommand.Apply(ClusterSpec spec)
         ? objection(spec, now)
         : Optional.empty();
   }
 
-  /** What speaks against a spec, however it was read; empty: nothing does. */
+  /** Returns why a spec is invalid, however it was parsed; empty: it is valid. */
   public static Optional<String> objection(ClusterSpec spec, Instant now) {
     int bytes = Json.write(spec).getBytes(StandardCharsets.UTF_8).length;
     if (bytes > LARGEST_SPEC) {
@@ -78,7 +77,7 @@ public final class Admission {
       }
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {
-      // Whatever it is: every evaluation of this spec would end with it.
+      // Every evaluation of this spec would fail with the same exception.
       return Optional.of("it cannot be evaluated: " + PlainText.line(e.toString(), LONGEST_REASON));
     }
   }

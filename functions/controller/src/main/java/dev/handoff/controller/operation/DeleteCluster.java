@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Forgetting a cluster, and taking that back. */
+/** Requests or cancels the deletion of a cluster. */
 final class DeleteCluster {
 
   private final Request request;
@@ -56,7 +56,7 @@ final class DeleteCluster {
             .formatted(next.spec().cluster(), policy.inWords()));
   }
 
-  /** Every managed group is moved, whatever has been said of it before. */
+  /** Moves every managed group to the node, overriding earlier manual moves and bans. */
   private static ClusterRecord leading(ClusterRecord record, String node) {
     List<OperatorConstraint> constraints = new ArrayList<>();
     record.constraints().stream()
@@ -81,7 +81,7 @@ final class DeleteCluster {
         .toList();
   }
 
-  /** What may be asked of a cluster that is being destroyed: only what helps it come about. */
+  /** A cluster that is being destroyed accepts only commands that help to finish or cancel that. */
   static boolean allows(OperatorCommand command) {
     return switch (command) {
       case OperatorCommand.Apply _,
@@ -98,7 +98,7 @@ final class DeleteCluster {
     };
   }
 
-  /** The record as it is once nobody wants the cluster destroyed any more. */
+  /** Returns the record with its deletion cancelled. */
   static ClusterRecord takenBack(ClusterRecord record) {
     if (record.deletion() == null) {
       return record;

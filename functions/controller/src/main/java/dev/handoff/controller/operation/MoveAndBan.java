@@ -22,12 +22,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves, bans, and taking them back. A move is refused when it could not come about now, or would
- * not last: nobody should have to reach for a ban because a move did nothing.
+ * The commands move, ban and clear. A move is refused if it cannot happen now or would not last, so
+ * that an operator never needs a ban because a move had no effect.
  */
 final class MoveAndBan {
 
-  /** The same wish again within this time is a repeat of it, and does not prolong it. */
+  /** The same move or ban within this time is a duplicate, and does not extend the first. */
   private static final Duration REPEAT = Duration.ofMinutes(1);
 
   private final Request request;
@@ -114,7 +114,7 @@ final class MoveAndBan {
     return reasons.stream().filter(reason -> !reason.startsWith(owner + ": ")).toList();
   }
 
-  /** Why the group could not come to the node now. */
+  /** Refuses the move if the group cannot go to the node now. */
   private Optional<Refused> unable(ClusterRecord next, String group, String node) {
     PlacementPreview after =
         request.preview().with(settled(next, group, next.group(group).owner(), null));
@@ -130,7 +130,7 @@ final class MoveAndBan {
                 .formatted(node, group, String.join("; ", after.obstacles(group, node)), help)));
   }
 
-  /** Why the group would leave the node again as soon as it had arrived. */
+  /** Refuses the move if the group would leave the node again at once. */
   private Optional<Refused> undone(ClusterRecord next, String group, String node) {
     PlacementPreview arrived = request.preview().with(arrived(next, group, node));
     if (arrived.node(group).filter(node::equals).isPresent()) {
@@ -142,7 +142,7 @@ final class MoveAndBan {
                 .formatted(group, node, String.join("; ", arrived.obstacles(group, node)))));
   }
 
-  /** Where the group goes when its time there is over, if it does not stay. */
+  /** Describes where the group goes when the move expires, if it does not stay. */
   private String afterwards(ClusterRecord next, OperatorConstraint wish) {
     if (wish.until() == null || !request.preview().isKnown()) {
       return "";
@@ -247,7 +247,7 @@ final class MoveAndBan {
     return constraint.group().equals(group) && isBanOn(constraint, node);
   }
 
-  /** The same wish, in force already, and no shorter than what is asked for now. */
+  /** Finds an equal constraint that is in force and lasts as long as the requested one. */
   private Optional<OperatorConstraint> repeated(OperatorConstraint wish, @Nullable Lifetime asked) {
     return request.record().constraints().stream()
         .filter(
@@ -258,7 +258,7 @@ final class MoveAndBan {
         .findFirst();
   }
 
-  /** A move that has arrived is a preference; a group that was driven away since moves anew. */
+  /** A fulfilled move is a preference. If the group was forced away since, it moves again. */
   private static boolean isSame(Kind there, Kind wanted) {
     return there == wanted || (there == Kind.MOVE && wanted == Kind.PREFER);
   }
@@ -280,7 +280,7 @@ final class MoveAndBan {
     return ends(wish, wish.lift());
   }
 
-  /** Until when a wish is in force, and how to lift it. */
+  /** Describes when a constraint expires, and how to clear it. */
   private String ends(OperatorConstraint wish, String lift) {
     Instant until = wish.until();
     if (until == null) {

@@ -41,20 +41,20 @@ public final class Operations {
   }
 
   /**
-   * Rules on a command for a cluster that exists.
+   * Decides on a command for an existing cluster.
    *
-   * @param evidence the record, and what can be said of its nodes at the moment
-   * @param by who asks, as far as that is known
+   * @param evidence the record, and the current readings of its nodes
+   * @param by the caller, if known
    */
   public static Ruling rule(Evidence evidence, OperatorCommand command, @Nullable String by) {
     return new Operations(new Request(evidence, command, by)).rule();
   }
 
   /**
-   * The first record of a cluster. Nodes have a whole beat timeout to be heard.
+   * Creates the first record of a cluster. Nodes have a whole beat timeout to report.
    *
    * @param nextEntry number of its first journal entry
-   * @param by who asks, as far as that is known
+   * @param by the caller, if known
    */
   public static ClusterRecord create(
       ClusterSpec spec, long nextEntry, Instant now, @Nullable String by) {

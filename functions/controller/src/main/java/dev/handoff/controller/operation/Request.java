@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A command with all that it is judged by, and the words that every ruling shares. */
+/** A command with its evidence, and the messages that all rulings share. */
 final class Request {
 
   private final Evidence evidence;
@@ -70,7 +70,7 @@ final class Request {
     return record().spec().node(node).isPresent();
   }
 
-  /** Grants the command, and says what comes of it for the groups. */
+  /** Grants the command, and describes its effect on the groups. */
   Granted granted(ClusterRecord next, String message) {
     return new Granted(
         next.withEvent(now(), new ClusterEvent.OperatorActed(command, by)),
@@ -110,7 +110,7 @@ final class Request {
             () -> "no node may run " + group + " now: " + String.join(", ", after.reasons(group)));
   }
 
-  /** An operator at work on a group: past moves are no flapping any more. */
+  /** Resets the move limit of a group: after a manual action, past moves are not flapping. */
   ClusterRecord touch(String group) {
     Map<String, Assignment> groups = new TreeMap<>(record().groups());
     groups.computeIfPresent(

@@ -2,13 +2,13 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.record.ClusterRecord;
 
-/** What becomes of an operator's command. */
+/** The decision on an operator's command. */
 public sealed interface Ruling {
 
   /**
-   * It can be done.
+   * The command is accepted.
    *
-   * @param next the record that does it
+   * @param next the record to commit
    * @param message for the operator
    */
   record Granted(ClusterRecord next, String message) implements Ruling {}
@@ -16,6 +16,6 @@ public sealed interface Ruling {
   /** Everything is already as the command asks. */
   record Unchanged(String message) implements Ruling {}
 
-  /** It cannot be done; says why, and what would help. */
+  /** The command is refused. The text says why, and what would help. */
   record Refused(String why) implements Ruling {}
 }

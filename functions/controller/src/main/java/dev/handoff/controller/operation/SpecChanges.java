@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What differs between two specs of a cluster, in words for people. */
+/** Describes the differences between two specs of a cluster. */
 final class SpecChanges {
 
   private SpecChanges() {}

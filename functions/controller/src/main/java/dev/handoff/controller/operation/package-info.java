@@ -1,4 +1,4 @@
-/** What operators may ask for, and what it changes in the record. Pure. */
+/** Operators' commands, and their changes to the record. Pure. */
 @NullMarked
 package dev.handoff.controller.operation;
 

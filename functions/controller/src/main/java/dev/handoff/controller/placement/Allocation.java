@@ -99,7 +99,7 @@ final class Allocation {
       return;
     }
     underWay[member] = true;
-    // The list may grow while a primary's group expands; what is added then comes too late.
+    // The list may grow while a primary's group expands. Those additions are ignored.
     for (Link link : List.copyOf(links.thisWith(member))) {
       assign(link.primary());
       follow(member, link);

@@ -22,7 +22,7 @@ public record Candidate(String name, Availability availability, Map<String, Stri
     return new Candidate(name, other, attributes);
   }
 
-  /** Whether a node can take resources, and what becomes of those that it has. */
+  /** Whether a node can take resources, and what happens to those that it runs. */
   public enum Availability {
     ONLINE,
     /** The operator wants it empty. */

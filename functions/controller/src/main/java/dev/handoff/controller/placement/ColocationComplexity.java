@@ -3,17 +3,17 @@ package dev.handoff.controller.placement;
 import java.util.Optional;
 
 /**
- * How often placement would have to walk along colocations. The scores of whatever follows a
- * resource reach it along every path, each with its own factor and its own clipping, so that paths
- * cannot be merged; where colocations fan out and meet again and again, their number doubles with
- * every such diamond. Pacemaker's scheduler then runs for hours as well.
+ * Counts the steps that placement would take along colocations. The scores of dependents reach a
+ * resource along every path, each with its own factor and clipping, so paths cannot be merged.
+ * Where colocations fan out and join again, each such diamond doubles the number of paths.
+ * Pacemaker's scheduler then also runs for hours.
  */
 final class ColocationComplexity {
 
-  /** Well beyond any cluster that a person designed; placed in some ten milliseconds. */
+  /** Far above any hand-written cluster. Placement then takes tens of milliseconds. */
   static final int MOST_STEPS = 200_000;
 
-  /** Each link of a path is a call within a call. */
+  /** Limits the recursion: each link of a path is a nested call. */
   static final int LONGEST_PATH = 400;
 
   private final ScoreTable table;
@@ -50,7 +50,7 @@ final class ColocationComplexity {
     return tooLong || steps > MOST_STEPS;
   }
 
-  /** Walks to everything that follows the end, as {@link DependentScores} will. */
+  /** Visits every dependent of the end, as {@link DependentScores} will. */
   private void follow(int end, int depth) {
     for (Link link : links.withThis(end)) {
       visit(link.dependent(), depth + 1);

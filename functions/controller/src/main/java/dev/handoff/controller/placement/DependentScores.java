@@ -3,9 +3,9 @@ package dev.handoff.controller.placement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the wishes of dependents reach the resource that they follow: each dependent's scores by the
- * colocation's factor, then those of its own dependents, each by its own factor. A branch that
- * would leave no allowed node is dropped.
+ * Adds the scores of dependents to their primary: each dependent's scores times the colocation's
+ * factor, then those of its own dependents, each with its own factor. A branch that would leave no
+ * allowed node is dropped.
  */
 final class DependentScores {
 
@@ -19,11 +19,11 @@ final class DependentScores {
     this.merging = new boolean[table.memberCount + table.unitCount()];
   }
 
-  /** Adds to the member's scores what its dependents want. */
+  /** Adds the scores of the member's dependents to its own. */
   void into(int member) {
     for (Link link : links.withThis(member)) {
       if (reaches(link)) {
-        // In a circle of colocations a branch may come back to what the one before has changed.
+        // In a colocation cycle, a branch may read scores that the previous branch has changed.
         Branch branch = new Branch(member, link.factor(), link.absolute());
         table.setRow(member, add(branch, link.dependent(), table.row(member)));
       }
@@ -31,11 +31,11 @@ final class DependentScores {
   }
 
   /**
-   * On the way from a dependent to the member that it follows.
+   * A path from a dependent to the member that it follows.
    *
    * @param factor of the last link
-   * @param absolute whether every link is: only then does it matter to the member that the
-   *     dependent is to stay where it is
+   * @param absolute whether every link is absolute. Only then does a dependent that must stay on
+   *     its node affect the member
    */
   private record Branch(int member, float factor, boolean absolute) {
 
@@ -101,7 +101,7 @@ final class DependentScores {
       if (worth != 0) {
         row[node] = Sum.of(worth, row[node]);
       }
-      // All of a group stay for the same reason, which each of them tells for itself.
+      // All members of a group stay for the same reason, and each records it separately.
       boolean silent = beside && table.holds(from, node);
       int told = silent ? pulled(table.score(from, node), node, factor) : worth;
       if (told != 0) {
@@ -110,10 +110,10 @@ final class DependentScores {
     }
   }
 
-  /** What a dependent's score on a node comes to for what it follows. */
+  /** Returns what a dependent's score on a node adds to its primary. */
   private int pulled(int there, int node, float factor) {
     int score = table.available[node] ? Math.max(there, -Sum.INFINITY) : -Sum.INFINITY;
-    // Being unwanted by something that is to be kept away is no reason to go there.
+    // The negative score of an anti-colocated dependent does not attract the primary.
     return factor < 0 && score < 0 ? 0 : Sum.scaled(score, factor);
   }
 }

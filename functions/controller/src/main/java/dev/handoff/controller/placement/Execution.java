@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plays the steps of a transition in their order. A step that waits for one that never happens, or
- * in a circle, does not happen.
+ * Simulates the steps of a transition in order. A step does not happen if it waits in a cycle, or
+ * for a step that never happens.
  */
 final class Execution {
 
@@ -75,7 +75,7 @@ final class Execution {
     return steps.isRequired(first) || steps.isShown(first);
   }
 
-  /** Whether two steps are on one node; a group's moments are nowhere and everywhere. */
+  /** Whether two steps are on the same node. A group's pseudo-steps match every node. */
   private boolean meet(int first, int then) {
     if (steps.isOfGroup(first) || steps.isOfGroup(then)) {
       return true;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what was written down during a placement into reasons for people. */
+/** Converts the score trace of a placement to explanations. */
 final class Explainer {
 
   private final ScoreTable table;
@@ -58,7 +58,7 @@ final class Explainer {
     return members.getFirst();
   }
 
-  /** What the nodes are worth to all members of a group together. */
+  /** Returns each node's score for all members of a group together. */
   private List<NodeScore> together(int unit, MemberExplanation first) {
     List<NodeScore> nodes = new ArrayList<>();
     for (int node = 0; node < table.nodeCount; node++) {
@@ -84,7 +84,7 @@ final class Explainer {
     return nodes;
   }
 
-  /** Whether a line only tells how the members of one group pull at each other. */
+  /** Whether a line only comes from the colocation between a group's own members. */
   private boolean isWithin(int unit, Line line) {
     if (line.source() == Recorder.Source.PULLED) {
       return true;

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why the resources of a unit are where they are.
  *
- * @param whole the unit as one thing. If all of a group runs, this is its first member, at which
- *     all others pull; if not, it names the member that does not run, and each node's score is that
- *     of all members together: what would have to change for the group to be complete there
+ * @param whole the unit as a whole. If the whole group runs, this is its first member, which
+ *     includes the others' scores. Otherwise it names the member that does not run, and each node's
+ *     score is that of all members: it shows what must change to run the whole group there
  * @param members in start order
  */
 public record Explanation(String unit, MemberExplanation whole, List<MemberExplanation> members) {
@@ -33,10 +33,10 @@ public record Explanation(String unit, MemberExplanation whole, List<MemberExpla
   }
 
   /**
-   * What a node is worth to a resource.
+   * The score of a node for a resource.
    *
-   * @param total minus infinity for a node that is not there or not known to the resource
-   * @param terms what the total is made of, in the order in which it came about
+   * @param total minus infinity for a node that is unavailable or unknown to the resource
+   * @param terms the parts of the total, in the order in which they were added
    */
   public record NodeScore(String node, Score total, List<Term> terms, Verdict verdict) {
 

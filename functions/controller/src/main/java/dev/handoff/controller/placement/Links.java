@@ -105,9 +105,9 @@ final class Links {
   }
 
   /**
-   * Hands a group's colocations to its members, once its turn has come: what the group follows, its
-   * first member follows; what follows the group, follows its last member. Behind an unmanaged
-   * member the chain inside the group does not hold, so the mandatory ones go to all later members.
+   * Passes a group's colocations to its members when the group is placed. Its first member follows
+   * the group's primaries, and the group's dependents follow its last member. An unmanaged member
+   * breaks the chain inside the group, so all later members get the mandatory colocations.
    */
   void expand(int group) {
     int first = table.firstMember(group);

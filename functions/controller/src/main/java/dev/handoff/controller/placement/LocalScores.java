@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a resource is worth on each node for its own part: failures in the history, locations,
- * stickiness, fail-counts, in this order. The order matters only where finite sums are clipped.
+ * A resource's own score on each node: past failures, locations, stickiness and fail-counts, in
+ * this order. The order matters only where finite sums are clipped.
  */
 final class LocalScores {
 

@@ -6,16 +6,15 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One resource: what its operator wants of it, and what has been seen of it. */
+/** One resource: its settings and its observed state. */
 public record Member(String name, Settings settings, Observed observed) {
 
   /**
-   * What the operator wants, resolved: the resource's own value, else its group's, else the
-   * cluster's default.
+   * The resolved settings: the resource's own value, else its group's, else the cluster's default.
    *
    * @param critical whether this resource may pull along what it depends on (Pacemaker's {@code
    *     critical}, by default true)
-   * @param stay why it is not to leave the node that it runs on, wherever it would be better
+   * @param stay why it must stay on its node even if another one scores higher
    */
   public record Settings(
       Meta meta, boolean managed, TargetRole targetRole, boolean critical, Stay stay) {
@@ -23,7 +22,7 @@ public record Member(String name, Settings settings, Observed observed) {
     public static final Settings DEFAULT =
         new Settings(Meta.DEFAULT, true, TargetRole.STARTED, true);
 
-    /** Of a resource that may go wherever it is better. */
+    /** Creates the settings of a resource that is free to move. */
     public Settings(Meta meta, boolean managed, TargetRole targetRole, boolean critical) {
       this(meta, managed, targetRole, critical, Stay.FREE);
     }
@@ -34,23 +33,23 @@ public record Member(String name, Settings settings, Observed observed) {
   }
 
   /**
-   * Why a resource is not to leave its node, unless it may not run there at all. Pacemaker knows no
-   * such thing. Stickiness without end would do the same, but also draw along what the resource is
-   * only better off beside; this reaches nothing but what has to be beside it, or apart from it.
+   * Why a resource must stay on its node as long as it may run there. Pacemaker has no equivalent.
+   * Infinite stickiness would also attract the primaries of optional colocations. This affects only
+   * mandatory colocations and anti-colocations.
    */
   public enum Stay {
-    /** It may go. */
+    /** It may move. */
     FREE,
     /** It is being handed over to the node. */
     HANDED_OVER,
-    /** Nothing can be learned of the node at present. */
+    /** The node is currently unreadable. */
     UNREADABLE,
-    /** It has moved too often of late. */
+    /** It has reached its move limit. */
     PARKED
   }
 
   /**
-   * What has been seen.
+   * The observed state.
    *
    * @param activeOn where it runs now; what ran on an offline node does not count and may be listed
    * @param failCounts at most one for each node
@@ -83,7 +82,7 @@ public record Member(String name, Settings settings, Observed observed) {
   /** A failed operation that neither cleanup nor expiry has taken out of the history. */
   public record Failure(String node, Reaction reaction) {}
 
-  /** What a failed operation leads to. */
+  /** The reaction to a failed operation. */
   public enum Reaction {
     /** Nothing failed, but its configuration has changed: it is started anew where it runs. */
     RESTART,

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the index of a name: by looking at each of a few, by a table of many. */
+/** Finds the index of a name: by linear search among a few, by a hash table among many. */
 final class Names {
 
   private static final int FEW = 8;

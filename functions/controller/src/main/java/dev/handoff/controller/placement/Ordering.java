@@ -3,14 +3,14 @@ package dev.handoff.controller.placement;
 /**
  * One step waits for another.
  *
- * @param kind what follows from it: a sum of the constants here
+ * @param kind the effects: a sum of the constants of this class
  */
 record Ordering(int first, int then, int kind) {
 
   /** If the first is required, so is the other. */
   static final int IMPLIES_THEN = 1;
 
-  /** The first is required for the sake of the other. */
+  /** If the second step is required, so is the first. */
   static final int IMPLIES_FIRST = 2;
 
   /** The other is runnable only if the first is. */
@@ -25,12 +25,12 @@ record Ordering(int first, int then, int kind) {
   /** Between resources that are kept apart: matters only where they meet on a node. */
   static final int APART = 32;
 
-  /** A moment of a group that is part of the graph because a member's step is. */
+  /** A group's pseudo-step is part of the graph because a member's step is. */
   static final int SHOWS_FIRST = 64;
 
   static final int SHOWS_THEN = 128;
 
-  /** A turn that two steps take if both happen; what Pacemaker calls optional. */
+  /** Orders two steps only if both happen. Pacemaker calls this optional. */
   static final int IN_TURN = 256;
 
   private static final int CONSEQUENTIAL = SHOWS_FIRST - 1;
@@ -39,7 +39,7 @@ record Ordering(int first, int then, int kind) {
     return (kind & kinds) != 0;
   }
 
-  /** Whether it is more than a turn that two steps take if both happen. */
+  /** Whether it does more than order two steps that both happen. */
   boolean isConsequential() {
     return (kind & CONSEQUENTIAL) != 0;
   }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** All orderings of a transition: those wished for, and those within resources and groups. */
+/** All orderings of a transition: from constraints, and within resources and groups. */
 final class Orderings {
 
   private final ScoreTable table;
@@ -132,9 +132,9 @@ final class Orderings {
   }
 
   /**
-   * What does not stop needs no waiting for; what does not start cannot be waited for. As in
-   * Pacemaker, an ordering of two steps that shares a kind with an earlier one of the same two is
-   * not added: a mandatory order after an optional one has no effect.
+   * A missing stop needs no wait; a missing start blocks the steps after it. As in Pacemaker, an
+   * ordering is skipped if it shares a kind with an earlier one of the same two steps. So a
+   * mandatory order after an optional one has no effect.
    */
   private void add(int first, int then, int kind) {
     if (!steps.exists[first]) {

@@ -1,9 +1,9 @@
 package dev.handoff.controller.placement;
 
-/** What becomes of a resource in the end, and why it is not simply the best node. */
+/** The final result for a resource, with the reason if it does not run on the best node. */
 public sealed interface Outcome {
 
-  /** The outcome in words for people. */
+  /** Describes the outcome. */
   String words();
 
   /** It runs on the best node. */
@@ -54,7 +54,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** What it has to start after, or run with, does not run. */
+  /** A resource that it must start after, or run with, does not run. */
   record Waits(String first) implements Outcome {
     @Override
     public String words() {
@@ -62,7 +62,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** Something has to stop or start before, and cannot; or orders go in a circle. */
+  /** An earlier stop or start is impossible, or the orderings form a cycle. */
   record Stalled() implements Outcome {
     @Override
     public String words() {

@@ -15,8 +15,8 @@ public final class Placement {
   private Placement() {}
 
   /**
-   * Why a problem must not be placed: its colocations would keep the processor busy without end.
-   * Whoever takes a configuration in asks this once, and refuses it then.
+   * Returns why a problem must not be placed: its colocations would take unbounded time. The caller
+   * checks this once when it receives a configuration, and refuses it then.
    */
   public static Optional<String> obstacle(PlacementProblem problem) {
     return ColocationComplexity.of(problem);
@@ -35,8 +35,8 @@ public final class Placement {
   }
 
   /**
-   * Places every unit of the problem, and says why: the same placement, run with somebody who
-   * writes down what each score is made of.
+   * Places every unit of the problem, and explains why. It runs the same placement, and records the
+   * terms of each score.
    *
    * @return in the order of the problem's units
    */

@@ -15,9 +15,9 @@ public sealed interface PlacementConstraint {
   String id();
 
   /**
-   * The subject is worth {@code score} more (or less) on a node. On a group it counts once.
+   * Adds {@code score} to the subject on a node. On a group it counts once.
    *
-   * @param until from this moment on it has no effect; null: until it is taken back
+   * @param until from this time on it has no effect; null: until it is cleared
    */
   record OnNode(
       String id, String subject, String node, Score score, Origin origin, @Nullable Instant until)
@@ -32,14 +32,14 @@ public sealed interface PlacementConstraint {
     }
   }
 
-  /** The subject is worth {@code score} more (or less) on every node where the rule holds. */
+  /** Adds {@code score} to the subject on every node where the rule holds. */
   record ByRule(String id, String subject, Rule rule, Score score) implements PlacementConstraint {}
 
   /**
    * {@code dependent} runs where {@code primary} runs, as far as the score demands; a negative
    * score keeps them apart.
    *
-   * @param influence whether the dependent's own wishes may move the primary
+   * @param influence whether the dependent's own scores may move the primary
    */
   record Colocation(String id, String dependent, String primary, Score score, boolean influence)
       implements PlacementConstraint {
@@ -73,7 +73,7 @@ public sealed interface PlacementConstraint {
     BAN,
     /** An operator's move away, while another node may run the whole unit. */
     AWAY,
-    /** The controller: what has to run there already does not, or cannot be known to. */
+    /** The controller: a service that must already run there is down, or its state is unknown. */
     NOT_READY,
     /** The node: it reports why it could not start a service. The id is that reason. */
     CANNOT_START,

@@ -1,10 +1,10 @@
 package dev.handoff.controller.placement;
 
 /**
- * What holds for the cluster as a whole.
+ * The cluster-wide placement settings.
  *
  * @param symmetric a node may run anything by default; false: a resource runs only where a location
- *     wish names the node, be it with score 0
+ *     constraint names the node, even with score 0
  * @param maintenance nothing is moved, started or stopped
  * @param stopAll everything that is managed is stopped (Pacemaker's {@code stop-all-resources})
  */

@@ -1,8 +1,8 @@
 package dev.handoff.controller.placement;
 
 /**
- * Hears every change of a score. Placement itself listens to nobody; an explanation runs the same
- * placement once more and listens.
+ * Receives every change of a score. Normal placement records nothing; an explanation runs the same
+ * placement again with a recorder.
  */
 interface Recorder {
 
@@ -26,7 +26,7 @@ interface Recorder {
         public void forget(int mark) {}
       };
 
-  /** What a change comes from; each names the detail that goes with it. */
+  /** The source of a change. Each constant names the type of its detail. */
   enum Source {
     /** Detail: the {@link PlacementConstraint.OnNode}. */
     LOCATION,
@@ -42,7 +42,7 @@ interface Recorder {
     UNMANAGED,
     /** Detail: the {@link Link} by which the member follows. */
     FOLLOWS,
-    /** Detail: the name of the member that pulls. */
+    /** Detail: the name of the dependent member. */
     PULLED,
     /** Detail: the {@link Member}. */
     TARGET_ROLE
@@ -50,15 +50,15 @@ interface Recorder {
 
   void add(int member, int node, int score, Source source, Object detail);
 
-  /** A member's score grows by what another, that follows it, is worth there. */
+  /** Records that a dependent's score on a node was added to a member's. */
   void pulled(int member, int node, int score, int from, float factor);
 
-  /** All scores of a member are known; this many resources the nodes have got so far. */
+  /** Records that a member's scores are final, with each node's resource count so far. */
   void decided(int member, int[] load);
 
   /** A point to which {@link #forget} can return. */
   int mark();
 
-  /** Takes back all that was added since. */
+  /** Discards all that was added since the mark. */
   void forget(int mark);
 }

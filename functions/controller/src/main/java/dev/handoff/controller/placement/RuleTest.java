@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether a rule holds on a node, as Pacemaker's rule engine does. */
+/** Evaluates a rule on a node, as Pacemaker's rule engine does. */
 final class RuleTest {
 
   private static final Pattern NUMBER =
@@ -44,7 +44,7 @@ final class RuleTest {
 
   private static boolean compare(Rule.Compare rule, @Nullable String value) {
     if (value == null) {
-      // What is not there differs from everything, and is neither less nor more than anything.
+      // An undefined attribute differs from every value, and is neither less nor greater.
       return rule.operator() == Rule.Operator.NE;
     }
     int order =

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * A problem compiled to indices: nodes 0 to n-1, members 0 to m-1 in order of definition, units 0
- * to u-1. An <em>end</em> of a wish is a member, or a group as m plus its unit's index.
+ * to u-1. An <em>end</em> of a constraint is a member, or a group as m plus its unit's index.
  */
 final class ScoreTable {
 
@@ -186,7 +186,7 @@ final class ScoreTable {
     return scores[member * nodeCount + node];
   }
 
-  /** The score, without end where the member is to stay. */
+  /** Returns the score, plus INFINITY on the node where the member must stay. */
   int worth(int member, int node) {
     int score = score(member, node);
     return holds(member, node) ? Sum.of(score, Sum.INFINITY) : score;

@@ -3,14 +3,14 @@ package dev.handoff.controller.placement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what each score is made of. */
+/** Records the terms of each score. */
 final class ScoreTrace implements Recorder {
 
   /**
    * One line.
    *
-   * @param member whose it is; a follower's lines are copied to whom it pulls
-   * @param score what was added, even where the clipping of sums has swallowed it
+   * @param member the member that it comes from; a dependent's lines are copied to its primary
+   * @param score the added score, even if the sum was clipped
    */
   record Line(int member, Source source, Object detail, int score) {}
 
@@ -39,8 +39,8 @@ final class ScoreTrace implements Recorder {
   }
 
   /**
-   * A follower that counts in full adds its own lines; of any other only the part that counts. So
-   * does one whose lines do not make up its score, which circles of colocations can bring about.
+   * Copies the lines of a dependent that counts in full. Any other adds one line with its share. So
+   * does one whose lines do not sum to its score, which can happen in colocation cycles.
    */
   @Override
   public void pulled(int member, int node, int score, int from, float factor) {

@@ -3,16 +3,15 @@ package dev.handoff.controller.placement;
 import java.util.Arrays;
 
 /**
- * The steps of a transition: a stop and a start for each member, and for each group the four
- * moments that others can be ordered by. A step that nothing asks for is optional; one that cannot
- * be carried out is not runnable. During a transition steps only become required, and only cease to
- * be runnable.
+ * The steps of a transition: a stop and a start for each member, and four pseudo-steps for each
+ * group that orderings can refer to. A step that nothing requires is optional; an impossible one is
+ * not runnable. Steps only change from optional to required, and from runnable to not runnable.
  */
 final class Steps {
 
   private final ScoreTable table;
 
-  /** There is such a step at all. */
+  /** Whether each step exists. */
   final boolean[] exists;
 
   private final boolean[] required;
@@ -75,7 +74,7 @@ final class Steps {
     return isOfGroup(step) ? (step - 2 * table.memberCount) % 4 < 2 : step % 2 == 1;
   }
 
-  /** Whether the step is one that a group's members have as well, and not a moment after it. */
+  /** Whether a group's step is a start or stop, which members share, and not its completion. */
   boolean isShared(int step) {
     return (step - 2 * table.memberCount) % 2 == 0;
   }
@@ -99,7 +98,7 @@ final class Steps {
     return runnable[step];
   }
 
-  /** Makes an optional step part of the graph, as a moment that others wait for. */
+  /** Adds an optional step to the graph, so that others wait for it. */
   void show(int step) {
     shown[step] = true;
   }

@@ -25,9 +25,9 @@ final class Sum {
   }
 
   /**
-   * What {@code score} is worth by a factor: rounded to the nearest integer, but never to nothing:
-   * then it is 1, or -1 for a negative factor, whatever the sign of the score. Single precision, as
-   * in the original, so that the last digit agrees as well.
+   * Returns {@code score} times a factor, rounded to the nearest integer. A nonzero product that
+   * rounds to 0 becomes 1, or -1 for a negative factor, whatever the sign of the score. It uses
+   * single precision like Pacemaker, so that the last digit agrees.
    */
   static int scaled(int score, float factor) {
     float exact = factor * score;

@@ -15,10 +15,10 @@ public sealed interface Term {
   /** What it adds; terms of one score are added by {@link Score#plus}. */
   Score score();
 
-  /** The term in words for people, as in {@code stickiness 2 × 200}. */
+  /** Describes the term, as in {@code stickiness 2 × 200}. */
   String words();
 
-  /** A location wish that names the node: configured, a move, or a ban. */
+  /** A location constraint that names the node: configured, a move, or a ban. */
   record Location(PlacementConstraint.OnNode wish) implements Term {
     @Override
     public Score score() {
@@ -40,7 +40,7 @@ public sealed interface Term {
     }
   }
 
-  /** A location wish whose rule holds on the node. */
+  /** A location constraint whose rule holds on the node. */
   record RuleHolds(PlacementConstraint.ByRule wish) implements Term {
     @Override
     public Score score() {
@@ -52,7 +52,7 @@ public sealed interface Term {
       return "%s %s".formatted(text(wish.rule()), signed(wish.score()));
     }
 
-    /** A rule of a CIB may say what the text of rules has no words for. */
+    /** The rule syntax cannot express every rule of a CIB. */
     private static String text(Rule rule) {
       try {
         return RuleText.write(rule);
@@ -63,9 +63,9 @@ public sealed interface Term {
   }
 
   /**
-   * What staying is worth.
+   * The score for staying on the current node.
    *
-   * @param members how many active resources of the group say so
+   * @param members how many active resources of the group contribute
    * @param each what one of them adds
    */
   record Stickiness(int members, Score each) implements Term {
@@ -80,7 +80,7 @@ public sealed interface Term {
     }
   }
 
-  /** It is not to leave the node. */
+  /** The resource must stay on the node. */
   record Stays(Member.Stay why) implements Term {
     @Override
     public Score score() {
@@ -175,7 +175,7 @@ public sealed interface Term {
     }
   }
 
-  /** What a resource that follows this one is worth there, by the factor of its colocation. */
+  /** A dependent's score on the node, times the factor of its colocation. */
   record Pulled(String dependent, Score score) implements Term {
     @Override
     public String words() {
@@ -215,7 +215,7 @@ public sealed interface Term {
     }
   }
 
-  /** No location names the node, in a cluster where one has to. */
+  /** The cluster is opt-in, and no location names the node. */
   record NotNamed() implements Term {
     @Override
     public Score score() {

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What becomes of the chosen nodes once order is considered: a resource whose predecessor will not
- * run stops, one that cannot stop blocks those before it, nothing starts without quorum.
+ * Applies the orderings to the chosen nodes. A resource stops if its predecessor will not run. One
+ * that cannot stop blocks those before it. Nothing starts without quorum.
  *
  * <p>Scores are never changed by this.
  */
@@ -25,7 +25,7 @@ final class Transition {
   private final List<List<Ordering>> touching = new ArrayList<>();
   private final ArrayDeque<Integer> changed = new ArrayDeque<>();
 
-  /** For each step that cannot be taken, the step whose fault it is. */
+  /** For each step that is not runnable, the step that blocks it. */
   private final int[] obstacle;
 
   Transition(ScoreTable table, Links links, int[] chosen) {
@@ -85,7 +85,7 @@ final class Transition {
     return result;
   }
 
-  /** The member that keeps another from starting, or -1: it is itself that cannot, or nobody. */
+  /** Returns the member that blocks this member's start; -1 if no other member does. */
   int obstacle(int member) {
     int step = obstacle[Steps.start(member)];
     if (step >= 0 && steps.isOfGroup(step)) {
@@ -250,7 +250,7 @@ final class Transition {
     }
   }
 
-  /** The step alone, even if it is a group's. */
+  /** Makes only this step not runnable, and not the steps of a group's members. */
   private void forbidAlone(int step, int because) {
     if (steps.forbid(step)) {
       obstacle[step] = because;

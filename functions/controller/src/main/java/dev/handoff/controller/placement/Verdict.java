@@ -2,10 +2,10 @@ package dev.handoff.controller.placement;
 
 import dev.handoff.events.spec.Score;
 
-/** What became of one node as a candidate, and why. */
+/** Whether a candidate node was chosen, and why. */
 public sealed interface Verdict {
 
-  /** The verdict in words for people. */
+  /** Describes the verdict. */
   String words();
 
   /** It was chosen for its score. */
@@ -16,7 +16,7 @@ public sealed interface Verdict {
     }
   }
 
-  /** It was chosen although others are worth as much: it runs there already. */
+  /** It was chosen among equals because the resource already runs there. */
   record StaysPut() implements Verdict {
     @Override
     public String words() {
@@ -57,9 +57,9 @@ public sealed interface Verdict {
   }
 
   /**
-   * Another node is worth more.
+   * Another node has a higher score.
    *
-   * @param by by how much; what a wish for this node would have to exceed
+   * @param by the difference, which a constraint for this node would have to exceed
    */
   record LowerScore(String winner, Score by) implements Verdict {
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** Where the cloud leads each address, and the calls that change it. */
+/** Locates, moves and releases addresses in the cloud. */
 public interface Addresses {
 
   /**
@@ -21,9 +21,8 @@ public interface Addresses {
   List<Located> locate(ClusterSpec spec, List<Address> addresses);
 
   /**
-   * Leads all addresses to one node, at the same time; each is attempted whatever becomes of the
-   * others. Idempotent. Temporary refusals are retried with jitter until the implementation's
-   * deadline.
+   * Moves all addresses to one node in parallel. Each is attempted even if others fail. Idempotent.
+   * Temporary refusals are retried with jitter until the implementation's deadline.
    *
    * @param current asked before each call to the cloud, retries included: false means that a newer
    *     evaluation has taken over and no further call may be made
@@ -33,13 +32,13 @@ public interface Addresses {
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current);
 
   /**
-   * Takes addresses off the nodes of a cluster, at the same time; each is attempted whatever
-   * becomes of the others. What leads to no node of the cluster is left as it is. Idempotent;
-   * retried as {@link #move} is.
+   * Releases addresses from the nodes of a cluster in parallel. Each is attempted even if others
+   * fail. An address that points to no node of the cluster is left unchanged. Idempotent; retried
+   * like {@link #move}.
    *
    * @param current asked before each call to the cloud, as in {@link #move}
    * @return one result for each address, in the same order; {@link Moved.Accepted} means that the
-   *     address leads to no node of the cluster any more
+   *     address no longer points to a node of the cluster
    */
   List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current);
 
@@ -49,13 +48,13 @@ public interface Addresses {
   /** An address and its place. */
   record Located(Address address, Place place) {}
 
-  /** Where an address leads. */
+  /** Where an address points. */
   sealed interface Place {
 
-    /** To this node of the spec, as a whole. */
+    /** It points entirely to this node of the spec. */
     record AtNode(String node) implements Place {}
 
-    /** To something that is no node of this cluster, or to several (a route in several tables). */
+    /** It points outside this cluster, or to several targets (a route in several tables). */
     record Elsewhere(String detail) implements Place {}
 
     /** It is attached to nothing. */
@@ -65,7 +64,7 @@ public interface Addresses {
     record Unreadable(String detail) implements Place {}
   }
 
-  /** What moving one address came to. None of them spares the caller from looking again. */
+  /** The result of moving one address. In every case the caller must locate it again. */
   sealed interface Moved {
 
     /** Returns an event for each of a group's addresses whose call the cloud has refused. */
@@ -82,10 +81,10 @@ public interface Addresses {
 
     Address address();
 
-    /** The cloud took the call. */
+    /** The cloud accepted the call. */
     record Accepted(Address address) implements Moved {}
 
-    /** The cloud refused for good: repeating will not help before something is mended. */
+    /** The cloud refused permanently: a retry will not help until the cause is fixed. */
     record Refused(Address address, String detail) implements Moved {}
 
     /** No definite answer within the deadline: it may have happened, or may still happen. */

@@ -22,10 +22,10 @@ public interface ClusterStore {
   Commit commit(String cluster, long expected, ClusterRecord next);
 
   /**
-   * The version of what is committed now, in microseconds since 1970. None ever comes again, not
-   * even when the record was restored from a backup, or destroyed and created anew: a function that
-   * stood still meanwhile must find that things have changed. So it is not the next one either
-   * where a clock had been ahead: from a version that is restored, others have gone on before.
+   * Returns the version for a commit, in microseconds since 1970. Versions never repeat, even after
+   * a restore or after the cluster is recreated: a function that was paused meanwhile must detect
+   * the change. So if a clock was ahead, the result is not simply the next number: that may have
+   * been used before the restore.
    */
   static long versionAfter(long expected, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
@@ -42,7 +42,7 @@ public interface ClusterStore {
    */
   List<String> clusters();
 
-  /** What reading a record came to. */
+  /** The result of reading a record. */
   sealed interface Reading {
 
     /**
@@ -54,20 +54,20 @@ public interface ClusterStore {
 
     record Absent() implements Reading {}
 
-    /** The store did not answer, or what it holds is no record. Nothing may be concluded. */
+    /** The store did not answer, or the record is malformed. Nothing may be concluded. */
     record Unreadable(String detail) implements Reading {}
   }
 
-  /** What a compare-and-swap came to. */
+  /** The result of a compare-and-swap. */
   sealed interface Commit {
 
     /** It is done, by this call or by an earlier try of this call whose reply was lost. */
     record Committed(long version) implements Commit {}
 
-    /** Somebody else was first: normal. */
+    /** Another writer committed first. This is normal. */
     record Conflict() implements Commit {}
 
-    /** It has outgrown what the store can hold: nothing was written, and trying again is no use. */
+    /** The record exceeds the store's size limit. Nothing was written; a retry will not help. */
     record TooLarge(String detail) implements Commit {}
 
     /** It may or may not have happened: neither success nor failure. */

@@ -8,16 +8,16 @@ public interface Fence {
   /** Asks the cloud to power a node off at once, without a clean shutdown. Idempotent. */
   Fenced powerOff(NodeSpec node);
 
-  /** What that came to. */
+  /** The result of a power-off call. */
   sealed interface Fenced {
 
     /** The cloud says that the machine is off. */
     record Off() implements Fenced {}
 
-    /** The cloud has taken the call, or did not answer; to be asked again. */
+    /** The cloud accepted the call, or did not answer. The caller must ask again. */
     record NotYet(String detail) implements Fenced {}
 
-    /** The cloud refused for good. */
+    /** The cloud refused permanently. */
     record Refused(String detail) implements Fenced {}
   }
 }

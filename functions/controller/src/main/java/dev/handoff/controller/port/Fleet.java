@@ -3,7 +3,7 @@ package dev.handoff.controller.port;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What happens to all clusters of one controller at the same time. */
+/** Tracks simultaneous node losses across all clusters of one controller. */
 public interface Fleet {
 
   /**
@@ -16,14 +16,14 @@ public interface Fleet {
   Losses noteLoss(String cluster, Instant now, Duration window);
 
   /**
-   * How much is being lost at once.
+   * The extent of simultaneous node losses.
    *
    * @param losing clusters that lost a node within the window
-   * @param clusters all that there are
+   * @param clusters the total number of clusters
    */
   record Losses(int losing, int clusters) {
 
-    /** Losses in fewer clusters than this are taken for what they look like. */
+    /** Losses in fewer clusters than this always count as real. */
     private static final int FEW = 4;
 
     /**

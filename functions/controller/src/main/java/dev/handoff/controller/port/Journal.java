@@ -7,11 +7,11 @@ import java.util.List;
 public interface Journal {
 
   /**
-   * Appends entries; one whose number and time (to the millisecond) are there is left as it is.
+   * Appends entries. Skips one whose number and time (to the millisecond) are already stored.
    *
-   * @return those that were not there before. One that was appended by a call that then failed, or
-   *     whose reply was lost, is there before when that is repeated: this is for figures, no more
-   * @throws CloudUnavailable if not all of them could be appended; to be repeated
+   * @return the entries that were new. Use this only for metrics: an entry stored by a call that
+   *     then failed, or whose reply was lost, is not new in the retry
+   * @throws CloudUnavailable if not all could be appended; the caller must retry
    */
   List<JournalEntry> append(List<JournalEntry> entries);
 

@@ -10,12 +10,12 @@ import dev.handoff.events.spec.NodeSpec;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What goes between the controller and the beacons: beats one way, orders and plans the other. */
+/** Carries beats from the beacons to the controller, and orders and plans back. */
 public interface NodeChannel {
 
   /**
-   * Reads the newest beat and the present orders of every node, strongly consistently, in one go. A
-   * beat that speaks for another node or cluster than the key that it lies under is nonsense.
+   * Reads the newest beat and the current orders of all nodes at once, strongly consistently. A
+   * beat that names another node or cluster than its key is malformed.
    *
    * @return one reading for every node of the spec, by name
    */
@@ -42,10 +42,10 @@ public interface NodeChannel {
     }
 
     /**
-     * What the text is worth that lies where this node's beats do.
+     * Parses the text that is stored as this node's beat.
      *
-     * @param orders the text that lies where its orders do; null: nothing. What is no orders counts
-     *     as none, so that the next evaluation writes them anew
+     * @param orders the stored text of its orders; null: none. Malformed orders count as none, so
+     *     that the next evaluation rewrites them
      */
     static NodeReading of(ClusterSpec spec, NodeSpec node, String beat, @Nullable String orders) {
       String where = "node " + node.name() + " of cluster " + spec.cluster();
@@ -74,8 +74,7 @@ public interface NodeChannel {
     /**
      * The newest beat.
      *
-     * @param orders what the node has been told; null when nothing yet, or when what lies there is
-     *     no orders
+     * @param orders the node's stored orders; null if there are none yet, or if they are malformed
      */
     record Heard(Beat beat, @Nullable Orders orders) implements NodeReading {}
 
@@ -83,19 +82,17 @@ public interface NodeChannel {
     record NotHeard() implements NodeReading {}
 
     /**
-     * What lies there is no beat of this node.
+     * The stored text is not a valid beat of this node.
      *
-     * @param text what lies there instead, as it is: only when it stays the same does it say
-     *     anything about the node
+     * @param text the raw text. It is evidence about the node only if it stays unchanged
      * @param detail what is wrong with it
-     * @param orders as {@link Heard#orders}; for which boot of the node cannot be told
-     * @param late the beat that lies there, if it is one of a boot that another one has followed;
-     *     null: it is none
+     * @param orders as {@link Heard#orders}; the node's current boot is unknown
+     * @param late the stored beat, if it is from a boot that has ended; otherwise null
      */
     record Malformed(String text, String detail, @Nullable Orders orders, @Nullable Beat late)
         implements NodeReading {
 
-      /** What is no beat at all. */
+      /** Creates the reading of a text that is not a beat at all. */
       public Malformed(String text, String detail, @Nullable Orders orders) {
         this(text, detail, orders, null);
       }
@@ -105,15 +102,15 @@ public interface NodeChannel {
     record Unreadable(String detail) implements NodeReading {}
   }
 
-  /** What sending came to. */
+  /** The result of sending. */
   sealed interface Sent {
 
     record Done() implements Sent {}
 
-    /** Newer orders are there: a newer evaluation was at work. */
+    /** A newer evaluation has already stored newer orders. */
     record Superseded() implements Sent {}
 
-    /** Refused, or not known; to be repeated. */
+    /** The call was refused, or its result is unknown. The caller must retry. */
     record Failed(String detail) implements Sent {}
   }
 }

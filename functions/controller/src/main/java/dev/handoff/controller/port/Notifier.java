@@ -12,7 +12,7 @@ public interface Notifier {
    */
   Delivery send(String topic, Alert alert);
 
-  /** What sending came to. */
+  /** The result of sending. */
   sealed interface Delivery {
 
     record Delivered() implements Delivery {}
@@ -20,7 +20,7 @@ public interface Notifier {
     /** Worth another try by the next evaluation. */
     record Failed(String detail) implements Delivery {}
 
-    /** The topic is gone or forbidden: another try will not help before that is mended. */
+    /** The topic is missing or access is denied: a retry will not help until that is fixed. */
     record Refused(String detail) implements Delivery {}
   }
 }

@@ -3,7 +3,7 @@ package dev.handoff.controller.port;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time, as the shell sees it; simulations bring their own. */
+/** The clocks of the code around the pure core. Simulations supply their own. */
 public interface Time {
 
   /** The wall clock. */

@@ -19,13 +19,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the controller keeps of a cluster between two evaluations: one document with one
- * version. Whatever an evaluation still owes the world can be derived from it, so that the next one
- * finishes what a dead one began.
+ * All that the controller stores about a cluster between evaluations: one document with one
+ * version. All pending work can be derived from it, so the next evaluation finishes what a dead one
+ * began.
  *
  * @param nodes what is known of each node of the spec, by name
  * @param groups who owns each group of the spec, by name
- * @param constraints operators' preferences and bans that have not run out
+ * @param constraints operators' preferences and bans that have not expired
  * @param maintenance while true nothing is moved
  * @param hold why the whole cluster is on hold, if it is
  * @param graceSince when the last hold ended: no node counts as silent before a whole timeout has
@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param firstStartSince when new groups began to wait for nodes that have not reported yet
  * @param nextEntry number of the next journal entry
  * @param outbox journal entries that may not have reached the journal and the notifier yet. They
- *     are committed with the change that they tell of, and removed once both have them
- * @param deletion the intent to forget the cluster; null: nobody wants that
- * @param incidents what is in trouble, and what was until shortly: what people have been told of
+ *     are committed with the change that they report, and removed once both have them
+ * @param deletion the request to delete the cluster; null: none
+ * @param incidents the open and recently ended incidents, which track what was alerted
  * @param warnings the conditions that wait for a person
  * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
  * @param addressesCheckedAt when the cloud last showed where all addresses point; null: never
@@ -57,7 +57,7 @@ public record ClusterRecord(
     @Nullable Instant maintenanceUntil,
     @Nullable Instant addressesCheckedAt) {
 
-  /** A cluster that nobody has asked to forget. */
+  /** Creates the record of a cluster that is not being deleted. */
   public ClusterRecord(
       ClusterSpec spec,
       Map<String, NodeRecord> nodes,
@@ -157,7 +157,7 @@ public record ClusterRecord(
     return but(draft -> draft.deletion = intent);
   }
 
-  /** With one more line of history, which is committed together with what it tells of. */
+  /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
   public ClusterRecord withEvent(Instant now, ClusterEvent happening) {
     JournalEntry entry = new JournalEntry(spec.cluster(), nextEntry, now, happening);
     Incidents.Told told = Incidents.tell(this, entry);
@@ -175,13 +175,13 @@ public record ClusterRecord(
     return incidents.stream().filter(i -> i.isOpen() && i.about().equals(about)).findFirst();
   }
 
-  /** Without the entries that have reached the journal and the notifier. */
+  /** Returns a copy without the entries that have reached the journal and the notifier. */
   public ClusterRecord delivered(Set<String> ids) {
     List<JournalEntry> left = outbox.stream().filter(entry -> !ids.contains(entry.id())).toList();
     return but(draft -> draft.outbox = left);
   }
 
-  /** Whether nothing has happened since: newer beats and deliveries are no happenings. */
+  /** Whether the records are equal apart from newer beats and deliveries. */
   public boolean hasSameDecisionsAs(ClusterRecord earlier) {
     return withoutOutbox().equalsIgnoringBeats(earlier.withoutOutbox());
   }
@@ -203,7 +203,7 @@ public record ClusterRecord(
     return draft.record();
   }
 
-  /** A record on its way to become another one. */
+  /** A mutable copy of a record. */
   private static final class Draft {
     private ClusterSpec spec;
     private Map<String, NodeRecord> nodes;

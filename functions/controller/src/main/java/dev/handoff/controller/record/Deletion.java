@@ -5,16 +5,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The intent to forget a cluster. It is carried out by whoever is invoked next, and can be taken
- * back until the record is gone.
+ * The request to delete a cluster. The next evaluation carries it out. It can be cancelled until
+ * the record is removed.
  *
- * @param policy what is to become of the addresses
- * @param by who asked for it, as far as that is known
+ * @param policy what happens to the addresses
+ * @param by the caller, if known
  * @param callsMayLandUntil until then a call to take addresses off may still take effect; no other
  *     evaluation makes one before that. Null: none is outstanding
- * @param stuck what the cloud objected to, if people have been told of it; null otherwise
- * @param done all that was wanted is so, and the last journal entry is written. What is left is to
- *     deliver it, to forget the nodes, and to remove the record
+ * @param stuck the cloud's objection, once it has been alerted; otherwise null
+ * @param done the policy is fulfilled, and the last journal entry is written. It remains to deliver
+ *     that entry, and to remove the nodes' data and the record
  */
 public record Deletion(
     DeletionPolicy policy,

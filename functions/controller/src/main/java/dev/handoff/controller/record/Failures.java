@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param forgiven part of it that a cleanup or the failure-timeout has taken away
  * @param last when an evaluation first saw the newest failure, by the controller's clock; null when
  *     there was none
- * @param detail what the node said of the newest failure; null: nothing
- * @param aftermath what a failure had asked for beyond a restart when the node was last heard;
- *     null: nothing
+ * @param detail the node's description of the newest failure; null: none
+ * @param aftermath the on-fail action, other than a restart, in the node's last beat; null: none
  */
 public record Failures(
     long reported,
@@ -28,30 +27,30 @@ public record Failures(
 
   public static final Failures NONE = new Failures(0, 0, null);
 
-  /** A detail is kept for people, in a record that has to stay small. */
+  /** Details are only for display, and the record must stay small. */
   private static final int MAX_DETAIL = 160;
 
-  /** Failures that are answered by restarts. */
+  /** Creates failures whose on-fail action is a restart. */
   public Failures(long reported, long forgiven, @Nullable Instant last) {
     this(reported, forgiven, last, null, null);
   }
 
-  /** What a failure that still counts has asked for beyond a restart; null: nothing. */
+  /** Returns the on-fail action, other than a restart, of a failure that still counts; or null. */
   public @Nullable OnFail onFail() {
     return aftermath != null && aftermath.holds(forgiven) ? aftermath.onFail() : null;
   }
 
-  /** The fail-count as people know it, from 0 to 1,000,000 (INFINITY). */
+  /** Returns the fail-count that users see, from 0 to 1,000,000 (INFINITY). */
   public int count() {
     return Math.clamp(reported - forgiven, 0, (int) ResourceReport.FATAL);
   }
 
-  /** Takes over the counter of a beat. A smaller one is a node that booted anew. */
+  /** Applies the counter of a beat. A smaller counter means that the node has rebooted. */
   public Failures reporting(long counter, Instant now) {
     return reporting(counter, null, now);
   }
 
-  /** The same, with what the node says of it. */
+  /** Applies the counter of a beat, with the node's description of the failure. */
   public Failures reporting(long counter, @Nullable String said, Instant now) {
     if (counter == reported) {
       return this;
@@ -62,21 +61,21 @@ public record Failures(
         : new Failures(counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null);
   }
 
-  /** Takes over the counter of a beat, but counts none of what is new: it was to be expected. */
+  /** Applies the counter of a beat, but forgives the new failures because they were expected. */
   public Failures disregarding(long counter) {
     return counter >= reported
         ? new Failures(counter, forgiven + counter - reported, last, detail, aftermath)
         : new Failures(counter, counter, null);
   }
 
-  /** When they are forgiven by themselves; null: only by a cleanup, as always if they block. */
+  /** Returns when the failures expire; null: only by a cleanup, as is always so if they block. */
   public @Nullable Instant expiry(Duration failureTimeout) {
     return last == null || !failureTimeout.isPositive() || onFail() == OnFail.BLOCK
         ? null
         : last.plus(failureTimeout);
   }
 
-  /** Takes over what a beat says that failures have asked for. */
+  /** Applies the on-fail action that a beat reports. */
   public Failures asking(@Nullable OnFailAction newest) {
     return new Failures(reported, forgiven, last, detail, newest);
   }

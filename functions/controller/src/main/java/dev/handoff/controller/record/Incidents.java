@@ -18,13 +18,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which incident a happening belongs to: the failover of a group from its beginning over every
- * obstacle to its end, a node from its silence to its return, and so on. Kept in the record, so
- * that whoever comes next tells the end of what another evaluation told the beginning of.
+ * Assigns events to incidents, such as a group's failover from start to end, or a node's silence
+ * until its return. Incidents are stored in the record, so that one evaluation can resolve what
+ * another has opened.
  */
 public final class Incidents {
 
-  /** The warning that an operator's wish ends comes so long before; shorter wishes get none. */
+  /** Lead time of an operator constraint's expiry warning. Shorter constraints get none. */
   public static final Duration AHEAD = Duration.ofMinutes(5);
 
   /** A record has to stay small; the oldest are forgotten first. */
@@ -45,27 +45,27 @@ public final class Incidents {
 
   private record Part(String about, Role role) {}
 
-  /** What an incident about a group is called. */
+  /** Returns the key of an incident about a group. */
   public static String ofGroup(String group) {
     return "group " + group;
   }
 
-  /** What an incident about a node is called. */
+  /** Returns the key of an incident about a node. */
   public static String ofNode(String node) {
     return "node " + node;
   }
 
-  /** What an incident about a service on a node is called. */
+  /** Returns the key of an incident about a service on a node. */
   public static String ofResource(String resource, String node) {
     return "resource " + resource + " on " + node;
   }
 
-  /** What the warning that a wish ends is called; a wish that is prolonged is another one. */
+  /** Returns the key of a constraint's expiry warning. An extended constraint has a new key. */
   public static String ofConstraint(String group, String node, @Nullable Instant until) {
     return "wish " + group + " on " + node + " until " + until;
   }
 
-  /** Whether people have been told of something before, whether it is over or not. */
+  /** Whether the record has an incident with this key, open or ended. */
   public static boolean isKnown(ClusterRecord record, String about) {
     return record.incidents().stream().anyMatch(incident -> incident.about().equals(about));
   }
@@ -87,7 +87,7 @@ public final class Incidents {
     return new Told(entry.of(incident), left);
   }
 
-  /** What the entry makes of its incident; empty: it has none. */
+  /** Returns the entry's incident, updated by the entry; empty: it has none. */
   private static Optional<Incident> take(Part part, JournalEntry entry, List<Incident> all) {
     Incident before = null;
     for (Incident incident : all) {
@@ -200,7 +200,7 @@ public final class Incidents {
     return false;
   }
 
-  /** A wish for a few minutes needs no warning that it ends: whoever said it knows. */
+  /** A constraint of a few minutes needs no expiry warning: the operator has just set it. */
   private static void addShortConstraints(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {
     String group =
@@ -225,7 +225,7 @@ public final class Incidents {
     }
   }
 
-  /** Whether the cluster still has what an incident is about. */
+  /** Whether the subject of an incident still exists in the cluster. */
   private static boolean exists(ClusterRecord record, String about) {
     String[] words = about.split(" ", -1);
     ClusterSpec spec = record.spec();

@@ -5,19 +5,19 @@ import java.time.Instant;
 /**
  * The newest beat of a node that the controller has seen.
  *
- * @param since when an evaluation first saw it, by the controller's clock. How long a sequence has
- *     stood still is only ever measured from here, and only as a reason to look twice
+ * @param since when an evaluation first saw it, by the controller's clock. The age of an unchanged
+ *     sequence is measured only from here, and is only a reason for a second read
  */
 public record LastBeat(String boot, long sequence, Instant since) {
 
   private static final String MALFORMED = "nonsense ";
 
-  /** Of what lies in place of a beat, and is none. */
+  /** Creates the entry for a malformed beat. */
   public static LastBeat ofMalformed(String text, Instant since) {
     return new LastBeat(mark(text), 0, since);
   }
 
-  /** Whether it is of no beat. */
+  /** Whether the beat was malformed. */
   public boolean isMalformed() {
     return boot.startsWith(MALFORMED);
   }

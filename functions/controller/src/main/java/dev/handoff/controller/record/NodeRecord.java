@@ -94,7 +94,7 @@ public record NodeRecord(
     };
   }
 
-  /** What the last evaluation made of the node. */
+  /** The node's state at the last evaluation. */
   public enum Presence {
     UNSEEN,
     PRESENT,

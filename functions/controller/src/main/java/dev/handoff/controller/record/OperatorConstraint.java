@@ -6,14 +6,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wish about one group and one node that is not in the spec: Pacemaker's {@code cli-prefer} and
- * {@code cli-ban}, and moves that are still to be fulfilled.
+ * A constraint on one group and one node that is not in the spec: Pacemaker's {@code cli-prefer}
+ * and {@code cli-ban}, and pending moves.
  *
- * @param until the moment at which it is over; null: until it is taken back
+ * @param until when it expires; null: it lasts until it is cleared
  */
 public record OperatorConstraint(String group, String node, Kind kind, @Nullable Instant until) {
 
-  /** Where a bias comes from, and which way it points. */
+  /** The source of a constraint, and the sign of its score. */
   public enum Kind {
     /** An operator's move that has been fulfilled: plus infinity. */
     PREFER,
@@ -64,7 +64,7 @@ public record OperatorConstraint(String group, String node, Kind kind, @Nullable
     return new OperatorConstraint(group, node, other, until);
   }
 
-  /** The command that takes it back, as people type it. */
+  /** Returns the command line that clears this constraint. */
   public String lift() {
     String verb = kind == Kind.START_FAILED ? "cleanup" : "clear";
     return "handoff " + verb + " " + group + " " + node;

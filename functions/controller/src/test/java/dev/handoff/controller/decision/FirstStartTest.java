@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** For whom the first start of a group waits. */
+/** Which nodes the first start of a group waits for. */
 class FirstStartTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
   private static final ClusterRecord RECORD = record("{httpd: {type: systemd, unit: httpd}}");
 
   @Test
-  void waitsForANodeThatHasNotBeenHeard() {
+  void waitsForANodeThatHasNotReported() {
     Map<String, Verdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", new Verdict.NeverHeard());
 
@@ -37,7 +37,7 @@ class FirstStartTest {
   }
 
   @Test
-  void waitsForWhatTheProbesOfANodeMeasure() {
+  void waitsForTheProbeResultsOfANode() {
     Map<String, Verdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", alive("b", Map.of()));
 
@@ -56,7 +56,7 @@ class FirstStartTest {
   }
 
   @Test
-  void waitsForTheOthersFromWhenTheFirstNodeIsHeard() {
+  void waitRestartsAtTheClustersFirstBeat() {
     Map<String, Verdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "0")), "b", new Verdict.NeverHeard());
     Instant installed = Samples.NOON.plus(Duration.ofHours(1));
@@ -71,7 +71,7 @@ class FirstStartTest {
   }
 
   @Test
-  void doesNotWaitOnceEveryNodeHasTold() {
+  void doesNotWaitOnceEveryNodeHasReported() {
     Map<String, String> measured = Map.of("ping", "0");
     Map<String, Verdict> verdicts = Map.of("a", alive("a", measured), "b", alive("b", measured));
 
@@ -91,7 +91,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aGroupIsNotStartedBeforeEveryNodeHasToldOfItsServices() {
+  void groupDoesNotStartBeforeEveryNodeReportsItsServices() {
     String line = "b has not reported yet whether httpd runs there";
 
     assertEquals(List.of(line), missingProbes(alive("b", Map.of())));
@@ -101,7 +101,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aNodeThatIsNotThereIsNotAsked() {
+  void offlineNodeIsNotAwaited() {
     ClusterRecord gone =
         NodeStatusUpdate.apply(
             RECORD, Map.of("b", new Verdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
@@ -112,16 +112,16 @@ class FirstStartTest {
   }
 
   @Test
-  void aNodeThatCannotBeReadAtPresentIsWaitedFor() {
+  void unreadableNodeIsAwaited() {
     ClusterRecord seen =
         NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
     assertEquals(1, missingProbes(seen, new Verdict.Unreadable("throttled")).size());
   }
 
-  /** Seed 215657: it ran on there since a cluster of that name was destroyed. */
+  /** Seed 215657: the service had kept running there after a cluster of that name was destroyed. */
   @Test
-  void aNodeThatWasNeverSeenAndCannotBeReadAtPresentIsWaitedForToo() {
+  void unreadableNodeIsAwaitedEvenIfNeverSeen() {
     Verdict unread = new Verdict.Unreadable("throttled");
     Map<String, Verdict> verdicts = Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A group that has failed at n1 for good, and is to run at n2. */
+/** A group that has failed permanently on n1, and moves to n2. */
 class ForgivenTest {
 
   private static final Service HTTPD =
@@ -45,16 +45,16 @@ class ForgivenTest {
           80);
 
   @Test
-  void aNodeThatHasFailedForGoodIsNotWaitedFor() {
+  void permanentlyFailedNodeIsNotAwaited() {
     assertInstanceOf(Phase.Moving.class, phaseAfter(0));
   }
 
   @Test
-  void aNodeThatIsForgivenIsToldToStopFirstAlthoughNobodyHasToldItYet() {
+  void forgivenNodeMustStopFirstEvenBeforeItsOrdersShowTheForgiveness() {
     assertInstanceOf(Phase.Releasing.class, phaseAfter(ResourceReport.FATAL));
   }
 
-  /** Where the handover stands after one step, the record having forgiven so much. */
+  /** Returns the phase after one step, with so many failures forgiven in the record. */
   private static Phase phaseAfter(long forgiven) {
     ClusterRecord record =
         new ClusterRecord(

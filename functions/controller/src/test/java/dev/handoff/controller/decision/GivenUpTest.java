@@ -22,14 +22,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A group whose start has failed at n1, where something holds it all the same. */
+/** A group whose start has failed on n1, while something else keeps it there. */
 class GivenUpTest {
 
   private static final OperatorConstraint GIVEN_UP =
       new OperatorConstraint("front", "n1", OperatorConstraint.Kind.START_FAILED, null);
 
   @Test
-  void aNodeIsGivenUp() {
+  void failedStartBansTheNode() {
     Decision decision = decide(List.of());
 
     assertEquals(List.of(GIVEN_UP), decision.next().constraints());
@@ -37,7 +37,7 @@ class GivenUpTest {
   }
 
   @Test
-  void aNodeThatWasGivenUpIsNotGivenUpAgain() {
+  void bannedNodeIsNotBannedAgain() {
     Decision decision = decide(List.of(GIVEN_UP));
 
     assertEquals(List.of(GIVEN_UP), decision.next().constraints());

@@ -16,23 +16,23 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What nodes are told of a group that belongs to the first boot of n1. */
+/** The orders for a group that is assigned to the first boot of n1. */
 class NodeOrdersTest {
 
   private static final Phase SETTLED = new Phase.Settled();
 
   @Test
-  void theOwnerIsToldToServe() {
+  void ownerIsOrderedToServe() {
     assertEquals(Role.ACTIVE, told("n1", "boot-1", SETTLED));
   }
 
   @Test
-  void theOthersAreToldToStandBy() {
+  void otherNodesAreOrderedToStandBy() {
     assertEquals(Role.STANDBY, told("n2", "boot-1", SETTLED));
   }
 
   @Test
-  void nobodyIsToldWhatIsOlderThanWhatLiesThere() {
+  void ordersAreNeverOlderThanTheStoredOnes() {
     Orders later = orders("boot-1", 7, Role.STANDBY);
     Orders wanted = orders("boot-1", 6, Role.ACTIVE);
 
@@ -43,7 +43,7 @@ class NodeOrdersTest {
   }
 
   @Test
-  void aNodeThatHasRebootedSinceItWasToldSomethingLaterIsToldToStandBy() {
+  void nodeThatRebootedAfterALaterOrderIsOrderedToStandBy() {
     assertEquals(
         orders("boot-2", 7, Role.STANDBY),
         NodeOrders.noOlderThan(orders("boot-1", 7, Role.ACTIVE), orders("boot-2", 6, Role.ACTIVE)));
@@ -54,7 +54,7 @@ class NodeOrdersTest {
   }
 
   @Test
-  void anOwnerThatHasRebootedIsToldToStandBy() {
+  void rebootedOwnerIsOrderedToStandBy() {
     assertEquals(Role.STANDBY, told("n1", "boot-2", SETTLED));
   }
 
@@ -71,7 +71,7 @@ class NodeOrdersTest {
   }
 
   @Test
-  void anOwnerServesOnWhileAStrayAddressIsBroughtBack() {
+  void ownerKeepsServingWhileADriftedAddressMovesBack() {
     assertEquals(
         Role.ACTIVE,
         told("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));

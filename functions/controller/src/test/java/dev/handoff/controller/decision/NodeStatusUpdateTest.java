@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the record takes over from a beat. Failures of httpd are forgiven after a minute. */
+/** How a beat updates the record. Failures of httpd are forgiven after a minute. */
 class NodeStatusUpdateTest {
 
   private static final Instant NOON = Samples.NOON;
@@ -38,14 +38,14 @@ class NodeStatusUpdateTest {
   }
 
   @Test
-  void aFailureCountsNoMoreAfterItsTimeout() {
+  void failureExpiresAfterItsTimeout() {
     ClusterRecord failed = knowing(new Failures(1, 0, NOON));
 
     assertEquals(0, countAfter(failed, "boot-1", 1, NOON.plus(TIMEOUT).plusNanos(1)));
   }
 
   @Test
-  void whatWasForgivenBeforeARebootIsNotForgivenAfterIt() {
+  void rebootResetsTheForgivenCount() {
     ClusterRecord forgiven = knowing(new Failures(2, 2, null));
 
     assertEquals(2, countAfter(forgiven, "boot-2", 2, NOON));

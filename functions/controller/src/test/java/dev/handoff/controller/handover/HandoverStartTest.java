@@ -31,7 +31,7 @@ class HandoverStartTest {
   private final Scene scene = new Scene().chosen("node-b", BETTER);
 
   @Test
-  void aNodeUnderSuspicionIsGivenNothingBeforeASecondLook() {
+  void suspectNodeGetsNoGroupBeforeASecondRead() {
     scene.verdicts.put(
         "node-b",
         new Verdict.Suspect(Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
@@ -40,14 +40,14 @@ class HandoverStartTest {
   }
 
   @Test
-  void aNodeThatCannotBeReadIsGivenNothing() {
+  void unreadableNodeGetsNoGroup() {
     scene.verdicts.put("node-b", new Verdict.Unreadable("no answer"));
 
     assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
 
   @Test
-  void whatIsToStopIsStoppedUnderAnEpochThatItsNodesObey() {
+  void stopUsesAnEpochThatTheNodesObey() {
     scene.ownedBy(null).in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)));
     scene
         .restored()
@@ -61,7 +61,7 @@ class HandoverStartTest {
   }
 
   @Test
-  void aLivingOwnerIsAskedToStop() {
+  void liveOwnerIsOrderedToStop() {
     assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
   }
 
@@ -73,14 +73,14 @@ class HandoverStartTest {
   }
 
   @Test
-  void aSilentOwnerIsWaitedForWhereItIsPoweredOff() {
+  void silentOwnerIsAwaitedWithFencing() {
     scene.fencing().saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
   }
 
   @Test
-  void anOwnerThatIsGoneIsWhereTheGroupCameFrom() {
+  void handoverNamesTheLostOwnerAsItsSource() {
     scene.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertEquals("node-a", begun(scene.advance()).from());
@@ -103,19 +103,19 @@ class HandoverStartTest {
   }
 
   @Test
-  void theTroubleHasLastedSinceTheWordThatToldOfIt() {
+  void detectionTimeCountsFromTheBeatThatReportedTheFailure() {
     assertEquals(Duration.ofSeconds(1), detect());
   }
 
   @Test
-  void aClockThatIsAheadTellsNothing() {
+  void futureTimestampGivesNoDetectionTime() {
     saidAt(NOON.plusMillis(1));
 
     assertEquals(Duration.ZERO, detect());
   }
 
   @Test
-  void aClockThatIsAbsurdlyLateTellsNothing() {
+  void implausiblyOldTimestampGivesNoDetectionTime() {
     saidAt(NOON.minus(MissedBeat.LONGEST).minusMillis(1));
     assertEquals(Duration.ZERO, detect());
 
@@ -127,7 +127,7 @@ class HandoverStartTest {
     scene.record(now -> now.withMoves(List.of(moves)));
   }
 
-  /** node-a's word is of that time by its own clock. */
+  /** Sets the timestamp of node-a's beat. */
   private void saidAt(Instant sent) {
     scene.verdicts.put(
         "node-a",

@@ -41,7 +41,7 @@ class HandoversTest {
   private final Scene scene = new Scene();
 
   @Test
-  void whatIsNotManagedStaysWhereItIs() {
+  void unmanagedGroupDoesNotMove() {
     scene.managed = false;
     scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
@@ -58,7 +58,7 @@ class HandoversTest {
   }
 
   @Test
-  void whileItMovesTheMarkKeepsOthersFromDoublingTheCalls() {
+  void pendingCallMarkPreventsDuplicateCallsDuringTheMove() {
     scene.mine = true;
     scene.results.put("eip", new Moved.Accepted(EIP));
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
@@ -67,7 +67,7 @@ class HandoversTest {
   }
 
   @Test
-  void aRecordThatKnowsLessThanItsNodesGoesOnAboveThem() {
+  void restoredRecordContinuesAboveTheNodesEpochs() {
     scene.restored().says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
     ClusterEvent.HandoverBegun begun = begun(scene.advance());
@@ -78,7 +78,7 @@ class HandoversTest {
   }
 
   @Test
-  void aRecordThatKnowsLessStopsWhatMayRunNowhere() {
+  void restoredRecordStopsAGroupThatMayRunNowhere() {
     scene
         .restored()
         .says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
@@ -92,7 +92,7 @@ class HandoversTest {
   }
 
   @Test
-  void aRecordThatDoesNotKnowWhoRunsWhatIsToBeStoppedHasItStopped() {
+  void restoredRecordStopsAnUnknownHolderOfAStoppedGroup() {
     scene.ownedBy(null).in(new Phase.Stopped(List.of())).chosen(null, UNWANTED);
     scene.restored().says("node-a", web(9, Progress.ACTIVE), httpd(State.RUNNING));
 
@@ -109,7 +109,7 @@ class HandoversTest {
   }
 
   @Test
-  void aRecordOfBeforeTheFirstStartIsRenewedForANodeThatWasToldToStart() {
+  void recordFromBeforeTheFirstStartGetsANewEpochIfANodeIsStarting() {
     scene.assignment = Assignment.NONE;
     scene
         .chosen(null, UNWANTED)
@@ -120,7 +120,7 @@ class HandoversTest {
   }
 
   @Test
-  void theFirstStartIsCalledSoWhateverTheNodesKnow() {
+  void firstStartKeepsItsCauseRegardlessOfTheNodesEpochs() {
     scene.assignment = Assignment.NONE;
     scene.restored().says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
@@ -159,28 +159,28 @@ class HandoversTest {
   }
 
   @Test
-  void aPartOfAGroupLeavesForANodeThatMayRunAllOfIt() {
+  void partialGroupMovesToANodeThatMayRunAllOfIt() {
     incomplete().chosen("node-b", BETTER);
 
     assertEquals(new Cause.NodeEligible("node-b"), begun(scene.advance()).cause());
   }
 
   @Test
-  void aPartOfAGroupLeavesForABetterPlaceToRunAPart() {
+  void partialGroupMovesToABetterNodeForThePart() {
     incomplete().chosen("node-b", BETTER, "httpd");
 
     assertEquals(BETTER, begun(scene.advance()).cause());
   }
 
   @Test
-  void aPartOfAGroupStopsForTheCauseThatPlacementNames() {
+  void partialGroupStopsWithPlacementsCause() {
     incomplete().chosen(null, UNWANTED);
 
     assertEquals(UNWANTED, begun(scene.advance()).cause());
   }
 
   @Test
-  void aPartOfAGroupMayBecomeLess() {
+  void partialGroupCanLoseMoreResources() {
     incomplete().chosen("node-a", UNWANTED, "eip", "httpd");
 
     Step step = scene.advance();
@@ -190,7 +190,7 @@ class HandoversTest {
   }
 
   @Test
-  void noAddressGoesToANodeThatIsUnderSuspicion() {
+  void noAddressMovesToASuspectNode() {
     Verdict.Suspect suspect =
         new Verdict.Suspect(Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
     scene.in(MOVING).verdicts.put("node-a", suspect);
@@ -213,7 +213,7 @@ class HandoversTest {
   }
 
   @Test
-  void noClockMakesAMoveWaitLongerThanACallCanTake() {
+  void wrongClockCannotDelayAMoveBeyondTheLateBound() {
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(3600)));
 
     Assignment bounded = scene.assignment.late(NOON.plus(LATE_BOUND));
@@ -221,7 +221,7 @@ class HandoversTest {
   }
 
   @Test
-  void peopleAreToldOnceThatTheCloudRefuses() {
+  void cloudRefusalIsAlertedOnce() {
     scene.mine = true;
     scene.results.put("eip", new Moved.Refused(EIP, "not yours"));
     scene.in(MOVING);
@@ -243,14 +243,14 @@ class HandoversTest {
   }
 
   @Test
-  void aStartWithoutAnOwnerBeginsAnew() {
+  void startWithoutAnOwnerBeginsANewHandover() {
     scene.ownedBy(null).in(STARTING);
 
     assertEquals("node-a", begun(scene.advance()).to());
   }
 
   @Test
-  void aStartThatFailedIsToldInTheNodesWords() {
+  void failedStartIsReportedWithTheNodesReason() {
     ResourceReport failed =
         new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
     scene.in(STARTING).says("node-a", web(5, Progress.FAILED), failed);
@@ -259,7 +259,7 @@ class HandoversTest {
   }
 
   @Test
-  void aServiceThatIsLeftAsItIsIsNoStartThatFailed() {
+  void blockedServiceDoesNotCountAsAFailedStart() {
     ResourceReport blocked =
         new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
     scene.in(STARTING).says("node-a", web(5, Progress.FAILED), blocked);
@@ -268,14 +268,14 @@ class HandoversTest {
   }
 
   @Test
-  void aStartThatFailedWithoutAWordIsToldSo() {
+  void failedStartWithoutAReasonIsReportedAsSuch() {
     scene.in(STARTING).says("node-a", web(5, Progress.FAILED), httpd(State.FAILED));
 
     assertEquals("the node gave no reason", gaveUp(scene.advance()));
   }
 
   @Test
-  void aStartOfWhichNothingIsHeardInTimeIsToldSo() {
+  void startTimeoutIsReportedAsSuch() {
     scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON)).told("node-a", 5, Role.ACTIVE);
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
@@ -292,7 +292,7 @@ class HandoversTest {
   }
 
   @Test
-  void whoHasBeenToldToStartIsNotGivenMoreTime() {
+  void deadlineIsNotExtendedAfterTheStartOrder() {
     scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusMillis(1)));
     scene.told("node-a", 5, Role.ACTIVE);
     scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
@@ -301,7 +301,7 @@ class HandoversTest {
   }
 
   @Test
-  void aParkedGroupIsFreeAtTheEndOfItsWindow() {
+  void parkingEndsWithItsWindow() {
     Hold parked = new Hold.MoveLimitReached(3, NOON);
     scene.record(now -> now.held(parked));
 
@@ -311,14 +311,14 @@ class HandoversTest {
   }
 
   @Test
-  void aParkedGroupIsNotFreeBefore() {
+  void parkingDoesNotEndEarly() {
     scene.record(now -> now.held(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
 
     assertEquals(new Step.NoChange(scene.assignment), scene.advance());
   }
 
   @Test
-  void anAddressAwayFromAGroupThatServesIsBroughtBack() {
+  void driftedAddressOfAServingGroupMovesBack() {
     scene.places.put("eip", new Place.AtNode("node-b"));
 
     Step step = scene.advance();

@@ -45,8 +45,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one evaluation has read of one group, to be varied. The base: node-a owns an elastic IP and
- * httpd under epoch 5 and serves, node-b stands by; placement is content.
+ * What one evaluation has read about one group. By default node-a serves an elastic IP and httpd
+ * under epoch 5, node-b stands by, and placement chooses node-a.
  */
 final class Scene {
 
@@ -74,7 +74,7 @@ final class Scene {
   Map<String, ResourceOptions> own = Map.of();
   final Map<String, Verdict> verdicts = new TreeMap<>();
 
-  /** Nodes that are heard although a person has taken them out. */
+  /** Nodes that still report although they were removed from the spec. */
   final Set<String> outOfTheSpec = new HashSet<>();
 
   final Map<String, Order> told = new HashMap<>();
@@ -107,7 +107,7 @@ final class Scene {
     return new ResourceReport("httpd", state, 0, null);
   }
 
-  /** The last word of a node; null: it has no orders for the group. */
+  /** Returns a node's last beat. A null group report means that it has no orders for the group. */
   static Beat word(String node, @Nullable GroupReport group, ResourceReport... services) {
     return new Beat(
         "c",
@@ -130,25 +130,25 @@ final class Scene {
     return this;
   }
 
-  /** The node is silent, and this was its last word. */
+  /** The node is silent, and this was its last report. */
   Scene saidLast(String node, GroupReport group, ResourceReport... services) {
     verdicts.put(node, new Verdict.Silent(word(node, group, services), Duration.ofSeconds(4)));
     return this;
   }
 
-  /** The node has shut down, and this was its last word. */
+  /** The node has shut down, and this was its last report. */
   Scene saidGoodBye(String node, @Nullable GroupReport group, ResourceReport... services) {
     verdicts.put(node, new Verdict.Left(word(node, group, services)));
     return this;
   }
 
-  /** An order lies ready for the node, whether it has fetched it or not. */
+  /** An order is stored for the node, whether it has fetched it or not. */
   Scene told(String node, long epoch, Role role) {
     told.put(node, new Order("web", epoch, role, Map.of()));
     return this;
   }
 
-  /** The node was told to start the group, and how much of its failures counts no more. */
+  /** The node was ordered to start the group, with these failures forgiven. */
   Scene forgiven(String node, Map<String, Long> upTo) {
     told.put(node, new Order("web", assignment.epoch(), Role.ACTIVE, upTo));
     return this;

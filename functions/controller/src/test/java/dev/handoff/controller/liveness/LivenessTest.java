@@ -19,7 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes, beats every 2 s, timeout 8 s. n1 is the one that is judged, n2 may testify. */
+/** Two nodes, beats every 2 s, timeout 8 s. n1 is judged, and n2 may report it silent. */
 class LivenessTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -60,7 +60,7 @@ class LivenessTest {
   }
 
   @Test
-  void aBeatOfABootThatHasEndedSaysNothing() {
+  void staleBeatProvesNothing() {
     known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
 
@@ -68,7 +68,7 @@ class LivenessTest {
   }
 
   @Test
-  void aBeatOfABootThatHasEndedAndStaysComesFromNobodyWhoIsThere() {
+  void unchangedStaleBeatMakesANodeSilent() {
     known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
@@ -86,7 +86,7 @@ class LivenessTest {
   }
 
   @Test
-  void whatANodeSaysOfItselfIsNoEvidence() {
+  void nodesReportAboutItselfIsNoEvidence() {
     ownTestimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
@@ -102,14 +102,14 @@ class LivenessTest {
   }
 
   @Test
-  void aReportAgainstAFreshTimestampCostsASecondLook() {
+  void reportWithAFreshTimestampNeedsASecondRead() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
 
     assertEquals(new Verdict.Suspect(beat(), Duration.ofSeconds(2)), judge());
   }
 
   @Test
-  void aBeatThatStandsStillBetweenTwoLooksMakesItSilent() {
+  void beatUnchangedBetweenTwoReadsMakesANodeSilent() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofSeconds(2);
@@ -118,7 +118,7 @@ class LivenessTest {
   }
 
   @Test
-  void twoLooksCloserThanABeatIntervalProveNothing() {
+  void twoReadsWithinABeatIntervalProveNothing() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofMillis(1999);
@@ -127,7 +127,7 @@ class LivenessTest {
   }
 
   @Test
-  void withoutAWatcherALongUnmovedBeatIsOnlyAReasonToLookTwice() {
+  void withoutAWatcherAnOldBeatOnlyCausesASecondRead() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     sent = NOON.minusSeconds(3600);
 
@@ -135,7 +135,7 @@ class LivenessTest {
   }
 
   @Test
-  void withoutAWatcherTwoLooksCloserThanATimeoutProveNothing() {
+  void withoutAWatcherTwoReadsWithinATimeoutProveNothing() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT.minusMillis(1);
@@ -144,7 +144,7 @@ class LivenessTest {
   }
 
   @Test
-  void withoutAWatcherABeatThatStandsStillForATimeoutMakesItSilent() {
+  void withoutAWatcherABeatUnchangedForATimeoutMakesANodeSilent() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
@@ -153,7 +153,7 @@ class LivenessTest {
   }
 
   @Test
-  void withoutAWatcherAnUnmovedBeatMayBeYoungerThanTheTimeout() {
+  void withoutAWatcherABeatYoungerThanTheTimeoutCountsAsAlive() {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
     sent = NOON.minusSeconds(3600);
 
@@ -168,14 +168,14 @@ class LivenessTest {
   }
 
   @Test
-  void nonsenseIsAReasonToLookAgainAfterAWholeTimeout() {
+  void malformedBeatIsReadAgainAfterATimeout() {
     nonsense = "{";
 
     assertEquals(new Verdict.Unreadable("no beat", TIMEOUT), judge());
   }
 
   @Test
-  void nonsenseThatStaysTheSameForATimeoutMakesANodeSilent() {
+  void malformedBeatUnchangedForATimeoutMakesANodeSilent() {
     nonsense = "{";
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT;
@@ -184,7 +184,7 @@ class LivenessTest {
   }
 
   @Test
-  void nonsenseThatStaysTheSameForLessThanATimeoutProvesNothing() {
+  void malformedBeatUnchangedForLessThanATimeoutProvesNothing() {
     nonsense = "{";
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT.minusMillis(1);
@@ -193,7 +193,7 @@ class LivenessTest {
   }
 
   @Test
-  void nonsenseThatChangesComesFromSomebodyWhoIsThere() {
+  void changingMalformedBeatsDoNotMakeANodeSilent() {
     nonsense = "{2";
     firstLook.put("n1", nonsense("{1"));
     sinceFirstLook = TIMEOUT;
@@ -202,7 +202,7 @@ class LivenessTest {
   }
 
   @Test
-  void nonsenseAfterABeatIsANewSignOfLife() {
+  void malformedBeatAfterAValidOneDoesNotMakeANodeSilent() {
     nonsense = "{";
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
@@ -211,7 +211,7 @@ class LivenessTest {
   }
 
   @Test
-  void aNodeThatIsLostStaysSilentWhileTheSameNonsenseLiesThere() {
+  void lostNodeStaysSilentWhileItsMalformedBeatIsUnchanged() {
     nonsense = "{";
     presence = Presence.SILENT;
     known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
@@ -220,7 +220,7 @@ class LivenessTest {
   }
 
   @Test
-  void newNonsenseOfANodeThatWasSilentMayBeASignOfLife() {
+  void newMalformedBeatMakesASilentNodeUnreadable() {
     nonsense = "{";
     presence = Presence.SILENT;
 
@@ -228,7 +228,7 @@ class LivenessTest {
   }
 
   @Test
-  void aBootThatGoesOnBeatingForATimeoutLivesThoughItSeemedToHaveEnded() {
+  void seeminglyEndedBootThatBeatsForATimeoutIsAlive() {
     Beat later = beat(8, false);
     firstLook.put("n1", late(beat()));
     late = later;
@@ -238,7 +238,7 @@ class LivenessTest {
   }
 
   @Test
-  void lateBeatsWithinATimeoutAreLate() {
+  void staleBeatsWithinATimeoutStayStale() {
     firstLook.put("n1", late(beat()));
     late = beat(8, false);
     sinceFirstLook = TIMEOUT.minusNanos(1);
@@ -247,7 +247,7 @@ class LivenessTest {
   }
 
   @Test
-  void oneLateBeatAfterOtherNonsenseIsNoSignOfLife() {
+  void staleBeatAfterAMalformedOneDoesNotProveLiveness() {
     firstLook.put("n1", nonsense("{"));
     late = beat();
     sinceFirstLook = TIMEOUT;
@@ -256,7 +256,7 @@ class LivenessTest {
   }
 
   @Test
-  void anOlderLateBeatThanTheOneBeforeIsNoSignOfLife() {
+  void staleBeatOlderThanThePreviousDoesNotProveLiveness() {
     firstLook.put("n1", late(beat(8, false)));
     late = beat();
     sinceFirstLook = TIMEOUT;
@@ -265,7 +265,7 @@ class LivenessTest {
   }
 
   @Test
-  void aLateGoodbyeIsNoSignOfLife() {
+  void staleShutdownBeatDoesNotProveLiveness() {
     firstLook.put("n1", late(beat()));
     late = beat(8, true);
     sinceFirstLook = TIMEOUT;
@@ -274,7 +274,7 @@ class LivenessTest {
   }
 
   @Test
-  void aBeatThatSomebodyHasDeletedSaysNothingAtFirst() {
+  void deletedBeatProvesNothingAtFirst() {
     deleted = true;
 
     assertEquals(new Verdict.Unreadable("its beat is gone", TIMEOUT), judge());
@@ -299,7 +299,7 @@ class LivenessTest {
   }
 
   @Test
-  void aNodeThatHasLeftIsNotMissedWhenItsBeatIsDeleted() {
+  void nodeThatShutDownIsNotSilentWhenItsBeatIsDeleted() {
     deleted = true;
     presence = Presence.LEFT;
 
@@ -307,7 +307,7 @@ class LivenessTest {
   }
 
   @Test
-  void aNodeThatHasNeverBeenThereIsNotMissed() {
+  void nodeThatWasNeverSeenIsNotSilent() {
     deleted = true;
     presence = Presence.UNSEEN;
 
@@ -315,7 +315,7 @@ class LivenessTest {
   }
 
   @Test
-  void afterAHoldNonsenseGetsAWholeTimeoutToTurnIntoABeat() {
+  void gracePeriodAlsoCoversMalformedBeats() {
     nonsense = "{";
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT;
@@ -335,7 +335,7 @@ class LivenessTest {
   }
 
   @Test
-  void nobodyIsSilentInTheFreshWindowAfterAHold() {
+  void noNodeIsSilentInTheGracePeriodAfterAHold() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
@@ -347,7 +347,7 @@ class LivenessTest {
   }
 
   @Test
-  void aFreshWindowThatAWrongClockOpenedInTheFutureDoesNotCount() {
+  void gracePeriodFarInTheFutureIsIgnored() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
     graceSince = NOON.plusSeconds(3600);

@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cloud of addresses. Each leads to the node of a name, or to a stranger; a route does so once
- * for each of its tables. What the next calls for an address do can be scripted.
+ * Fake cloud addresses. Each points to a named node or to a foreign target; a route has one target
+ * per table. Tests can script the results of the next calls for an address.
  */
 public final class MemoryAddresses implements Addresses {
 
@@ -33,7 +33,7 @@ public final class MemoryAddresses implements Addresses {
 
   /** What one call for one address can do other than succeed. */
   public enum Fault {
-    /** Refused for good; nothing changes. */
+    /** The call is refused permanently, and changes nothing. */
     REFUSE,
     /** It happens, but no reply arrives. */
     LOSE_REPLY,
@@ -174,7 +174,7 @@ public final class MemoryAddresses implements Addresses {
     late.clear();
   }
 
-  /** Leads an address to a node or a stranger, as a person at the cloud's console could. */
+  /** Points an address to a node or a foreign target, as a user of the cloud's console could. */
   public synchronized void lead(Address address, String where) {
     lead(slots(address), where);
   }
@@ -189,7 +189,7 @@ public final class MemoryAddresses implements Addresses {
     missing.add(address);
   }
 
-  /** From now on nothing is answered, with this reason; null: everything is again. */
+  /** Makes all calls fail with this reason; null ends the outage. */
   public synchronized void outage(@Nullable String reason) {
     outage = reason;
   }
@@ -199,18 +199,18 @@ public final class MemoryAddresses implements Addresses {
     return List.copyOf(calls);
   }
 
-  /** Addresses that were asked to be taken off, oldest first. */
+  /** Returns the addresses of all release calls, oldest first. */
   public synchronized List<String> releases() {
     return List.copyOf(releases);
   }
 
-  /** From now on nothing goes wrong that has not gone wrong yet. */
+  /** Removes the pending faults, and ends an outage. */
   public synchronized void heal() {
     faults.clear();
     outage = null;
   }
 
-  /** Where everything is, and what is still to go wrong. */
+  /** Describes the address locations and the pending faults. */
   @Override
   public synchronized String toString() {
     return places + " faults " + faults + " late " + late.size() + " missing " + missing;

@@ -20,16 +20,16 @@ public final class MemoryClusterStore implements ClusterStore {
   private @Nullable String outage;
   private long commits;
 
-  /** Counts on, whatever becomes of the items: no version ever comes again. */
+  /** Increases independently of the items, so that no version repeats. */
   private long version;
 
   private int limit = Integer.MAX_VALUE;
 
   /** What can go wrong with one commit or removal. */
   public enum Fault {
-    /** The write happens; the caller is told that nobody knows. */
+    /** The write happens, but the result is reported as unknown. */
     REPLY_LOST,
-    /** The write does not happen; the caller is told that nobody knows. */
+    /** The write does not happen, and the result is reported as unknown. */
     REQUEST_LOST
   }
 
@@ -101,7 +101,7 @@ public final class MemoryClusterStore implements ClusterStore {
     faults.addAll(List.of(next));
   }
 
-  /** From now on nothing is answered, with this reason; null: everything is again. */
+  /** Makes all calls fail with this reason; null ends the outage. */
   public synchronized void outage(@Nullable String reason) {
     outage = reason;
   }
@@ -122,13 +122,13 @@ public final class MemoryClusterStore implements ClusterStore {
     return commits;
   }
 
-  /** From now on nothing goes wrong that has not gone wrong yet. */
+  /** Removes the pending faults, and ends an outage. */
   public synchronized void heal() {
     faults.clear();
     outage = null;
   }
 
-  /** What is still to go wrong. */
+  /** Describes the pending faults. */
   @Override
   public synchronized String toString() {
     return "faults " + faults;

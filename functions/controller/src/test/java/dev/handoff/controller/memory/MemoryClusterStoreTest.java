@@ -29,7 +29,7 @@ class MemoryClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aLostReplyHidesACommitAndALostRequestHidesNone() {
+  void lostReplyCommitsAndLostRequestDoesNot() {
     store.failNext(MemoryClusterStore.Fault.REPLY_LOST, MemoryClusterStore.Fault.REQUEST_LOST);
 
     assertInstanceOf(

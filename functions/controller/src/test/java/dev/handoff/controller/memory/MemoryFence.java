@@ -27,7 +27,7 @@ public final class MemoryFence implements Fence {
     return new Fenced.Off();
   }
 
-  /** The node of this name is only off after being asked so many times in vain. */
+  /** The named node powers off only after so many unsuccessful calls. */
   public synchronized void slow(String node, int times) {
     stubborn.put(node, times);
   }

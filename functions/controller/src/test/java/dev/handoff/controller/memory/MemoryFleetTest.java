@@ -16,13 +16,13 @@ class MemoryFleetTest extends FleetContract {
   }
 
   @Test
-  void aFewLossesAreWhatTheyLookLike() {
+  void fewLossesDoNotTriggerSelfPreservation() {
     assertFalse(new Losses(3, 3).exceedSelfPreservation());
     assertFalse(new Losses(100, 300).exceedSelfPreservation());
   }
 
   @Test
-  void lossesInMoreThanAThirdOfAllClustersAreRatherOurFault() {
+  void lossesInOverAThirdOfAllClustersTriggerSelfPreservation() {
     assertTrue(new Losses(4, 11).exceedSelfPreservation());
     assertTrue(new Losses(101, 300).exceedSelfPreservation());
   }

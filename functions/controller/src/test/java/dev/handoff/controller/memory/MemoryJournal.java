@@ -39,7 +39,7 @@ public final class MemoryJournal implements Journal {
     return List.copyOf(of(cluster));
   }
 
-  /** From now on nothing is taken or given, with this reason; null: everything is again. */
+  /** Makes all calls fail with this reason; null ends the outage. */
   public synchronized void outage(@Nullable String reason) {
     outage = reason;
   }

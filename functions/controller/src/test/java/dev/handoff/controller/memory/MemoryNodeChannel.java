@@ -110,7 +110,7 @@ public final class MemoryNodeChannel implements NodeChannel {
     orders.put(key(spec, node), text);
   }
 
-  /** From now on nothing is answered, with this reason; null: everything is again. */
+  /** Makes all calls fail with this reason; null ends the outage. */
   public synchronized void outage(@Nullable String reason) {
     outage = reason;
   }
@@ -133,7 +133,7 @@ public final class MemoryNodeChannel implements NodeChannel {
     }
   }
 
-  /** What the node has been told, as its beacon would read it. */
+  /** Returns the node's orders, as its beacon would read them. */
   public synchronized Optional<Orders> orders(ClusterSpec spec, NodeSpec node) {
     return parsed(orders.get(key(spec, node)), Orders.class);
   }

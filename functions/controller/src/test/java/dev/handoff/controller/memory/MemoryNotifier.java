@@ -44,7 +44,7 @@ public final class MemoryNotifier implements Notifier {
     faults.addAll(List.of(next));
   }
 
-  /** The topic is no more. */
+  /** Deletes the topic. */
   public synchronized void drop(String topic) {
     gone.add(topic);
   }
@@ -54,7 +54,7 @@ public final class MemoryNotifier implements Notifier {
     return List.copyOf(delivered);
   }
 
-  /** From now on nothing goes wrong that has not gone wrong yet. */
+  /** Removes the pending faults. */
   public synchronized void heal() {
     faults.clear();
   }

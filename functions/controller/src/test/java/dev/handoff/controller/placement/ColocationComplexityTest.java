@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Configurations whose colocations cannot be followed in bounded time are told apart. */
+/** Detection of colocations that cannot be placed in bounded time. */
 final class ColocationComplexityTest {
 
   private final List<Unit> units = new ArrayList<>();
   private final List<PlacementConstraint> wishes = new ArrayList<>();
 
   @Test
-  void refusesDiamondsUponDiamonds() {
+  void refusesManyStackedDiamonds() {
     layersOfTwo(60);
     assertTrue(obstacle().contains("200000 paths"), obstacle());
   }
@@ -37,20 +37,20 @@ final class ColocationComplexityTest {
   }
 
   @Test
-  void refusesAChainThatIsLongerThanTheStackIsDeep() {
+  void refusesAChainThatWouldOverflowTheStack() {
     chain(5_000);
     assertTrue(obstacle().contains("chain of more than 400"), obstacle());
   }
 
   @Test
-  void takesAFewDiamondsAndPlacesThem() {
+  void acceptsAndPlacesAFewDiamonds() {
     layersOfTwo(8);
     assertEquals("none", obstacle());
     assertTrue(Placement.place(problem()).unit("a7").orElseThrow().complete());
   }
 
   @Test
-  void takesCirclesAndChainsOfHundreds() {
+  void acceptsCyclesAndChainsOfHundreds() {
     chain(300);
     together("a0", "a299");
     assertEquals("none", obstacle());

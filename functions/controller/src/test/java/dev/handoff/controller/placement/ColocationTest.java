@@ -38,7 +38,7 @@ class ColocationTest {
 
   /** [E16] */
   @Test
-  void aFiniteWishForAStoppedPrimaryDoesNotForbid() {
+  void finiteColocationWithAStoppedPrimaryDoesNotStopTheDependent() {
     assertEquals("n1 -", pair().stopped("p").colocation("d", "p", 1000).placed());
   }
 
@@ -58,7 +58,7 @@ class ColocationTest {
 
   /** [E15d] */
   @Test
-  void aFiniteAversionThatLeavesNoNodeIsRolledBack() {
+  void finiteAntiColocationThatLeavesNoNodeIsRolledBack() {
     Scene scene = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -1000);
 
     assertEquals("n1 n1", scene.placed());
@@ -67,7 +67,7 @@ class ColocationTest {
   /** [E14b] */
   @ParameterizedTest
   @CsvSource({"99, n1", "101, n2"})
-  void theDependentsWishReachesThePrimaryByTheFactor(int stickiness, String node) {
+  void dependentsScoreReachesThePrimaryScaledByTheFactor(int stickiness, String node) {
     Scene scene =
         pair()
             .on("n1", "p")
@@ -107,7 +107,7 @@ class ColocationTest {
 
   /** [E15b] */
   @Test
-  void beingUnwantedByWhatIsKeptAwayIsNoAttraction() {
+  void negativeScoreOfAnAntiColocatedDependentDoesNotAttract() {
     Scene scene =
         Scene.with("n1", "n2", "n3")
             .resource("p")
@@ -120,7 +120,7 @@ class ColocationTest {
 
   /** [E14g] */
   @Test
-  void wishesComeThroughChainsOfColocations() {
+  void scoresPropagateAlongColocationChains() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("a")
@@ -134,7 +134,7 @@ class ColocationTest {
   }
 
   @Test
-  void withoutInfluenceADependentPullsAtNothingThatRuns() {
+  void dependentWithoutInfluenceDoesNotMoveARunningPrimary() {
     Scene scene =
         pair()
             .on("n1", "p")
@@ -148,7 +148,7 @@ class ColocationTest {
 
   /** [E28a] */
   @Test
-  void whatMustRunWithAGroupNeedsItsLastMember() {
+  void mandatoryDependentOfAGroupNeedsItsLastMember() {
     Scene scene =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
@@ -161,7 +161,7 @@ class ColocationTest {
 
   /** [E28b] */
   @Test
-  void whatLikesToRunWithAGroupFollowsItsFirstMember() {
+  void optionalDependentOfAGroupFollowsItsFirstMember() {
     Scene scene =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
@@ -175,7 +175,7 @@ class ColocationTest {
 
   /** [E28c] */
   @Test
-  void aGroupStopsWithWhatItMustRunWith() {
+  void groupStopsWithItsMandatoryPrimary() {
     Scene scene =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
@@ -188,7 +188,7 @@ class ColocationTest {
   }
 
   @Test
-  void circlesOfColocationsComeToAnEnd() {
+  void colocationCyclesTerminate() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("a")

@@ -45,7 +45,7 @@ class ExplanationTest {
   }
 
   @Test
-  void namesWhatKeepsAGroupAndWhoIsKeptByIt() {
+  void explainsAPinnedGroupAndItsPrimary() {
     Scene scene =
         Scene.with("n1", "n2")
             .group("front", "eip", "httpd")
@@ -91,7 +91,7 @@ class ExplanationTest {
         explained(scene, "front"));
   }
 
-  /** The trap of the second set-up: a forgotten ban, and every other node has failed. */
+  /** The pitfall of the second setup: a forgotten ban, and every other node has failed. */
   @Test
   void namesTheBanThatLeavesNoNode() {
     Scene scene =
@@ -120,7 +120,7 @@ class ExplanationTest {
   }
 
   @Test
-  void namesRulesInTheWordsOfTheirAuthor() {
+  void showsRulesInTheirSourceSyntax() {
     Rule rule =
         new Rule.Any(
             List.of(
@@ -143,7 +143,7 @@ class ExplanationTest {
   }
 
   @Test
-  void namesTheStateOfNodesThatAreNotThere() {
+  void namesTheStateOfUnavailableNodes() {
     Scene scene =
         Scene.with("n1", "n2", "n3")
             .resource("r")
@@ -175,7 +175,7 @@ class ExplanationTest {
   }
 
   @Test
-  void namesWhatPullsAndWhatIsFollowed() {
+  void namesDependentsAndPrimaries() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("db")
@@ -226,7 +226,7 @@ class ExplanationTest {
   }
 
   @Test
-  void saysWhenAClusterHasToNameItsNodes() {
+  void saysWhenAClusterIsOptIn() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("r")

@@ -104,7 +104,7 @@ class FailurePlacementTest {
 
   /** [E25g] */
   @Test
-  void whatIsOrderedAfterABlockedResourceStops() {
+  void resourceOrderedAfterABlockedOneStops() {
     Scene scene =
         onN1()
             .resource("then")
@@ -152,7 +152,7 @@ class FailurePlacementTest {
   }
 
   @Test
-  void whatCanNeverRunOnANodeGoesElsewhere() {
+  void resourceThatCanNeverRunOnANodeMoves() {
     assertEquals("n2", onN1().failure("r", "n1", Reaction.BAN).placed("r"));
   }
 

@@ -23,14 +23,14 @@ class LocationRuleTest {
   /** [E21c] */
   @ParameterizedTest
   @EnumSource(Rule.Operator.class)
-  void anAttributeThatIsNotThereIsOnlyEverDifferent(Rule.Operator operator) {
+  void undefinedAttributeMatchesOnlyNotEqual(Rule.Operator operator) {
     Rule rule = new Compare("ping", operator, "1000", Rule.Type.NUMBER);
 
     assertEquals(operator == Rule.Operator.NE, holds(rule, Map.of()));
   }
 
   @Test
-  void tellsWhetherAnAttributeIsThere() {
+  void testsWhetherAnAttributeIsDefined() {
     assertEquals(true, holds(new Rule.NotDefined("ping"), Map.of()));
     assertEquals(false, holds(new Rule.Defined("ping"), Map.of()));
     assertEquals(true, holds(new Rule.Defined("ping"), Map.of("ping", "0")));

@@ -50,7 +50,7 @@ class NodeAndOperatorTest {
 
   /** [E20a] */
   @Test
-  void aMemberThatIsToBeStoppedTakesAllLaterOnesWithIt() {
+  void stoppedMemberStopsAllLaterMembers() {
     Scene scene = Scene.with("n1").group("g", "a", "b", "c").on("n1", "a", "b", "c").stopped("b");
 
     assertEquals("n1 - -", scene.placed());
@@ -58,7 +58,7 @@ class NodeAndOperatorTest {
 
   /** [E20b, E20d] */
   @Test
-  void whatIsNotManagedStaysAsItIs() {
+  void unmanagedResourceStaysUnchanged() {
     Scene scene =
         stickyOnN1()
             .unmanaged("r")
@@ -73,7 +73,7 @@ class NodeAndOperatorTest {
 
   /** [E20c] */
   @Test
-  void whatFollowsAnUnmanagedResourceIsHeldByIt() {
+  void dependentStaysWithItsUnmanagedPrimary() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("fixed")
@@ -124,7 +124,7 @@ class NodeAndOperatorTest {
   /** [E22] */
   @ParameterizedTest
   @CsvSource({"-1, n1", "0, n1", "1, n2"})
-  void aBanIsOverAtTheMomentThatItNames(long seconds, String node) {
+  void banExpiresExactlyAtItsEndTime(long seconds, String node) {
     Scene scene = stickyOnN1().wish(wish("r", "n1", Origin.BAN, Scene.NOON.plusSeconds(seconds)));
 
     assertEquals(node, scene.placed("r"));
@@ -132,7 +132,7 @@ class NodeAndOperatorTest {
 
   /** [E23b] */
   @Test
-  void aMoveToALostNodeIsOnlyAWish() {
+  void moveToALostNodeHasNoEffect() {
     Scene scene =
         stickyOnN1()
             .wish(wish("r", "n2", Origin.PREFER, Instant.MAX))
@@ -168,7 +168,7 @@ class NodeAndOperatorTest {
   }
 
   @Test
-  void wishesForWhatDoesNotExistHaveNoEffect() {
+  void constraintsOnUnknownNamesHaveNoEffect() {
     Scene scene =
         Scene.with("n1")
             .resource("r")

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.placement.Member.Reaction;
 import org.junit.jupiter.api.Test;
 
-/** Semantics, sections 7 and 8: what order makes of the chosen nodes. */
+/** Semantics, sections 7 and 8: how order constraints affect the chosen nodes. */
 class OrderTest {
 
   private static Scene pair() {
@@ -18,7 +18,7 @@ class OrderTest {
 
   /** [E17a] */
   @Test
-  void whatComesAfterAStoppedResourceStops() {
+  void successorOfAStoppedResourceStops() {
     assertEquals("- -", pair().stopped("a").order("a", "b").placed());
   }
 
@@ -39,26 +39,26 @@ class OrderTest {
 
   /** [E17d] */
   @Test
-  void whatComesAfterAMovedResourceRestartsWhereItIs() {
+  void successorOfAMovedResourceRestartsInPlace() {
     assertEquals("n2 n1", pair().location("a", "n2", 50).order("a", "b").placed());
   }
 
   @Test
-  void whatComesAfterARecoveredResourceRestartsWhereItIs() {
+  void successorOfARecoveredResourceRestartsInPlace() {
     Scene scene = pair().failure("a", "n1", Reaction.RECOVER).order("a", "b");
 
     assertEquals("n1 n1", scene.placed());
   }
 
   @Test
-  void anOrderAlsoHoldsThroughOthers() {
+  void ordersAreTransitive() {
     Scene scene = pair().resource("c").on("n1", "c").stopped("a").order("a", "b").order("b", "c");
 
     assertEquals("- - -", scene.placed());
   }
 
   @Test
-  void aGroupComesAfterAllOfAnother() {
+  void groupOrderedAfterAnotherNeedsAllItsMembers() {
     Scene scene =
         Scene.with("n1")
             .group("g", "a", "b")
@@ -72,7 +72,7 @@ class OrderTest {
 
   /** [E30e] */
   @Test
-  void whatComesAfterAnUnmanagedStoppedResourceStops() {
+  void successorOfAnUnmanagedStoppedResourceStops() {
     Scene scene =
         Scene.with("n1").resource("a").resource("b").unmanaged("a").on("n1", "b").order("a", "b");
 
@@ -94,12 +94,12 @@ class OrderTest {
 
   /** [E30d] */
   @Test
-  void anOrderDoesNotHoldWhatComesBeforeAnUnmanagedResource() {
+  void predecessorOfAnUnmanagedResourceCanMove() {
     assertEquals("n2 n1", pair().unmanaged("b").location("a", "n2", 50).order("a", "b").placed());
   }
 
   @Test
-  void anAsymmetricOrderLeavesWhatRunsAlone() {
+  void asymmetricOrderDoesNotStopARunningResource() {
     Scene scene =
         pair().stopped("a").wish(new PlacementConstraint.Order("o", "a", "b", true, false));
 
@@ -107,7 +107,7 @@ class OrderTest {
   }
 
   @Test
-  void ordersInACircleLeaveEverythingAsItIs() {
+  void orderCycleChangesNothing() {
     Scene scene = Scene.with("n1").resource("a").resource("b").order("a", "b").order("b", "a");
 
     assertEquals("- -", scene.placed());

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Builds problems in the words of the tests. Nodes are n1, n2, … unless they are named. */
+/** Builds placement problems for tests. Nodes are n1, n2, … unless they are named. */
 final class Scene {
 
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -118,7 +118,7 @@ final class Scene {
     return this;
   }
 
-  /** They are not to leave the node that they are on. */
+  /** Pins these resources to their current node. */
   Scene staying(String... names) {
     for (String name : names) {
       Settings s = member(name).settings();

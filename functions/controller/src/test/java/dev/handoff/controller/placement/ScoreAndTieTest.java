@@ -26,7 +26,7 @@ class ScoreAndTieTest {
     assertEquals(sum, Sum.of(b, a));
   }
 
-  /** [E14b, E16a]; what would round to nothing takes the sign of the factor, as in Pacemaker. */
+  /** [E14b, E16a]; a result that would round to 0 takes the sign of the factor, as in Pacemaker. */
   @ParameterizedTest
   @CsvSource({
     "100, 0.5, 50",
@@ -37,7 +37,7 @@ class ScoreAndTieTest {
     "3, 0.5, 2",
     "1000000, 1, 1000000"
   })
-  void roundsPartsButNeverToNothing(int score, float factor, int part) {
+  void roundsScaledScoresButNeverToZero(int score, float factor, int part) {
     assertEquals(part, Sum.scaled(score, factor));
   }
 
@@ -63,7 +63,7 @@ class ScoreAndTieTest {
   /** [E03] */
   @ParameterizedTest
   @CsvSource({"99, n1", "100, n1", "101, n2"})
-  void aRivalNeedsStrictlyMoreThanTheStickiness(int preference, String node) {
+  void anotherNodeNeedsStrictlyMoreThanTheStickiness(int preference, String node) {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("r")
@@ -120,7 +120,7 @@ class ScoreAndTieTest {
 
   /** [E06b, E06c] */
   @Test
-  void resourcesSpreadByWhatThisPassHasGivenOut() {
+  void resourcesSpreadByTheLoadAssignedInThisPass() {
     Scene scene =
         Scene.with("n1", "n2").group("g", "a", "b").resource("c").resource("d").resource("e");
 
@@ -129,7 +129,7 @@ class ScoreAndTieTest {
 
   /** [E06d] */
   @Test
-  void whatRunsNowDoesNotCountAsLoad() {
+  void currentPlacementDoesNotCountAsLoad() {
     Scene scene =
         Scene.with("n1", "n2").resource("new").resource("a").resource("b").on("n1", "a", "b");
 

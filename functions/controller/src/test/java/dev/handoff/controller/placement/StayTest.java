@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** What is not to leave its node, and what feels that. */
+/** Resources that are pinned to their node, and their effect on others. */
 class StayTest {
 
   private static final int INFINITY = 1_000_000;
 
-  /** A group that is on n2 and would be better off on n1, and a resource beside it on n1. */
+  /** A group on n2 that scores higher on n1, colocated with a resource on n1. */
   private static Scene follower(int colocation) {
     return Scene.with("n1", "n2")
         .group("d", "d1", "d2")
@@ -23,7 +23,7 @@ class StayTest {
   }
 
   @Test
-  void aGroupStaysWhereItIsWorthLess() {
+  void pinnedGroupStaysDespiteALowerScore() {
     Scene scene =
         Scene.with("n1", "n2")
             .group("g", "g1", "g2")
@@ -47,26 +47,26 @@ class StayTest {
   }
 
   @Test
-  void whatRunsNowhereMayGoAnywhere() {
+  void stoppedResourceIsNotPinned() {
     Scene scene = Scene.with("n1", "n2").group("g", "g1").location("g", "n2", 1).staying("g1");
 
     assertEquals("n2", scene.placed());
   }
 
   @Test
-  void itDrawsNothingAlongThatItIsOnlyBetterOffBeside() {
+  void pinDoesNotAttractAnOptionallyColocatedPrimary() {
     assertEquals("n2 n2 n1", follower(50).placed());
   }
 
   @Test
-  void itDrivesNothingAwayThatItIsOnlyBetterOffApartFrom() {
+  void pinDoesNotRepelAnOptionallyAntiColocatedPrimary() {
     Scene scene = follower(-50).location("p", "n2", 300);
 
     assertEquals("n2 n2 n2", scene.placed());
   }
 
   @Test
-  void whatItHasToBeBesideStaysToo() {
+  void pinHoldsAMandatoryPrimary() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("d")
@@ -81,7 +81,7 @@ class StayTest {
   }
 
   @Test
-  void whatItHasToBeApartFromKeepsAway() {
+  void pinRepelsAStrictlyAntiColocatedPrimary() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("d")
@@ -96,7 +96,7 @@ class StayTest {
   }
 
   @Test
-  void aChainOfFollowersDrawsNothingAlongByItsWeakestLink() {
+  void pinDoesNotPropagateThroughAnOptionalLink() {
     Scene scene =
         Scene.with("n1", "n2")
             .resource("e")

@@ -22,17 +22,17 @@ public abstract class AddressesContract {
   /** The addresses under test. */
   protected abstract Addresses addresses();
 
-  /** A cluster of nodes {@code n1} and {@code n2} with addresses of every kind, led nowhere yet. */
+  /** A cluster of nodes {@code n1} and {@code n2} with unassigned addresses of every kind. */
   protected abstract ClusterSpec spec();
 
   /** An address of every kind that the cloud does not know. */
   protected abstract List<Address> missing();
 
-  /** Leads an address to something that is no node of the cluster. */
+  /** Points an address to a target outside the cluster. */
   protected abstract void leadElsewhere(Address address);
 
   @Test
-  void whatLeadsNowhereIsSaidToBeNowhere() {
+  void unassignedAddressIsLocatedNowhere() {
     assertEquals(places(new Place.Nowhere()), locate());
   }
 
@@ -50,7 +50,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void movingTwiceIsAsMovingOnce() {
+  void moveIsIdempotent() {
     move("n1");
 
     assertEquals(accepted(), move("n1"));
@@ -58,7 +58,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatLeadsToAStrangerIsElsewhereAndIsBroughtBack() {
+  void addressAtAForeignTargetIsElsewhereAndMovesBack() {
     all().forEach(this::leadElsewhere);
     for (Located located : locate()) {
       assertInstanceOf(Place.Elsewhere.class, located.place(), located::toString);
@@ -78,7 +78,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatTheCloudDoesNotKnowIsUnreadableAndHidesNobodyElse() {
+  void unknownAddressIsUnreadableAndTheOthersAreLocated() {
     move("n1");
 
     List<Located> located = addresses().locate(spec(), withMissing());
@@ -95,7 +95,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatTheCloudDoesNotKnowIsRefusedAndHindersNobodyElse() {
+  void unknownAddressIsRefusedAndTheOthersMove() {
     List<Moved> results = addresses().move(spec(), withMissing(), node("n2"), () -> true);
 
     assertEquals(withMissing(), results.stream().map(Moved::address).toList());
@@ -110,7 +110,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatIsReleasedLeadsNowhere() {
+  void releasedAddressIsUnassigned() {
     move("n1");
     bringTo("n2");
 
@@ -121,13 +121,13 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatLeadsNowhereIsReleasedAlready() {
+  void releasingAnUnassignedAddressSucceeds() {
     assertEquals(accepted(), release(all()));
     assertEquals(places(new Place.Nowhere()), locate());
   }
 
   @Test
-  void whatLeadsToAStrangerIsNotTakenFromHim() {
+  void addressAtAForeignTargetIsNotReleased() {
     all().forEach(this::leadElsewhere);
 
     assertEquals(accepted(), release(all()));
@@ -148,7 +148,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void whatTheCloudDoesNotKnowIsNotReleasedAndHindersNobodyElse() {
+  void unknownAddressIsNotReleasedAndTheOthersAre() {
     move("n1");
 
     List<Moved> results = release(withMissing());
@@ -165,7 +165,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void movesAtOnceDoNotStandInTheWayOfTheNext() throws Exception {
+  void concurrentMovesDoNotBlockTheNext() throws Exception {
     List<Callable<List<Moved>>> calls =
         IntStream.range(0, 6)
             .mapToObj(i -> (Callable<List<Moved>>) () -> move(i % 2 == 0 ? "n1" : "n2"))
@@ -176,7 +176,7 @@ public abstract class AddressesContract {
   }
 
   @Test
-  void askingForNothingGivesNothing() {
+  void emptyRequestsReturnEmptyResults() {
     assertEquals(List.of(), addresses().locate(spec(), List.of()));
     assertEquals(List.of(), addresses().move(spec(), List.of(), node("n1"), () -> true));
     assertEquals(List.of(), release(List.of()));
@@ -187,7 +187,7 @@ public abstract class AddressesContract {
     assertTrue(addresses().lateBound().isPositive());
   }
 
-  /** Moves and looks until all addresses are there, as a handover does; three times suffice. */
+  /** Moves and locates until all addresses arrive, as a handover does. Three tries suffice. */
   private void bringTo(String node) {
     List<Located> there = places(new Place.AtNode(node));
     for (int i = 0; i < 3 && !locate().equals(there); i++) {

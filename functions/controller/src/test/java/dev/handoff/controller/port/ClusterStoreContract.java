@@ -20,19 +20,19 @@ public abstract class ClusterStoreContract {
   /** The store under test. It may already hold clusters with names of other tests. */
   protected abstract ClusterStore store();
 
-  /** Puts a text that is no record in a record's place. */
+  /** Stores a malformed text as the record. */
   protected abstract void poison(String cluster, String text);
 
   /** A name that no other test has used. */
   protected abstract String freshName();
 
   @Test
-  void aClusterNobodyStoredIsAbsent() {
+  void unknownClusterIsAbsent() {
     assertEquals(new Reading.Absent(), store().read(freshName()));
   }
 
   @Test
-  void whatWasCommittedIsReadBackWhole() {
+  void committedRecordIsReadBackUnchanged() {
     String cluster = freshName();
     long version = create(cluster);
 
@@ -70,7 +70,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void aClusterThatIsNotThereCannotBeReplaced() {
+  void absentClusterCannotBeReplaced() {
     String cluster = freshName();
 
     assertEquals(new Commit.Conflict(), store().commit(cluster, 5, Samples.record(cluster, 2)));
@@ -78,7 +78,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void ofManyCommitsAtOnceExactlyOneWins() throws Exception {
+  void exactlyOneConcurrentCommitWins() throws Exception {
     String cluster = freshName();
     long version = create(cluster);
     for (int round = 0; round < 10; round++) {
@@ -104,7 +104,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void ofManyCreationsAtOnceExactlyOneWins() throws Exception {
+  void exactlyOneConcurrentCreationWins() throws Exception {
     String cluster = freshName();
     List<Commit> results =
         Together.run(
@@ -131,7 +131,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void noVersionComesAgainWhenAClusterIsCreatedAnew() {
+  void recreatedClusterRepeatsNoVersion() {
     String cluster = freshName();
     long first = create(cluster);
     committed(store().remove(cluster, first));
@@ -152,7 +152,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void removingWhatIsNotThereConflicts() {
+  void removingAnAbsentClusterConflicts() {
     assertEquals(new Commit.Conflict(), store().remove(freshName(), 1));
   }
 
@@ -180,7 +180,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void whatIsNoRecordIsUnreadableAndNotAbsent() {
+  void malformedRecordIsUnreadableAndNotAbsent() {
     for (String text : List.of("", "no JSON", "[]", "{\"spec\":{}}", "{\"spec\":null}")) {
       String cluster = freshName();
       poison(cluster, text);
@@ -194,7 +194,7 @@ public abstract class ClusterStoreContract {
   }
 
   @Test
-  void aRecordThatSpeaksForAnotherClusterIsUnreadable() {
+  void recordThatNamesAnotherClusterIsUnreadable() {
     String cluster = freshName();
     poison(cluster, Json.write(Samples.record("another", 2)));
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** What every fence must do. */
 public abstract class FenceContract {
 
-  /** More questions than any implementation under test needs until a machine is off. */
+  /** More calls than any implementation under test needs to power a machine off. */
   private static final int ENOUGH = 20;
 
   /** The fence under test. */
@@ -28,7 +28,7 @@ public abstract class FenceContract {
   protected abstract boolean runs(NodeSpec node);
 
   @Test
-  void askedAgainAndAgainTheMachineIsOff() {
+  void repeatedCallsPowerTheMachineOff() {
     NodeSpec node = running();
     assertTrue(runs(node));
 
@@ -46,7 +46,7 @@ public abstract class FenceContract {
   }
 
   @Test
-  void aMachineThatIsNotThereIsRefused() {
+  void unknownMachineIsRefused() {
     assertInstanceOf(Fenced.Refused.class, fence().powerOff(unknown()));
   }
 

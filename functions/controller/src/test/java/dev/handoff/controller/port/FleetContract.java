@@ -25,7 +25,7 @@ public abstract class FleetContract {
   }
 
   @Test
-  void forgetsWhatLiesBeforeTheWindow() {
+  void ignoresLossesBeforeTheWindow() {
     Fleet fleet = threeClusters();
     fleet.noteLoss("a", NOON, WINDOW);
 

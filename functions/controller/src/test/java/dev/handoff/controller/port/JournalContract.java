@@ -86,7 +86,7 @@ public abstract class JournalContract {
   }
 
   @Test
-  void numbersOrderTheHistoryAndNotText() {
+  void entriesAreSortedNumerically() {
     String cluster = freshName();
     journal().append(List.of(Samples.entry(cluster, 9), Samples.entry(cluster, 10)));
     journal().append(List.of(Samples.entry(cluster, 8), Samples.entry(cluster, 100)));
@@ -97,7 +97,7 @@ public abstract class JournalContract {
   }
 
   @Test
-  void theSameEntriesAppendedAtOnceAppearOnce() throws Exception {
+  void concurrentlyAppendedDuplicatesAppearOnce() throws Exception {
     String cluster = freshName();
     Callable<Boolean> append =
         () -> {

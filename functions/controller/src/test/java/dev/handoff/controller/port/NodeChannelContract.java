@@ -48,7 +48,7 @@ public abstract class NodeChannelContract {
   protected abstract Optional<Orders> orders(ClusterSpec spec, NodeSpec node);
 
   @Test
-  void aNodeThatNeverSpokeIsNotHeard() {
+  void nodeWithoutABeatIsNotHeard() {
     ClusterSpec spec = freshSpec(2);
 
     assertEquals(new NodeReading.NotHeard(), reading(spec, "n1"));
@@ -56,7 +56,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void theNewestBeatIsHeard() {
+  void readsTheNewestBeat() {
     ClusterSpec spec = freshSpec(2);
     beatOf(spec, "n1", 1);
     beatOf(spec, "n1", 2);
@@ -81,7 +81,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void ordersWaitForANodeThatHasNotSpokenYet() {
+  void ordersAreKeptUntilTheFirstBeat() {
     ClusterSpec spec = freshSpec(1);
 
     assertEquals(new Sent.Done(), send(spec, "n1", 4));
@@ -114,7 +114,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void theSameOrdersAgainAreDone() {
+  void resendingTheSameOrdersSucceeds() {
     ClusterSpec spec = freshSpec(1);
     send(spec, "n1", 4);
 
@@ -122,7 +122,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void ofOrdersSentAtOnceTheNewestStay() throws Exception {
+  void newestOfConcurrentOrdersWins() throws Exception {
     ClusterSpec spec = freshSpec(1);
     List<Callable<Sent>> calls =
         new ArrayList<>(
@@ -138,7 +138,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void beatsAndOrdersAtOnceLoseNeither() throws Exception {
+  void concurrentBeatsAndOrdersAreBothKept() throws Exception {
     ClusterSpec spec = freshSpec(1);
     List<Callable<Boolean>> calls = new ArrayList<>();
     for (int i = 1; i <= 8; i++) {
@@ -159,7 +159,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void aBeatThatSpeaksForAnotherNodeIsNonsense() {
+  void beatThatNamesAnotherNodeIsMalformed() {
     ClusterSpec spec = freshSpec(2);
     beat(spec, Samples.node(spec, "n1"), Samples.beat(spec.cluster(), "n1", 1));
     String forged = Json.write(Samples.beat(spec.cluster(), "n1", 9));
@@ -171,7 +171,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void aBeatThatSpeaksForAnotherClusterIsNonsense() {
+  void beatThatNamesAnotherClusterIsMalformed() {
     ClusterSpec spec = freshSpec(1);
     String forged = Json.write(Samples.beat("another", "n1", 9));
     poisonBeat(spec, Samples.node(spec, "n1"), forged);
@@ -180,7 +180,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void whatIsNoBeatIsNonsenseAndHarmsNobodyElse() {
+  void malformedBeatDoesNotAffectOtherNodes() {
     for (String text : List.of("", "no JSON", "[]", "{}", "{\"cluster\":1}", "null")) {
       ClusterSpec spec = freshSpec(2);
       beatOf(spec, "n1", 1);
@@ -192,7 +192,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void ordersAreReadAlsoWhereNonsenseLiesInPlaceOfTheBeat() {
+  void ordersAreReadDespiteAMalformedBeat() {
     ClusterSpec spec = freshSpec(1);
     send(spec, "n1", 4);
     poisonBeat(spec, Samples.node(spec, "n1"), "no JSON");
@@ -203,7 +203,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void ordersThatAreNoOrdersCountAsNone() {
+  void malformedOrdersCountAsNone() {
     ClusterSpec spec = freshSpec(1);
     beatOf(spec, "n1", 1);
     poisonOrders(spec, Samples.node(spec, "n1"), "{\"boot\":");
@@ -230,7 +230,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void aPlanIsNoBeat() {
+  void planDoesNotCountAsABeat() {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     channel().publish(spec, node, Samples.plan("p1", spec, node));
@@ -239,7 +239,7 @@ public abstract class NodeChannelContract {
   }
 
   @Test
-  void aForgottenNodeIsAsNew() {
+  void forgetRemovesAllDataOfANode() {
     ClusterSpec spec = freshSpec(2);
     NodeSpec node = Samples.node(spec, "n1");
     beatOf(spec, "n1", 1);

@@ -102,7 +102,7 @@ public final class Samples {
         "arn:aws:sns:eu-central-1:123456789012:alerts");
   }
 
-  /** A record in the middle of a handover, told apart from others by the next entry's number. */
+  /** A record during a handover. The next entry's number distinguishes it from others. */
   public static ClusterRecord record(String cluster, long nextEntry) {
     Phase moving =
         new Phase.Moving(
@@ -197,7 +197,7 @@ public final class Samples {
         List.of(new Plan.Peer("n2", "key-of-n2")));
   }
 
-  /** An alert of a number, with everything that a transport might stumble over. */
+  /** Returns a numbered alert with content that a transport might mishandle. */
   public static Alert alert(String cluster, long number) {
     JournalEntry entry = entry(cluster, number);
     return new Alert(

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What every time must do. */
+/** What every implementation of the time port must do. */
 public abstract class TimeContract {
 
   /** The time under test. */
@@ -32,7 +32,7 @@ public abstract class TimeContract {
   }
 
   @Test
-  void aPauseOfNothingReturns() {
+  void zeroPauseReturns() {
     time().pause(Duration.ZERO);
   }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Runs calls at the same time, as far as that can be had. */
+/** Runs calls as simultaneously as possible. */
 public final class Together {
 
   private Together() {}

@@ -27,7 +27,7 @@ class VersionTest {
   }
 
   @Test
-  void isNotThatOfWhoHasGoneOnFromTheSameRecordBeforeItWasRestored() {
+  void differsFromTheVersionCommittedBeforeARestore() {
     long ahead = MICROS + 60_000_000;
 
     assertNotEquals(

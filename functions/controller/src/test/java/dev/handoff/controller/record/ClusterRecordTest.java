@@ -20,7 +20,7 @@ class ClusterRecordTest {
   private final ClusterRecord told = before.withEvent(NOON, new ClusterEvent.NodeLeft("node-a"));
 
   @Test
-  void whatIsDeliveredIsStruckOff() {
+  void deliveredEntryLeavesTheOutbox() {
     JournalEntry entry = told.outbox().getLast();
 
     assertEquals(before.outbox(), told.delivered(Set.of(entry.id())).outbox());
@@ -38,14 +38,14 @@ class ClusterRecordTest {
   }
 
   @Test
-  void aDeliveryIsNoHappening() {
+  void deliveryDoesNotChangeTheDecisions() {
     List<JournalEntry> outbox = told.outbox();
 
     assertTrue(told.delivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(told));
   }
 
   @Test
-  void anEntryIsAHappening() {
+  void newEntryChangesTheDecisions() {
     assertFalse(told.hasSameDecisionsAs(before));
   }
 }

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What ties the news of one trouble together, and when it is forgotten. */
+/** How events are grouped into incidents, and when incidents are dropped. */
 class IncidentsTest {
 
   private static final ClusterEvent BEGUN =
@@ -64,7 +64,7 @@ class IncidentsTest {
   }
 
   @Test
-  void whatComesBackSoonCountsOnAndIsAnIncidentOfItsOwn() {
+  void earlyRecurrenceIsANewIncidentAndContinuesTheCount() {
     ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
     ClusterRecord twice = once.withEvent(noon.plusSeconds(60), SILENT);
 
@@ -73,7 +73,7 @@ class IncidentsTest {
   }
 
   @Test
-  void whatComesBackMuchLaterBeginsAnew() {
+  void lateRecurrenceRestartsTheCount() {
     ClusterRecord once = record.withEvent(noon, SILENT).withEvent(noon.plusSeconds(9), BACK);
 
     ClusterRecord later = once.withEvent(noon.plus(Incident.QUIET).plusSeconds(9), SILENT);
@@ -82,7 +82,7 @@ class IncidentsTest {
   }
 
   @Test
-  void whatAnOperatorWantsIsNoTroubleThatCounts() {
+  void manualMoveDoesNotCountAsARecurrence() {
     ClusterEvent asked =
         new ClusterEvent.HandoverBegun("front", "n1", "n2", 4, new Cause.Operator("move front n2"));
 
@@ -92,12 +92,12 @@ class IncidentsTest {
   }
 
   @Test
-  void anEndOfWhatNeverBeganBelongsToNoIncident() {
+  void resolutionWithoutABeginningHasNoIncident() {
     assertNull(record.withEvent(noon, BACK).outbox().getLast().incident());
   }
 
   @Test
-  void whatIsOutOfTheSpecIsForgotten() {
+  void incidentIsDroppedWhenItsSubjectLeavesTheSpec() {
     ClusterRecord silent = record.withEvent(noon, SILENT);
 
     ClusterRecord without =

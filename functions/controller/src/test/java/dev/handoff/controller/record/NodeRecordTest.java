@@ -22,7 +22,7 @@ class NodeRecordTest {
   }
 
   @Test
-  void theLastTwoAreKept() {
+  void lastTwoEndedBootsAreKept() {
     for (String boot : List.of("boot-2", "boot-3", "boot-4")) {
       node = node.withLastBeat(new LastBeat(boot, 1, NOON));
     }
@@ -31,7 +31,7 @@ class NodeRecordTest {
   }
 
   @Test
-  void aBootThatIsSightedAfterAllHasNotEnded() {
+  void bootThatIsSeenAgainHasNotEnded() {
     node = node.withLastBeat(new LastBeat("boot-2", 1, NOON));
     node = node.withLastBeat(new LastBeat("boot-1", 8, NOON));
     assertEquals(List.of("boot-2"), node.endedBoots());
@@ -42,7 +42,7 @@ class NodeRecordTest {
   }
 
   @Test
-  void nonsenseEndsNoBootAndIsNone() {
+  void malformedBeatNeitherEndsNorBeginsABoot() {
     node = node.withLastBeat(LastBeat.ofMalformed("{", NOON));
     node = node.withLastBeat(new LastBeat("boot-1", 9, NOON));
 

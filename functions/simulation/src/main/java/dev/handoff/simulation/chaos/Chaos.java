@@ -17,14 +17,14 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Plays the worlds of many seeds and judges their histories. A seed stands for one scene, a scene
- * for one history: whatever runs at the same time changes nothing.
+ * Runs the simulations of many seeds and checks their histories. A seed determines one scenario,
+ * and a scenario one history, regardless of what runs concurrently.
  */
 public final class Chaos {
 
   /**
-   * Results are heard in order: a world that takes long must not keep the other workers waiting.
-   * One of a thousand clusters takes as long as some seventy others.
+   * Results are reported in order, so workers must be able to run ahead of a slow simulation. One
+   * with a thousand clusters takes as long as about seventy others.
    */
   private static final int AHEAD = 128;
 
@@ -32,20 +32,20 @@ public final class Chaos {
   private final Set<PlantedBug> bugs;
   private final int workers;
 
-  /** For the worlds that are being played. */
+  /** Limits the number of concurrent simulations. */
   private final Semaphore places;
 
   /**
-   * Prepares runs in the cloud of AWS.
+   * Prepares runs on simulated AWS.
    *
-   * @param bugs what is broken on purpose; none: the world as it is
-   * @param workers how many worlds are played at the same time, at least one
+   * @param bugs the bugs to plant; may be empty
+   * @param workers how many simulations run concurrently, at least one
    */
   public Chaos(Set<PlantedBug> bugs, int workers) {
     this(Provider.AWS, bugs, workers);
   }
 
-  /** The same in a cloud of this provider. */
+  /** Prepares runs on the simulated cloud of this provider. */
   public Chaos(Provider provider, Set<PlantedBug> bugs, int workers) {
     this.provider = provider;
     if (workers < 1) {
@@ -56,25 +56,25 @@ public final class Chaos {
     this.places = new Semaphore(workers);
   }
 
-  /** Plays so many seeds, one after the other, in an unbroken world. */
+  /** Runs so many seeds sequentially, without planted bugs. */
   public static Report run(long first, int seeds) {
     return new Chaos(Set.of(), 1).run(first, seeds, result -> true);
   }
 
-  /** Hears of each world in the order of the seeds. */
+  /** Receives each result, in the order of the seeds. */
   @FunctionalInterface
   public interface Audience {
 
-    /** Hears of a world; false: that is enough. */
+    /** Receives one result. Returns false to stop the run. */
     boolean hear(Result result);
   }
 
-  /** Plays the seeds from {@code first} on. */
+  /** Runs the seeds from {@code first} on. */
   public Report run(long first, int seeds, Audience audience) {
     return run(LongStream.range(first, first + seeds).iterator(), audience);
   }
 
-  /** Plays these seeds, in their order. */
+  /** Runs these seeds, in their order. */
   public Report run(Iterator<Long> seeds, Audience audience) {
     Report.Builder report = new Report.Builder();
     Deque<CompletableFuture<Result>> underWay = new ArrayDeque<>();
@@ -88,13 +88,13 @@ public final class Chaos {
       wanted = audience.hear(result);
     }
     underWay.forEach(unheard -> unheard.cancel(false));
-    places.acquireUninterruptibly(workers); // until those have ended that had begun
+    places.acquireUninterruptibly(workers); // waits for the running simulations
     places.release(workers);
     return report.build();
   }
 
   /**
-   * Plays one scene.
+   * Runs one scenario.
    *
    * @param recording whether the result has a timeline
    */
@@ -102,7 +102,7 @@ public final class Chaos {
     return result(begin(scene, recording));
   }
 
-  /** Worlds are made of virtual threads, and hand over fastest when they are driven by one too. */
+  /** Simulations use virtual threads, and switch fastest if a virtual thread drives them too. */
   private CompletableFuture<Result> begin(Scene scene, boolean recording) {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Consumer<CompletableFuture<Result>> body =
@@ -133,7 +133,7 @@ public final class Chaos {
     }
   }
 
-  /** Production code that throws where nothing catches it, or a bug of the world. */
+  /** Reports an uncaught exception of the production code, or a bug of the simulation. */
   private static Result crashed(Scene scene, RuntimeException e) {
     Throwable origin = e.getCause() == null ? e : e.getCause();
     StackTraceElement[] trace = origin.getStackTrace();

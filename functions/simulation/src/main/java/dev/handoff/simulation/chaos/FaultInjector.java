@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Lets the faults of a scene befall its world, and takes them back. */
+/** Injects the faults of a scenario into its simulation, and ends them. */
 final class FaultInjector {
 
   private static final Duration CREATED_ANEW_WITHIN = Duration.ofSeconds(90);
@@ -47,7 +47,7 @@ final class FaultInjector {
     }
   }
 
-  /** All faults are over, now. */
+  /** Ends all faults now. */
   void end() {
     over = true;
     List.copyOf(active).forEach(this::end);
@@ -110,7 +110,7 @@ final class FaultInjector {
     return spec.nodes().get(fault.node() % spec.nodes().size());
   }
 
-  /** Carries a fault out; the result takes it back. */
+  /** Injects a fault, and returns the action that ends it. */
   private Runnable carryOut(Fault fault, ClusterSpec spec) {
     return switch (fault.kind()) {
       case ZONE_LOSS -> ofNodes(fault, spec, node -> zone(node).equals(zone(node(fault, spec))));

@@ -37,7 +37,7 @@ public final class Functions implements Machine.Controller {
   private static final Duration USUAL = Duration.ofMillis(500);
   private static final Duration LATE = Duration.ofMinutes(2);
 
-  /** What Monitoring takes to notice what is absent. */
+  /** How long Monitoring takes to detect absent beats. */
   private static final Duration ALARM_AT_FIRST = Duration.ofSeconds(5);
 
   private static final Duration ALARM_AT_LAST = Duration.ofMinutes(2);
@@ -53,7 +53,7 @@ public final class Functions implements Machine.Controller {
   /**
    * Prepares to run functions.
    *
-   * @param tampered what a canary does to the ports
+   * @param tampered applies the planted bugs to the ports
    */
   public Functions(Cloud cloud, SeededRandom random, UnaryOperator<Ports> tampered) {
     this.cloud = cloud;
@@ -61,7 +61,7 @@ public final class Functions implements Machine.Controller {
     this.tampered = tampered;
   }
 
-  /** {@inheritDoc} Several of one cluster are one reason to look. */
+  /** {@inheritDoc} Several beats of one cluster are merged into one trigger. */
   @Override
   public void urgent(Beat beat) {
     if (cloud.faults().strikes(FaultKind.TRIGGERS_LOST, random)) {
@@ -83,9 +83,9 @@ public final class Functions implements Machine.Controller {
   }
 
   /**
-   * A minute is over, and the alarm of absent beats looks again.
+   * Checks the alarm for absent beats, every minute.
    *
-   * @param quiet whether a node of the cluster has not been heard for a minute
+   * @param quiet whether a node of the cluster has sent no beat for a minute
    */
   public void alarm(String cluster, BooleanSupplier quiet) {
     cloud.queue().after(Bounds.SCHEDULE, () -> alarm(cluster, quiet));
@@ -98,7 +98,7 @@ public final class Functions implements Machine.Controller {
     }
   }
 
-  /** The minute is over. */
+  /** Fires the schedule, every minute. */
   public void schedule(String cluster) {
     cloud.queue().after(Bounds.SCHEDULE, () -> schedule(cluster));
     if (!cloud.faults().strikes(FaultKind.SCHEDULE_LOST, random)) {
@@ -137,7 +137,7 @@ public final class Functions implements Machine.Controller {
     };
   }
 
-  /** A person gives a command; it goes through its text as any other event. */
+  /** Runs an operator's command. Like any event, it passes through JSON. */
   public void operate(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
     String text = Json.write(command, OperatorCommand.class);
     cloud
@@ -169,8 +169,8 @@ public final class Functions implements Machine.Controller {
   /**
    * Runs one function.
    *
-   * @param body says what was strange about its end, or nothing
-   * @param died hears how it died, if it did
+   * @param body returns a description of an unusual result, or nothing
+   * @param died receives the reason if the function dies
    */
   private void run(
       String cluster, Trigger trigger, Function<Ports, String> body, Consumer<String> died) {
@@ -214,7 +214,7 @@ public final class Functions implements Machine.Controller {
                 "function " + number + ": " + e + where));
   }
 
-  /** The world ends. */
+  /** Ends all functions at the end of the simulation. */
   public void end() {
     fibers.forEach(Fiber::end);
   }

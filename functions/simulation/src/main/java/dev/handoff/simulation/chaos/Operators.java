@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** What people ask for, rightly or wrongly. */
+/** Generates operators' commands, including mistaken ones. */
 final class Operators {
 
   private Operators() {}
@@ -64,7 +64,7 @@ final class Operators {
     };
   }
 
-  /** The end of a cluster, with any of the ends that its addresses may have. */
+  /** Returns a destroy command with a random deletion policy. */
   static OperatorCommand destroy(ClusterSpec spec, SeededRandom random) {
     return new OperatorCommand.Destroy(
         switch (random.below(4)) {
@@ -79,7 +79,7 @@ final class Operators {
     return random.chance(0.5) ? node : null;
   }
 
-  /** What brings a cluster back in order when nothing is wrong any more. */
+  /** Returns the commands that repair a cluster after all faults have ended. */
   static List<OperatorCommand> repairs(ClusterSpec spec, boolean thoroughly) {
     List<OperatorCommand> commands = new ArrayList<>();
     commands.add(new OperatorCommand.Apply(spec));

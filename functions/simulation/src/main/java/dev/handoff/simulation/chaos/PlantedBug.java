@@ -2,19 +2,17 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.promise.Invariants;
 
-/** A planted bug. The checkers must report it, else their silence proves nothing. */
+/** A planted bug. The checkers must report it, or else a clean run proves nothing. */
 public enum PlantedBug {
-  /** The store takes a record whatever its version. */
+  /** The store accepts a record regardless of its version. */
   BLIND_SWAPS("one-owner-per-epoch"),
   /** The address port says that an address is where it was last asked to move, without looking. */
   SKIPS_VERIFY(Invariants.ACTIVE_IN_TIME),
-  /**
-   * The controller does not wait for acknowledgements: a node that was asked to stop has stopped.
-   */
+  /** The controller does not wait for acknowledgements: a stop order counts as carried out. */
   FORGETS_ACKS("never-twice"),
-  /** Nodes whose beats have stopped look as if they had just beaten. */
+  /** Nodes whose beats have stopped appear to have a fresh beat. */
   DEAD_LOOK_ALIVE("only-to-the-fit"),
-  /** Alerts are said to be delivered and are not. */
+  /** Alerts are reported as delivered, but are dropped. */
   MUTE_NOTIFIER("no-alert-lost");
 
   private final String promise;

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Breaks ports on purpose. One instance for one world. */
+/** Breaks ports on purpose. Each simulation has its own instance. */
 final class PlantedBugs {
 
   private final Set<PlantedBug> bugs;
@@ -152,7 +152,7 @@ final class PlantedBugs {
     }
   }
 
-  /** As if the node had already done what it was last told about stopping. */
+  /** Returns the beat as if the node had already obeyed its last standby orders. */
   private static Beat obedient(Beat beat, @Nullable Orders orders) {
     if (orders == null || orders.orders().stream().noneMatch(o -> o.role() == Role.STANDBY)) {
       return beat;

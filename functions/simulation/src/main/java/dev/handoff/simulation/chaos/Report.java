@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What became of the worlds of many seeds.
+ * The results of the simulations of many seeds.
  *
  * @param first seed
- * @param last seed; not every one between them need have been played
- * @param worlds how many were played
- * @param simulated virtual time, a world's hour counted once however many clusters it has
+ * @param last seed; seeds between the two may have been skipped
+ * @param worlds how many simulations ran
+ * @param simulated virtual time, counted once per simulation regardless of its number of clusters
  * @param clusterTime virtual time of all clusters together
- * @param digest stands for the histories of all of them, in the order of their seeds
+ * @param digest a hash of all histories, in the order of their seeds
  * @param tally of all of them
  * @param broken the results that have violations, in the order of their seeds
  */
@@ -32,7 +32,7 @@ public record Report(
     broken = List.copyOf(broken);
   }
 
-  /** All violations of all worlds. */
+  /** Returns the violations of all simulations. */
   public List<Violation> violations() {
     return broken.stream().flatMap(result -> result.violations().stream()).toList();
   }

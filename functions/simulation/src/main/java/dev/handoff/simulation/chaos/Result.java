@@ -6,11 +6,11 @@ import dev.handoff.simulation.promise.Violation;
 import java.util.List;
 
 /**
- * What became of a scene.
+ * The result of a scenario.
  *
  * @param nanos of virtual time
- * @param digest stands for the whole history: the same scene has the same
- * @param violations of each promise the first
+ * @param digest a hash of the whole history; equal for equal scenarios
+ * @param violations the first of each invariant
  * @param lines the timeline, if it was asked for
  */
 public record Result(

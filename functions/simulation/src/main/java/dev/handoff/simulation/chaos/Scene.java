@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a world is made of and what befalls it: all that one seed stands for.
+ * A scenario: the clusters and faults that one seed determines.
  *
- * @param provider whose cloud it plays in
+ * @param provider the simulated cloud
  * @param specs of its clusters
  * @param faults in the order of their time
  * @param safety how long faults go on, in nanoseconds
@@ -30,27 +30,27 @@ public record Scene(
     faults = List.copyOf(faults);
   }
 
-  /** The same with other faults. */
+  /** Returns a copy with other faults. */
   Scene with(List<Fault> others) {
     return new Scene(seed, provider, specs, others, safety, lost, repaired);
   }
 
-  /** The same with other clusters. */
+  /** Returns a copy with other clusters. */
   Scene of(List<ClusterSpec> others) {
     return new Scene(seed, provider, others, faults, safety, lost, repaired);
   }
 
-  /** The same with other nodes that never come back. */
+  /** Returns a copy with other permanently lost nodes. */
   Scene losing(Set<String> others) {
     return new Scene(seed, provider, specs, faults, safety, others, repaired);
   }
 
-  /** The same with another length of the safety phase. */
+  /** Returns a copy with another length of the safety phase. */
   Scene lasting(long nanos) {
     return new Scene(seed, provider, specs, faults, nanos, lost, repaired);
   }
 
-  /** The same with an operator who cleans up, or without. */
+  /** Returns a copy with or without an operator who cleans up. */
   Scene repairing(boolean byOperator) {
     return new Scene(seed, provider, specs, faults, safety, lost, byOperator);
   }

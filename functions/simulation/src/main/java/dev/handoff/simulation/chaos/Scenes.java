@@ -15,20 +15,20 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Draws a scene from a seed. Each scene uses only some kinds of faults, and more of those: what all
- * together would hide from each other, a few bring out.
+ * Generates a scenario from a seed. Each uses only some kinds of faults, but more often: with all
+ * kinds together, faults would mask each other's effects.
  */
 public final class Scenes {
 
   private static final Duration LONGEST = Duration.ofHours(24);
 
-  /** Some worlds live for weeks, with hours between faults: as most clusters do. */
+  /** Some simulations last for weeks with hours between faults, like most real clusters. */
   private static final double CALM = 0.06;
 
   private static final Duration LEAST_CALM = Duration.ofDays(10);
   private static final Duration MOST_CALM = Duration.ofDays(40);
 
-  /** A few worlds have as many clusters as a company. */
+  /** A few simulations have as many clusters as a company. */
   private static final double CROWDED = 0.001;
 
   private static final int CROWD = 1_000;
@@ -43,12 +43,12 @@ public final class Scenes {
     this.random = new SeededRandom(seed).fork("scene");
   }
 
-  /** The scene of a seed in the cloud of AWS. */
+  /** Returns the scenario of a seed on AWS. */
   public static Scene draw(long seed) {
     return draw(seed, Provider.AWS);
   }
 
-  /** The scene of a seed. */
+  /** Returns the scenario of a seed. */
   public static Scene draw(long seed, Provider provider) {
     Scenes scenes = new Scenes(seed, provider);
     if (isCrowded(seed)) {
@@ -58,8 +58,8 @@ public final class Scenes {
   }
 
   /**
-   * Whether the scene of this seed is full of faults, as nearly all are: seconds or minutes apart.
-   * The others last for weeks, with hours between faults, or have a thousand clusters.
+   * Whether this seed's faults are seconds or minutes apart, as for nearly all seeds. The other
+   * scenarios last for weeks with hours between faults, or have a thousand clusters.
    */
   public static boolean isDense(long seed) {
     return !isCalm(seed) && !isCrowded(seed);
@@ -101,7 +101,7 @@ public final class Scenes {
             .toList();
     long interval =
         specs.stream().mapToLong(spec -> spec.beat().interval().toNanos()).min().orElseThrow();
-    // Dense worlds cost more: as many beats for all.
+    // Frequent beats cost more, so the duration is scaled to the beat interval.
     Duration most = Duration.ofNanos(interval).multipliedBy(1_500L / clusters + 1);
     long safety =
         Math.clamp(
@@ -119,10 +119,10 @@ public final class Scenes {
     return new Scene(seed, provider, specs, faults, safety, lost(specs), repaired);
   }
 
-  /** Fewer than self-preservation would take for a fault of our own. */
+  /** Below the threshold of self-preservation. */
   private static final int LOSING_CLUSTERS = 3;
 
-  /** Some nodes may stay lost for good, but never all of a cluster, nor in many clusters. */
+  /** Some nodes may stay lost permanently, but never a whole cluster, nor in many clusters. */
   private Set<String> lost(List<ClusterSpec> specs) {
     Set<String> lost = new TreeSet<>();
     for (ClusterSpec spec : specs.subList(0, Math.min(LOSING_CLUSTERS, specs.size()))) {
@@ -148,7 +148,7 @@ public final class Scenes {
       }
     }
     if (kinds.contains(FaultKind.RESTORE)) {
-      // Who runs what is then known from all nodes' beats only; see docs/promises.md.
+      // After a restore, only the beats of all nodes show what runs; see docs/promises.md.
       kinds.remove(FaultKind.STORE_THROTTLES);
       kinds.remove(FaultKind.CURSORS_EXPIRE);
     }

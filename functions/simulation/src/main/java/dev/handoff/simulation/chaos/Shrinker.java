@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Takes away from a scene whatever is not needed for one promise to be broken: faults, first many
- * and then each; clusters; the time after the last fault; the length of faults.
+ * Removes from a scenario all that is not needed to violate one invariant: faults, first in batches
+ * and then singly; clusters; the time after the last fault; the length of faults.
  */
 final class Shrinker {
 
-  /** A scene is played again at most so often. */
+  /** Maximum number of reruns of a scenario. */
   private static final int MOST_PLAYS = 800;
 
   private static final long SETTLING = Duration.ofMinutes(5).toNanos();
@@ -34,7 +34,7 @@ final class Shrinker {
     this.promise = violation.promise();
   }
 
-  /** The smallest scene found in which the promise of this violation is broken. */
+  /** Returns the smallest scenario found that violates the same invariant. */
   static Scene shrink(Chaos chaos, Scene scene, Violation violation) {
     Shrinker shrinker = new Shrinker(chaos, scene, violation);
     shrinker.shrink();
@@ -56,7 +56,7 @@ final class Shrinker {
     end();
   }
 
-  /** Without what comes after the last fault. */
+  /** Tries to cut the time after the last fault. */
   private void end() {
     long last = best.faults().stream().mapToLong(Fault::until).max().orElse(0) + SETTLING;
     if (last < best.safety()) {
@@ -64,7 +64,7 @@ final class Shrinker {
     }
   }
 
-  /** Only the last few faults, or a few more: what breaks a promise is seldom long ago. */
+  /** Tries only the last few faults, then more: the cause of a violation is usually recent. */
   private void newest() {
     int all = best.faults().size();
     for (int few = 1; few < all; few *= 2) {
@@ -86,7 +86,7 @@ final class Shrinker {
     }
   }
 
-  /** Clusters that no fault befalls, from the last one on, so that indices stay as they are. */
+  /** Removes unneeded clusters from the end, so that the other indices stay valid. */
   private void clusters() {
     while (best.specs().size() > 1) {
       int last = best.specs().size() - 1;

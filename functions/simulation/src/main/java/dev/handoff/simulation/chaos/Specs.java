@@ -62,7 +62,7 @@ final class Specs {
     return new Specs(random, provider, random.pick(INTERVALS)).draw(cluster);
   }
 
-  /** With the longest interval. */
+  /** Generates a spec with the longest interval. */
   static ClusterSpec calm(String cluster, Provider provider, SeededRandom random) {
     return new Specs(random, provider, INTERVALS.getLast()).draw(cluster);
   }
@@ -100,7 +100,7 @@ final class Specs {
     return id("rtb-", "routetable", name);
   }
 
-  /** What the provider calls a thing. */
+  /** Returns a resource id in the provider's format. */
   private String id(String prefix, String kind, String name) {
     return switch (provider) {
       case AWS -> prefix + name;
@@ -172,7 +172,7 @@ final class Specs {
     };
   }
 
-  /** Of its own for each cluster of a world: nobody moves what is another's. */
+  /** Each cluster has its own subnet, so that none moves another's addresses. */
   private static String subnet(String cluster) {
     int number = Integer.parseInt(cluster.replaceAll("\\D", ""));
     return "172." + (16 + number / 256) + "." + number % 256 + ".";

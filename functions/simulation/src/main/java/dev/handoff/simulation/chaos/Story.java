@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** How a promise came to be broken, in lines that a person can read. */
+/** Describes how an invariant was violated. */
 public final class Story {
 
-  /** So many lines before the violation are told in full. */
+  /** So many lines before the violation are shown in full. */
   private static final int CLOSE = 80;
 
   private static final int LONGEST_LINE = 600;
 
   private Story() {}
 
-  /** Shrinks the scene of a violation and tells what happens in it. */
+  /** Shrinks the scenario of a violation, and returns its timeline. */
   public static List<String> of(Chaos chaos, Result result, Violation violation) {
     Scene smallest = Shrinker.shrink(chaos, result.scene(), violation);
     Result again = chaos.play(smallest, true);
@@ -48,7 +48,7 @@ public final class Story {
     return lines;
   }
 
-  /** The command that plays a seed again and tells this story again. */
+  /** Returns the command that reruns a seed and prints this description again. */
   public static String replay(long seed, Provider provider) {
     String cloud =
         provider == Provider.AWS ? "" : " --cloud " + provider.name().toLowerCase(Locale.ROOT);
@@ -111,7 +111,7 @@ public final class Story {
     return words.length() > LONGEST_LINE ? words.substring(0, LONGEST_LINE) + " …" : words;
   }
 
-  /** Hours, minutes, seconds and milliseconds of the world. */
+  /** Formats virtual time as hours, minutes, seconds and milliseconds. */
   static String time(long nanos) {
     Duration t = Duration.ofNanos(nanos);
     return String.format(

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** A report in lines that a person can read. */
+/** Formats a report as text. */
 public final class Summary {
 
   private Summary() {}
@@ -65,12 +65,12 @@ public final class Summary {
     return lines;
   }
 
-  /** The digest of all histories as people write it. */
+  /** Formats the digest of all histories. */
   public static String digest(Report report) {
     return HexFormat.of().toHexDigits(report.digest());
   }
 
-  /** A kind of fault as people write it. */
+  /** Returns the display name of a kind of fault. */
   public static String name(FaultKind kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -33,8 +33,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One scene, played: the clusters come up, faults befall them, faults stop, and the clusters have
- * until the bound of their spec to be as they should. Not reusable.
+ * The simulation of one scenario: the clusters start, faults are injected, the faults stop, and the
+ * clusters must converge within the bound of their spec. Not reusable.
  */
 final class World {
 
@@ -44,7 +44,7 @@ final class World {
   /** How long machines that were off take to be back after the faults. */
   private static final Duration BOOT = Duration.ofSeconds(70);
 
-  /** Wall clocks of functions may have been wrong by so much, and have set dates by it. */
+  /** The largest error of a function's wall clock, and so of the times that it stored. */
   private static final Duration MOST_SKEW = Duration.ofMinutes(10);
 
   private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
@@ -77,7 +77,7 @@ final class World {
     this.injector = new FaultInjector(scene, cloud, machines, functions);
   }
 
-  /** Plays a scene from beginning to end. */
+  /** Runs a scenario from beginning to end. */
   static Result play(Scene scene, boolean recording, Set<PlantedBug> bugs) {
     World world = new World(scene, recording, new PlantedBugs(bugs));
     world.begin();
@@ -115,7 +115,7 @@ final class World {
     injector.begin();
   }
 
-  /** Where nothing comes each minute, nodes call by themselves, and an alarm if one is quiet. */
+  /** Without a schedule, nodes call the function, and an alarm does so if a node is silent. */
   private void schedule(ClusterSpec spec, Map<String, Machine> ofCluster) {
     switch (scene.provider()) {
       case AWS -> functions.schedule(spec.cluster());
@@ -126,7 +126,7 @@ final class World {
     }
   }
 
-  /** A person who tries again until all is done. */
+  /** Simulates an operator who retries until all commands are done. */
   private void insist(String cluster, Deque<OperatorCommand> commands) {
     OperatorCommand command = commands.peek();
     if (command == null) {
@@ -147,7 +147,7 @@ final class World {
         });
   }
 
-  /** Faults stop. Some nodes may stay lost for good; people may or may not clean up. */
+  /** Stops the faults. Some nodes may stay lost, and an operator may clean up. */
   private void heal() {
     injector.end();
     machines.forEach((cluster, nodes) ->
@@ -169,7 +169,7 @@ final class World {
     }
   }
 
-  /** The clusters have until the bound to be in order; then nothing may change any more. */
+  /** The clusters must converge within the bound, and then stay converged. */
   private void live() {
     long healed = queue.now();
     Set<String> open = new TreeSet<>();
@@ -181,7 +181,7 @@ final class World {
       for (ClusterSpec spec : scene.specs()) {
         if (open.contains(spec.cluster())) {
           if (!isInForce(spec)) {
-            // A destroy or a wrong spec from before came late; whoever sees it applies anew.
+            // An earlier destroy or wrong spec landed late. The operator applies the spec again.
             insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
           }
           List<String> problems = problems(spec);
@@ -201,13 +201,13 @@ final class World {
     queue.runUntil(queue.now() + STAYS_STILL.toNanos());
     for (ClusterSpec spec : scene.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
-        // Carried out after the cluster had been found in order; whoever sees it applies anew.
+        // A command landed after the cluster had converged. The operator applies the spec again.
         insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
         queue.runUntil(queue.now() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
       if (!problems(spec).isEmpty() && changes) {
-        // What was forgotten, heard of or free to move again may have set off one more handover.
+        // An expired failure, a new report or the end of parking may have begun another handover.
         queue.runUntil(queue.now() + Bounds.convergence(spec).toNanos());
       }
       List<String> problems = problems(spec);
@@ -227,15 +227,15 @@ final class World {
     return row != null && row.record().spec().equals(spec);
   }
 
-  /** A frozen function may carry a person's command out minutes after it was given. */
+  /** A paused function may carry out a command minutes after it was given. */
   private boolean mayComeLate() {
     return scene.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_FROZEN);
   }
 
   /**
-   * In order for the time being: a wish of an operator ends, or a group has to wait before it moves
-   * again, or a node that is there has not been heard of yet, so that it could not be counted on,
-   * or one that is gone is not known to be, so that a group waits for it.
+   * Whether a converged cluster may still change: an operator constraint will expire, a group is
+   * parked, a live node has not reported yet and so was not eligible, or a group waits for a lost
+   * node that is not yet known to be lost.
    */
   private boolean isUndecided(ClusterSpec spec) {
     RecordStore.Row row = cloud.records().row(spec.cluster());

@@ -1,4 +1,4 @@
-/** {@code handoff chaos}: seeds become worlds, worlds become histories, and those are judged. */
+/** {@code handoff chaos}: runs a simulation for each seed, and checks its history. */
 @NullMarked
 package dev.handoff.simulation.chaos;
 

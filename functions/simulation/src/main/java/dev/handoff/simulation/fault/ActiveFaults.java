@@ -4,7 +4,7 @@ import dev.handoff.simulation.world.SeededRandom;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** The faults in force that befall nobody in particular: how likely each is to strike right now. */
+/** The active faults that have no single target, each with its current probability. */
 public final class ActiveFaults {
 
   private final Map<FaultKind, Fault> inForce = new EnumMap<>(FaultKind.class);

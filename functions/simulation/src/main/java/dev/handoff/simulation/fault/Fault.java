@@ -4,11 +4,11 @@ package dev.handoff.simulation.fault;
  * One fault of a plan.
  *
  * @param at when it begins, in nanoseconds of virtual time
- * @param lasting for how long; what is over at once has zero
- * @param cluster index of the cluster that it befalls
- * @param node index of the node that it befalls, if it is of one
+ * @param lasting its duration; zero for an instantaneous fault
+ * @param cluster index of the affected cluster
+ * @param node index of the affected node, for a node fault
  * @param strength probability or extent, from zero to one
- * @param choice chance that was drawn with the plan, for whatever else has to be chosen
+ * @param choice a random number drawn with the plan, for any further choices
  */
 public record Fault(
     FaultKind kind, long at, long lasting, int cluster, int node, double strength, long choice) {
@@ -17,12 +17,12 @@ public record Fault(
     return at + lasting;
   }
 
-  /** The same for another time. */
+  /** Returns a copy with another duration. */
   public Fault lasting(long nanos) {
     return new Fault(kind, at, nanos, cluster, node, strength, choice);
   }
 
-  /** One of so many. */
+  /** Returns an index below the given count. */
   public int choose(int of) {
     return (int) Math.floorMod(choice, (long) of);
   }

@@ -106,12 +106,12 @@ public enum FaultKind {
     };
   }
 
-  /** Whether it befalls nobody in particular: functions, store and cloud serve all clusters. */
+  /** Whether it affects all clusters, which share the functions, the store and the cloud. */
   public boolean isOfAll() {
     return !isOfNode() && this != ADDRESS_STRAYS && compareTo(OPERATOR) < 0;
   }
 
-  /** Whether it befalls one node. */
+  /** Whether it affects one node. */
   public boolean isOfNode() {
     return compareTo(STORE_DOWN) < 0;
   }

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.fault;
 
-/** Whose cloud a world simulates. */
+/** The simulated cloud. */
 public enum Provider {
   /** Beats in a table whose stream calls the function; a schedule; addresses without condition. */
   AWS,

@@ -1,4 +1,4 @@
-/** What can go wrong in a simulated world, and seeded plans of it. */
+/** The faults of a simulation, and seeded plans of them. */
 @NullMarked
 package dev.handoff.simulation.fault;
 

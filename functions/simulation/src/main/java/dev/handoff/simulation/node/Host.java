@@ -25,7 +25,7 @@ final class Host {
   private final SeededRandom random;
   private final Map<String, SimulatedService> services = new TreeMap<>();
 
-  // Faults of what probes ask for; numbers, because they may overlap.
+  // Active faults of probes. They are counters, because faults may overlap.
   int gatewaysLost;
   int probesBlind;
 
@@ -41,13 +41,13 @@ final class Host {
     return services.computeIfAbsent(name, SimulatedService::new);
   }
 
-  /** Everything ends at once. */
+  /** Ends all tasks and services at once. */
   void powerOff() {
     orphan();
     services.values().forEach(service -> runs(service, false));
   }
 
-  /** The beacon is gone: what it had begun ends somehow, and nobody hears of it. */
+  /** The beacon has died. Its tasks end without reporting a result. */
   void orphan() {
     tasks.clear();
     services.values().forEach(service -> service.starts = false);
@@ -228,7 +228,7 @@ final class Host {
         });
   }
 
-  // What the plan does to them.
+  // Faults of services.
 
   void crash(Service spec) {
     SimulatedService service = service(spec.name());
@@ -237,7 +237,7 @@ final class Host {
       long instance = service.instance;
       runs(service, false);
       if (spec.kind() instanceof Kind.Supervised) {
-        tasks.remove(instance); // With the process its start has ended.
+        tasks.remove(instance); // The start ends with the process.
         service.starts = false;
         machine.feed(new Event.ProcessExited(instance, "exited with 137"));
       }

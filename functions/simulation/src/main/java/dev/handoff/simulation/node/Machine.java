@@ -29,10 +29,10 @@ public final class Machine {
   /** What calls the functions on behalf of nodes. */
   public interface Controller {
 
-    /** A beat has news for the controller. */
+    /** Signals an urgent beat. */
     void urgent(Beat beat);
 
-    /** A node calls because it is time to look, as beacons do where nothing else comes often. */
+    /** A node's periodic call, which beacons make where no frequent schedule exists. */
     void tick(Beat beat);
   }
 
@@ -71,7 +71,7 @@ public final class Machine {
   /**
    * Creates a machine that is off.
    *
-   * @param controller hears of beats as the cloud lets it
+   * @param controller is notified of beats in the way of the simulated cloud
    */
   public Machine(
       Cloud cloud, String cluster, String name, SeededRandom random, Controller controller) {
@@ -124,7 +124,7 @@ public final class Machine {
     return cluster + "/" + name;
   }
 
-  // Life and death.
+  // Lifecycle.
 
   /** Powers it on; a while later its beacon starts. */
   public void powerOn() {
@@ -141,13 +141,13 @@ public final class Machine {
     later(random.between(100_000_000L, 5_000_000_000L), this::startBeacon);
   }
 
-  /** Power is gone, and never comes back, whatever was about to switch it on. */
+  /** Powers the machine off permanently, overriding any pending power-on. */
   public void lose() {
     lost = true;
     powerOff("is lost for good");
   }
 
-  /** Power is gone. */
+  /** Powers the machine off. */
   public void powerOff(String why) {
     if (on) {
       on = false;
@@ -176,7 +176,7 @@ public final class Machine {
     }
   }
 
-  /** The beacon is gone, its services are not. */
+  /** Ends the beacon. Its services keep running. */
   void endBeacon() {
     loop = null;
     beaconLife++;
@@ -222,7 +222,7 @@ public final class Machine {
 
   // Time and work.
 
-  /** Does something later, unless the machine loses power; while it stands still it waits. */
+  /** Schedules an action. A power loss cancels it, and a pause delays it. */
   void later(long nanos, Runnable what) {
     long bornIn = life;
     queue.after(nanos, () -> arrive(bornIn, what));
@@ -239,7 +239,7 @@ public final class Machine {
     }
   }
 
-  /** Lets the loop have an event and does what it wants. */
+  /** Passes an event to the loop, and performs the resulting actions. */
   void feed(Event event) {
     BeaconLoop now = loop;
     if (now == null) {
@@ -283,7 +283,7 @@ public final class Machine {
     }
     alarm = Long.MAX_VALUE;
     if (frozen) {
-      return; // The thaw wakes the loop.
+      return; // Resuming wakes the loop.
     }
     BeaconLoop now = loop;
     if (now != null && clock.uptime(queue.now()) >= now.nextWake()) {
@@ -315,8 +315,7 @@ public final class Machine {
               queue.after(random.between(5_000_000_000L, 60_000_000_000L), this::powerOn);
             });
       }
-      // Promises are about services, which the kernel stops for no one; this world has no
-      // interfaces.
+      // The invariants concern services, which no lease stops. Interfaces are not simulated.
       case Action.Lend _ -> {}
       case Action.Log a -> say(a.text());
       case Action.Exit _ -> {
@@ -347,17 +346,17 @@ public final class Machine {
     return beaconLife == number;
   }
 
-  /** Which of the beacons that ran here one after the other: work of an earlier one is void. */
+  /** Returns the number of the current beacon process. Work of an earlier one is void. */
   long beacon() {
     return beaconLife;
   }
 
-  /** For how long the store has not taken a beat of this machine. */
+  /** Returns the time since the store last accepted a beat of this machine. */
   public long quietFor() {
     return link.quietFor();
   }
 
-  /** What the beacon was told to run and watch survives it. */
+  /** Stores the plan, which survives the beacon. */
   void keep(Plan plan) {
     Plan former = keptPlan;
     if (former != null) {
@@ -368,7 +367,7 @@ public final class Machine {
     planOnDisk = diskFaults == 0;
   }
 
-  /** What was left alone so far stays as it is when a plan names it no more. */
+  /** An unmanaged service stays as it is when a plan drops it. */
   private void dropped(GroupSpec group, Plan plan) {
     Set<String> named = named(plan).collect(Collectors.toSet());
     group.services().stream()

@@ -1,8 +1,8 @@
 package dev.handoff.simulation.node;
 
 /**
- * A machine's clocks, seen from the world's time. The monotonic one starts at the boot, runs too
- * fast or too slow, and may stand still while the machine does; the wall clock may be set wrong.
+ * A machine's clocks, derived from virtual time. The monotonic clock starts at the boot, drifts,
+ * and may stop while the machine is paused. The wall clock may be wrong.
  */
 final class MachineClock {
 
@@ -12,7 +12,7 @@ final class MachineClock {
   private boolean stopped;
   private long wallError;
 
-  /** The machine boots: uptime begins anew. */
+  /** Restarts the uptime at a boot. */
   void boot(long now, long firstUptime) {
     anchor = now;
     uptime = firstUptime;
@@ -24,7 +24,7 @@ final class MachineClock {
     return stopped ? uptime : uptime + (long) ((now - anchor) * rate);
   }
 
-  /** The first moment of the world at which the machine reads at least this uptime. */
+  /** Returns the first virtual time at which the machine reads at least this uptime. */
   long worldTime(long wanted) {
     double left = (wanted - uptime) / rate;
     return left <= 0 ? anchor : anchor + (long) Math.ceil(left) + 1;
@@ -45,7 +45,7 @@ final class MachineClock {
     stopped = false;
   }
 
-  /** What the wall clock shows too much, in milliseconds. */
+  /** Returns how far the wall clock is ahead, in milliseconds. */
   long wallError() {
     return wallError;
   }

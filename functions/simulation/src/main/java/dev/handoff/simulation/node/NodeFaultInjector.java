@@ -11,7 +11,7 @@ import dev.handoff.simulation.world.EventQueue;
 import java.time.Duration;
 import java.util.List;
 
-/** Carries out the faults that befall one machine, and takes them back when they are over. */
+/** Injects and ends the faults of one machine. */
 public final class NodeFaultInjector {
 
   /** Drift stays within what the spec of isolation allows for. */
@@ -57,7 +57,7 @@ public final class NodeFaultInjector {
         cloud.mailbox(machine.key()).garble();
         boolean poweredOff = spec.fence() == Fencing.STOP;
         if (machine.isLeftAlone() || (machine.hasNoBeacon() && !poweredOff)) {
-          machine.truth().forget(); // What told of that, and of what could not be stopped, is gone.
+          machine.truth().forget(); // The report of unmanaged or unstoppable services is lost.
         }
       }
       case CUT -> machine.uplink().cut++;
@@ -72,7 +72,7 @@ public final class NodeFaultInjector {
     }
   }
 
-  /** Takes a fault back. */
+  /** Ends a fault. */
   public void end(Fault fault) {
     switch (fault.kind()) {
       case NODE_CRASH, ZONE_LOSS -> machine.powerOn();

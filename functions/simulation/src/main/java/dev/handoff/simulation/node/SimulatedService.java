@@ -3,7 +3,7 @@ package dev.handoff.simulation.node;
 /** A service on one machine: whether it runs, and what is wrong with it. */
 final class SimulatedService {
 
-  /** What a check of a running service comes to. */
+  /** The result of checking a running service. */
   enum Health {
     GOOD,
     BAD,
@@ -22,10 +22,10 @@ final class SimulatedService {
   /** The task that a supervised process is known by: its start, or the inspection that found it. */
   long instance;
 
-  /** Counts instances, so that what was planned for one does not befall the next. */
+  /** Counts instances, so that an event scheduled for one does not affect the next. */
   long generation;
 
-  // Faults in force; numbers, because they may overlap.
+  // Active faults. They are counters, because faults may overlap.
   int startFails;
   int startHangs;
   int stopHangs;

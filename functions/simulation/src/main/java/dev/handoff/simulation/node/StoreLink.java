@@ -20,7 +20,7 @@ import java.util.Map;
 /** How a machine's beacon reaches store and function, as the transports of the beacon do. */
 final class StoreLink {
 
-  /** So often does a beacon call the function where it has to do so itself. */
+  /** The interval at which a beacon calls the function, where it must do so itself. */
   private static final long BETWEEN_CALLS = Duration.ofSeconds(50).toNanos();
 
   private final Machine machine;
@@ -31,7 +31,7 @@ final class StoreLink {
   private final SeededRandom random;
   private final Map<String, PeerBeat> seen = new HashMap<>();
 
-  /** When the store has taken a beat, and when this machine has called the function. */
+  /** When the store last accepted a beat, and when this machine last called the function. */
   private long heardAt;
 
   private long calledAt = -BETWEEN_CALLS;
@@ -48,7 +48,7 @@ final class StoreLink {
   /** The newest beacon that has found orders. */
   private long orderedBeacon = -1;
 
-  /** For how long the store has not taken a beat. */
+  /** Returns the time since the store last accepted a beat. */
   long quietFor() {
     return queue.now() - heardAt;
   }

@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the cloud leads each address, by interface. A route has an entry for each of its tables.
- */
+/** The interface that each address points to. A route has an entry for each of its tables. */
 public final class AddressBook {
 
   /** For so long an eventually consistent answer may show what was before. */
@@ -36,7 +34,7 @@ public final class AddressBook {
     this.queue = queue;
   }
 
-  /** The address exists from now on; it leads nowhere yet. */
+  /** Creates an unassigned address. */
   public void create(Address address) {
     known.addAll(slots(address));
   }
@@ -51,7 +49,7 @@ public final class AddressBook {
         : List.of(address.shown());
   }
 
-  /** Leads an address somewhere, by the cloud's own hand; empty: nowhere. */
+  /** Points an address directly to an interface; empty: unassigns it. */
   public void lead(String cluster, Address address, String networkInterface) {
     slots(address).forEach(slot -> lead(cluster, address, slot, networkInterface));
   }
@@ -66,7 +64,7 @@ public final class AddressBook {
     }
   }
 
-  /** What changes with every change of where an address leads, as an ETag does. */
+  /** Returns a value that changes whenever the address moves, like an ETag. */
   List<Long> tag(Address address) {
     return slots(address).stream()
         .map(slot -> {
@@ -76,7 +74,7 @@ public final class AddressBook {
         .toList();
   }
 
-  /** Where an address leads; {@code stale}: as it was a moment ago. */
+  /** Returns where an address points; with {@code stale}, where it did a moment ago. */
   Place place(ClusterSpec spec, Address address, boolean stale) {
     if (!exists(address)) {
       return new Place.Unreadable(address.shown() + " not found or not permitted");
@@ -97,7 +95,7 @@ public final class AddressBook {
         : new Place.AtNode(node);
   }
 
-  /** Where an address truly leads. */
+  /** Returns where an address really points. */
   public Place place(ClusterSpec spec, Address address) {
     return place(spec, address, false);
   }

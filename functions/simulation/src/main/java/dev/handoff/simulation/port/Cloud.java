@@ -15,10 +15,10 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The state behind all ports, and what the weather does to it. */
+/** The state behind all ports, and the active faults. */
 public final class Cloud {
 
-  /** The moment at which every world begins. */
+  /** The start time of every simulation. */
   public static final Instant BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final Comparator<JournalEntry> ORDER =
@@ -48,8 +48,8 @@ public final class Cloud {
   /**
    * Creates an empty cloud.
    *
-   * @param provider whose it is
-   * @param swapsBlindly a canary: the store does not compare versions
+   * @param provider the provider to simulate
+   * @param swapsBlindly a planted bug: the store does not compare versions
    */
   public Cloud(
       Provider provider,
@@ -67,7 +67,7 @@ public final class Cloud {
     this.addresses = new AddressBook(history, queue);
   }
 
-  /** Whose cloud it is. */
+  /** Returns the simulated provider. */
   public Provider provider() {
     return provider;
   }

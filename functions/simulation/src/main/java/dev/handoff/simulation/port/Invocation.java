@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a function: its own clock, its own luck, and what it knows. At every call to a port it
- * may be suspended, frozen, or killed.
+ * One run of a function, with its own clock, random source and view of the state. At every call to
+ * a port it may be suspended, paused or killed.
  */
 public final class Invocation {
 
@@ -85,7 +85,7 @@ public final class Invocation {
     return random;
   }
 
-  /** What this function takes for the time of day. */
+  /** Returns this function's wall clock, which may be wrong. */
   Instant wallClock() {
     return cloud.wallClock().plusMillis(skewMillis);
   }
@@ -110,14 +110,14 @@ public final class Invocation {
     return cloud.faults().strikes(kind, random);
   }
 
-  /** An await: the way to whatever is asked. */
+  /** A suspension point: the request is in transit. */
   void enter(String call, long least, long most) {
     calls++;
     perish("before " + call);
     sleep(random.between(least, most) / 2);
   }
 
-  /** An await: the way back. */
+  /** A suspension point: the reply is in transit. */
   void leave(String call, long least, long most) {
     sleep(random.between(least, most) / 2);
     perish("after " + call);
@@ -140,7 +140,7 @@ public final class Invocation {
     fiber.sleep(nanos);
   }
 
-  /** Lets something happen later, whatever becomes of this function. */
+  /** Schedules an action that runs even if this function dies. */
   void later(Duration least, Duration most, Runnable what) {
     cloud.queue().after(random.between(least, most), what);
   }

@@ -11,13 +11,13 @@ import dev.handoff.events.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the table of nodes keeps under one key: the newest beat, the orders, the plan. A beat goes
- * through its text when the controller looks at it; one that is overwritten before anybody looks is
- * never written out, because nobody could tell.
+ * What the table of nodes stores under one key: the newest beat, the orders and the plan. A beat
+ * passes through JSON when the controller reads it. One that is overwritten unread is never
+ * serialised, which makes no observable difference.
  */
 public final class Mailbox {
 
-  /** Of beats that say nothing new, one of so many goes through its text. */
+  /** One in so many routine beats passes through JSON. */
   private static final int WRITTEN_OUT = 16;
 
   private @Nullable Beat beat;
@@ -29,14 +29,14 @@ public final class Mailbox {
   private @Nullable Orders orders;
   private @Nullable Plan plan;
 
-  /** Stores a beat as it is, whatever it says: the store does not look into it. */
+  /** Stores a beat without validation, like the real store. */
   public void put(Beat next) {
     beat = next;
     parsed = null;
     garbage = null;
   }
 
-  /** Somebody with the node's credentials writes what is no beat, and never the same twice. */
+  /** Writes a malformed beat with the node's credentials, a different one each time. */
   public void garble() {
     garbage = "{\"cluster\":\"nonsense\",\"sequence\":" + ++garbled;
   }
@@ -76,7 +76,7 @@ public final class Mailbox {
             Json.write(parsed), "its beat speaks for " + parsed.node(), orders);
   }
 
-  /** Whether it says nothing that the last one which the controller looked at did not say. */
+  /** Whether the beat reports nothing new since the last one that the controller read. */
   private boolean isRoutine(Beat next) {
     Beat last = writtenOut;
     return last != null

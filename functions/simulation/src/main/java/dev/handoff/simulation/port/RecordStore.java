@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The table of cluster records. A record goes through its text on the way in. */
+/** The table of cluster records. A record passes through JSON when it is written. */
 public final class RecordStore {
 
   /** A record and its version, as the table holds them. */
@@ -21,7 +21,7 @@ public final class RecordStore {
   /** Backups are kept of so many versions. */
   private static final int BACKUPS = 200;
 
-  /** Of records that differ only in their sightings, one of so many goes through its text. */
+  /** One in so many records that differ only in their last beats passes through JSON. */
   private static final int WRITTEN_OUT = 64;
 
   private final Map<String, Row> rows = new TreeMap<>();
@@ -34,7 +34,7 @@ public final class RecordStore {
   /**
    * Creates an empty table.
    *
-   * @param swapsBlindly a canary: versions are not compared
+   * @param swapsBlindly a planted bug: versions are not compared
    */
   public RecordStore(History history, EventQueue queue, boolean swapsBlindly) {
     this.history = history;
@@ -50,7 +50,7 @@ public final class RecordStore {
     return List.copyOf(rows.keySet());
   }
 
-  /** Replaces a record on condition of its version; whether it did. */
+  /** Replaces a record if its version matches. Returns whether it did. */
   boolean swap(String cluster, long expected, long version, ClusterRecord next, long function) {
     Row before = rows.get(cluster);
     boolean matches = before == null ? expected == 0 : before.version == expected;
@@ -73,13 +73,13 @@ public final class RecordStore {
       return false;
     }
     rows.remove(cluster);
-    backups.remove(cluster); // Nobody takes a destroyed cluster for one that lives.
+    backups.remove(cluster); // A destroyed cluster is never restored.
     history.tell(new Fact.Committed(cluster, expected, before.record, null, function));
     return true;
   }
 
   /**
-   * A person puts an older version of the record in the place of the present one.
+   * Restores an older version of the record, as an operator would.
    *
    * @param back which of those that were kept, from zero (the oldest) to one (the newest)
    */
@@ -87,7 +87,7 @@ public final class RecordStore {
     List<Row> kept = backups.getOrDefault(cluster, List.of());
     Row before = rows.get(cluster);
     if (kept.isEmpty() || before == null || before.record.deletion() != null) {
-      return; // Nobody restores what is being destroyed: its nodes may be forgotten already.
+      return; // No restore during a deletion: the nodes' data may already be removed.
     }
     Row old = kept.get((int) (back * (kept.size() - 1)));
     rows.put(cluster, old);

@@ -67,8 +67,8 @@ final class SimulatedAddresses implements Addresses {
   /**
    * {@inheritDoc}
    *
-   * <p>All at the same time means: either all ask who is current before any of them calls, or they
-   * take turns, and in any order.
+   * <p>Parallel moves are simulated in two ways: all check that they are current before any calls,
+   * or they take turns. The order is random.
    */
   @Override
   public List<Moved> move(
@@ -97,7 +97,7 @@ final class SimulatedAddresses implements Addresses {
     return addresses.stream().map(results::get).toList();
   }
 
-  /** What the function knew when it was told that it may call; empty: it may not. */
+  /** Returns the function's view when the call was permitted; empty: it was not. */
   private Optional<View> permission(BooleanSupplier current) {
     return current.getAsBoolean() ? Optional.of(function.view()) : Optional.empty();
   }
@@ -198,7 +198,7 @@ final class SimulatedAddresses implements Addresses {
     if (function.random().chance(0.5)) {
       lead.run();
     } else {
-      // Taken at once, in force a little later.
+      // Accepted at once, effective a little later.
       function.later(Duration.ofMillis(100), Duration.ofSeconds(5), lead);
     }
     return Attempt.DONE;
@@ -208,7 +208,7 @@ final class SimulatedAddresses implements Addresses {
     return function.cloud().provider() == Provider.OCI;
   }
 
-  /** What a call does when it takes effect; on a condition, nothing if somebody was faster. */
+  /** Returns the effect of a call. A conditional call has none if another change came first. */
   private Runnable change(ClusterSpec spec, Address address, String networkInterface) {
     if (!isOracles()) {
       return () -> book.lead(spec.cluster(), address, networkInterface);
@@ -221,7 +221,7 @@ final class SimulatedAddresses implements Addresses {
     };
   }
 
-  /** A public IP is taken off, and put on a while later: or not, and nobody says so. */
+  /** Unassigns a public IP and assigns it later. The second step may fail silently. */
   private Attempt throughNowhere(ClusterSpec spec, Address address, String networkInterface) {
     book.lead(spec.cluster(), address, "");
     if (function.strikes(FaultKind.CLOUD_UNASSIGNS)) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/** What clusters lose at once, as a function sees it. */
+/** The simultaneous node losses of all clusters, as a function sees them. */
 final class SimulatedFleet implements Fleet {
 
   private final Invocation function;

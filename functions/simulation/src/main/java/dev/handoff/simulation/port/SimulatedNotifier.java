@@ -6,7 +6,7 @@ import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.promise.Fact;
 import java.time.Duration;
 
-/** The topic as a function sees it: it fails, refuses, or delivers and does not say so. */
+/** The topic as a function sees it: it may fail, refuse, or deliver and lose the reply. */
 final class SimulatedNotifier implements Notifier {
 
   private static final long QUICK = Duration.ofMillis(10).toNanos();

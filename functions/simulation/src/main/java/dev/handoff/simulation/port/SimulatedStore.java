@@ -26,7 +26,7 @@ final class SimulatedStore implements ClusterStore {
     this.records = function.cloud().records();
   }
 
-  /** The most that a call to the store takes at present. */
+  /** Returns the current maximum duration of a store call. */
   static long most(Invocation function) {
     return function.strikes(FaultKind.STORE_SLOW) ? SLOW : USUAL;
   }
@@ -74,7 +74,7 @@ final class SimulatedStore implements ClusterStore {
     return done ? new Commit.Committed(version) : new Commit.Conflict();
   }
 
-  /** It happens now, later, or never. */
+  /** A write with a lost reply happens now, later, or never. */
   private void lose(Runnable what) {
     switch (function.random().below(3)) {
       case 0 -> what.run();

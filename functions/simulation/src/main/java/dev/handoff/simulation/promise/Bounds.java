@@ -10,10 +10,10 @@ public final class Bounds {
   /** Between two schedules. */
   public static final Duration SCHEDULE = Duration.ofMinutes(1);
 
-  /** An evaluation stays so long at most, and a call under way lasts so long at most. */
+  /** The maximum duration of an evaluation, plus that of a call in flight. */
   private static final Duration EVALUATION = Duration.ofSeconds(20).plusSeconds(11);
 
-  /** From a commit until all are told of it: by the function that commits, else by the next. */
+  /** The time from a commit to its delivery, by the committing function or the next one. */
   public static final Duration TELLING = SCHEDULE.plus(EVALUATION);
 
   /** What the controller gives a node beyond its own timeouts. */
@@ -25,8 +25,8 @@ public final class Bounds {
   private Bounds() {}
 
   /**
-   * From silence to its confirmation, if nobody watches: a schedule to see the beat, one that finds
-   * it unmoved for a timeout by the wall clock, and stays for another to prove it.
+   * The time to confirm a silence without watchers: one schedule sees the beat; another finds it
+   * unchanged for a timeout by the wall clock, and waits another timeout to confirm that.
    */
   static Duration detection(ClusterSpec spec) {
     return spec.beat()
@@ -52,9 +52,9 @@ public final class Bounds {
   }
 
   /**
-   * From the end of all faults until every group that has an eligible node is active on one: a hold
-   * that ends gives every node a fresh window; then silence is confirmed; then an interrupted
-   * handover fails, and another one follows it.
+   * The time from the end of all faults until every group with an eligible node is active on one:
+   * the grace period after a hold, the confirmation of a silence, an interrupted handover that
+   * fails, and another handover.
    */
   public static Duration convergence(ClusterSpec spec) {
     Duration longest =

@@ -8,7 +8,7 @@ import dev.handoff.events.ClusterEvent;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Promise 3: whatever is called for was announced in a committed entry before. */
+/** Promise 3: a committed journal entry announces every move before its call. */
 final class CauseBeforeCall implements Invariant {
 
   private record Announced(String group, long epoch, String to) {}
@@ -43,7 +43,7 @@ final class CauseBeforeCall implements Invariant {
   private void check(Fact.Asked asked, Verdicts verdicts) {
     ClusterRecord record = asked.view().record();
     if (record == null) {
-      return; // Promise 5 tells.
+      return; // Promise 5 reports this.
     }
     Assignment group = record.group(asked.group());
     if (!announced.contains(new Announced(asked.group(), group.epoch(), asked.node()))) {

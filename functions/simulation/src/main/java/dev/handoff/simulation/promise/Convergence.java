@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The promise of liveness, looked at once faults have stopped and the bound has passed: every group
- * that has an eligible node is active on one, where the cloud leads all of its addresses.
+ * Checks liveness after the faults have stopped and the bound has passed: every group with an
+ * eligible node is active on one, and all its addresses point there.
  */
 public final class Convergence {
 
@@ -41,10 +41,10 @@ public final class Convergence {
   }
 
   /**
-   * What is not as it should be.
+   * Returns the violations.
    *
-   * @param alive whether a node is there for good
-   * @param place where the cloud truly leads an address
+   * @param alive whether a node is up and stays up
+   * @param place where an address really points
    */
   public static List<String> problems(
       ClusterRecord record, Truth truth, Predicate<String> alive, Function<Address, Place> place) {
@@ -101,7 +101,7 @@ public final class Convergence {
     }
   }
 
-  /** A failure on any node has stopped it for good, until a person cleans up. */
+  /** Whether a failure on any node keeps the group stopped until a cleanup. */
   private boolean isToStayStopped(GroupSpec group) {
     return group.services().stream()
         .anyMatch(service ->
@@ -110,8 +110,8 @@ public final class Convergence {
   }
 
   /**
-   * The last word of a node that shut down was that it still runs there; or that of a lost one,
-   * that it was left alone, so that isolation has not stopped it: a person must look.
+   * Whether the group waits for a person: a node last reported it running and shut down, or a lost
+   * node last reported it unmanaged, so that isolation has not stopped it.
    */
   private boolean isHeldByOneThatIsNoMore(Assignment assignment) {
     return record.spec().fence() == Fencing.NONE
@@ -135,8 +135,8 @@ public final class Convergence {
   }
 
   /**
-   * A group that it is to be beside runs nowhere, which counts against every node: as in Pacemaker,
-   * a part of it may then be better off elsewhere than all of it.
+   * Whether the group's colocation primary runs nowhere, which lowers every node's score. As in
+   * Pacemaker, a part of the group may then score higher elsewhere than the whole.
    */
   private boolean missesAnother(GroupSpec group) {
     return record.spec().constraints().stream()
@@ -147,7 +147,7 @@ public final class Convergence {
                 && record.group(beside.with()).owner() == null);
   }
 
-  /** What is left as it is on another node may run there: a person must look, and is told so. */
+  /** A blocked service may still run on another node. A person must act, and is alerted. */
   private boolean isHeldByWhatIsBlocked(GroupSpec group, Assignment assignment) {
     return assignment.hold() instanceof Hold.StopFailed(String node) && isBlocked(group, node);
   }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that truly happened in the world. */
+/** An event that really happened in the simulation. */
 public sealed interface Fact {
 
   String cluster();
 
-  /** For people who read the timeline; null: not worth a line. */
+  /** Returns the line for the timeline; null: none. */
   @Nullable String line();
 
   /**
-   * A fault begins or ends. One that befalls all clusters is told of once, and shown to the
+   * A fault begins or ends. One that affects all clusters is recorded once, and shown to the
    * checkers of each.
    */
   sealed interface Trouble extends Fact {
@@ -41,7 +41,7 @@ public sealed interface Fact {
     }
   }
 
-  /** Faults stop; from here on the world is as it should be. */
+  /** All faults have stopped. */
   record Healed(String cluster, String words) implements Fact {
     @Override
     public String line() {
@@ -50,7 +50,7 @@ public sealed interface Fact {
   }
 
   /**
-   * The store took a record.
+   * The store accepted a record.
    *
    * @param before null: there was none
    * @param after null: it was removed
@@ -133,7 +133,7 @@ public sealed interface Fact {
     }
   }
 
-  /** The cloud changed where an address (or one table of it) leads. */
+  /** The cloud changed where an address (or one table of it) points. */
   record Led(String cluster, String slot, String where) implements Fact {
     @Override
     public String line() {
@@ -141,7 +141,7 @@ public sealed interface Fact {
     }
   }
 
-  /** A service began or ended to run on a machine. */
+  /** A service started or stopped on a machine. */
   record ServiceChanged(String cluster, String node, String service, boolean running)
       implements Fact {
     @Override
@@ -166,7 +166,7 @@ public sealed interface Fact {
     }
   }
 
-  /** The journal took an entry that it did not have. */
+  /** The journal stored a new entry. */
   record Appended(String cluster, JournalEntry entry) implements Fact {
     @Override
     public @Nullable String line() {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** All that happened in a world, shown to the checkers as it happens. */
+/** All facts of a simulation, passed to the checkers as they happen. */
 public final class History {
 
   /** A line of the timeline. */
@@ -45,7 +45,7 @@ public final class History {
     return Objects.requireNonNull(truths.get(cluster), cluster);
   }
 
-  /** Takes in what has just happened. */
+  /** Records a fact. */
   public void tell(Fact fact) {
     String line = fact.line();
     if (line != null) {
@@ -74,12 +74,12 @@ public final class History {
     }
   }
 
-  /** Whether something is due that may be on its way. */
+  /** Whether a checker still waits for something that may be in flight. */
   public boolean owes() {
     return checkers.values().stream().flatMap(List::stream).anyMatch(Invariant::owes);
   }
 
-  /** The world ends. */
+  /** Runs the final checks at the end of the simulation. */
   public void end() {
     checkers.forEach((cluster, promises) ->
         promises.forEach(
@@ -100,7 +100,7 @@ public final class History {
     };
   }
 
-  /** Notes a promise that was not kept; of each promise only the first time. */
+  /** Records a violation; only the first of each invariant is kept. */
   public void note(Violation violation) {
     if (violations.putIfAbsent(violation.promise(), violation) == null && recording) {
       lines.add(

@@ -6,18 +6,18 @@ public interface Invariant {
   /** Number and name, as in docs/promises.md. */
   String name();
 
-  /** Takes in a fact. */
+  /** Checks a fact. */
   void see(Fact fact, Truth truth, Verdicts verdicts);
 
-  /** Whether something is due that may be on its way. */
+  /** Whether this checker still waits for something that may be in flight. */
   default boolean owes() {
     return false;
   }
 
-  /** The world ends: what is still owed is lost. */
+  /** Called at the end of the simulation. Whatever is still pending counts as lost. */
   default void end(Truth truth, Verdicts verdicts) {}
 
-  /** Where broken promises are told. */
+  /** Receives violations. */
   interface Verdicts {
 
     /** The moment of the fact, in nanoseconds. */

@@ -7,15 +7,15 @@ import java.util.TreeSet;
 /** The promises of docs/promises.md, by the names of their checkers. */
 public final class Invariants {
 
-  /** Kept if no function and no beacon throws what nobody expects. */
+  /** Holds if no function and no beacon throws an unexpected exception. */
   public static final String NOTHING_CRASHES = "nothing-crashes";
 
-  /** Kept if, faults over, every group that has an eligible node is active within the bound. */
+  /** Holds if, after the faults, every group with an eligible node is active within the bound. */
   public static final String ACTIVE_IN_TIME = "active-in-time";
 
   private Invariants() {}
 
-  /** New checkers of what is looked at with every fact, for one cluster. */
+  /** Creates the checkers that see every fact of one cluster. */
   public static List<Invariant> all() {
     return List.of(
         new OneOwnerPerEpoch(),

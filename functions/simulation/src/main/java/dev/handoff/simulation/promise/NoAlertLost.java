@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Promise 6: whatever was committed reaches the journal and, if it is worth an alert, people; the
- * same id always means the same news.
+ * Promise 6: every committed entry reaches the journal, and its alert, if any, is delivered. The
+ * same id always has the same content.
  */
 final class NoAlertLost implements Invariant {
 
   /** Beyond so many the outbox gives up on a topic that refuses. */
   private static final int CROWDED = 100;
 
-  /** What people, and the journal, have yet to be told, by id. */
+  /** The undelivered alerts and the unwritten journal entries, by id. */
   private final Map<String, JournalEntry> owed = new TreeMap<>();
 
   private final Map<String, JournalEntry> unwritten = new TreeMap<>();
@@ -46,13 +46,13 @@ final class NoAlertLost implements Invariant {
   private void committed(Fact.Committed committed) {
     ClusterRecord after = committed.after();
     if (after == null) {
-      // What is destroyed has told what it had to tell, but for what the topic refused.
+      // A destroyed cluster has delivered everything, except what the topic refused.
       owed.clear();
       unwritten.clear();
       return;
     }
     if (committed.isRestore()) {
-      // What is newer than the backup is gone with what it still had to tell.
+      // A restore loses the pending entries that are newer than the backup.
       Set<String> kept = ids(after);
       owed.keySet().retainAll(kept);
       unwritten.keySet().retainAll(kept);
@@ -62,8 +62,8 @@ final class NoAlertLost implements Invariant {
       owed.clear();
     }
     if (after.deletion() != null && after.deletion().done()) {
-      // What a topic refuses of a cluster that is being forgotten is given up, even if somebody
-      // takes the end back afterwards.
+      // Alerts that the topic refuses during a deletion are dropped, even if the deletion is
+      // cancelled afterwards.
       owed.keySet().retainAll(ids(after));
     }
     for (JournalEntry entry : committed.entries()) {
@@ -92,7 +92,7 @@ final class NoAlertLost implements Invariant {
     }
     owed.remove(alert.id());
     if ("true".equals(alert.attributes().get("resolves"))) {
-      // The end of an incident tells its beginning, if nobody was told of that yet.
+      // The alert that resolves an incident also covers its unsent beginning.
       String incident = alert.attributes().getOrDefault("incident", "");
       owed.values().removeIf(entry -> isBeginningOf(incident, entry));
     }

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Zero failovers without a cause: what an entry claims must have been so. */
+/** No failover without a cause: what a journal entry claims must be true. */
 final class NoMoveWithoutReason implements Invariant {
 
-  /** A silence may have ended while the function that saw it was frozen. */
+  /** A silence may have ended while the function that saw it was paused. */
   private static final long RECENT = Duration.ofMinutes(4).toNanos();
 
   private static final long QUIET = Duration.ofMinutes(10).toNanos();
@@ -74,7 +74,7 @@ final class NoMoveWithoutReason implements Invariant {
     };
   }
 
-  /** Since the group was given to it, or it is heard of now. */
+  /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
   private static boolean hasRebooted(NodeTruth node, String group, Fact.Committed committed) {
     return !node.lastBoot().equals(bootOfOwner(committed.before(), group))
         || node.wasOvertaken(bootOfOwner(committed.after(), group));
@@ -94,7 +94,7 @@ final class NoMoveWithoutReason implements Invariant {
     return truth.node(node).wasSilentFor(timeout / 10 * 9, now - RECENT, now);
   }
 
-  /** Neither has anything happened, nor has anything run out. */
+  /** Whether nothing has happened and nothing has expired. */
   private boolean isQuiet(String name, ClusterRecord record, long now) {
     Assignment group = record.group(name);
     Duration startTime = record.spec().group(name).map(GroupSpec::startTime).orElse(Duration.ZERO);

@@ -8,7 +8,7 @@ import java.util.Map;
 /** Promise 10: an evaluation does not decide the same thing again and again. */
 final class NoRunningInCircles implements Invariant {
 
-  /** The world may undo what was done while an evaluation still looks on, but not this often. */
+  /** An action may be undone externally during one evaluation, but not this often. */
   private static final int OFTEN = 4;
 
   private long function;
@@ -21,7 +21,7 @@ final class NoRunningInCircles implements Invariant {
 
   @Override
   public void see(Fact fact, Truth truth, Verdicts verdicts) {
-    // Who restores a backup decides nothing of what it tells.
+    // The entries of a restored backup are not new decisions.
     if (!(fact instanceof Fact.Committed committed) || committed.isRestore()) {
       return;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What is true of one machine, whatever anybody believes. Times are nanoseconds of the world. */
+/** The real state of one machine. Times are nanoseconds of virtual time. */
 public final class NodeTruth {
 
   /** So many long silences are remembered. */
@@ -45,21 +45,20 @@ public final class NodeTruth {
     lastBoot = now;
   }
 
-  /** The machine's last boot, whatever the store has got of it. */
+  /** Returns the machine's last boot, whether or not the store has a beat of it. */
   String lastBoot() {
     return lastBoot;
   }
 
   /**
-   * Whether nobody who goes by beats can but take a boot for a later one than it is: the store got
-   * its first beat when the next boot had begun, or the record was restored from a backup since,
-   * and has forgotten that the boot had ended.
+   * Whether the beats make a boot look later than it is: its first beat was stored after the next
+   * boot had begun, or a restore has since removed the record's knowledge that the boot had ended.
    */
   boolean wasOvertaken(String whichBoot) {
     return overtaken.contains(whichBoot);
   }
 
-  /** The record is as old as a backup again. */
+  /** Notes that the record was restored from a backup. */
   void restored() {
     overtaken.addAll(heardOf);
   }
@@ -83,7 +82,7 @@ public final class NodeTruth {
     }
   }
 
-  /** That of the beat which arrived last: it may have been late. */
+  /** Returns the boot of the beat that arrived last, which may be stale. */
   String boot() {
     return boot;
   }
@@ -97,7 +96,7 @@ public final class NodeTruth {
     return lastArrival;
   }
 
-  /** When it last said that it leaves. */
+  /** Returns when the node last announced a shutdown. */
   long left() {
     return left;
   }
@@ -141,22 +140,22 @@ public final class NodeTruth {
     return foreign.contains(service);
   }
 
-  /** It began to run elsewhere as well, when this machine could not be relied upon to stop. */
+  /** Notes that the service also started elsewhere while this machine was unresponsive. */
   void doubled(String service) {
     doubled.add(service);
   }
 
-  /** Whether it has run beside another one ever since. */
+  /** Whether the service has run beside another instance ever since. */
   boolean isDoubled(String service) {
     return doubled.contains(service);
   }
 
-  /** It runs, was left alone, and the plan names it no more: nobody watches or stops it. */
+  /** Notes that the plan dropped a running unmanaged service. Nothing monitors or stops it. */
   public void disowned(String service) {
     disowned.add(service);
   }
 
-  /** The plan names it, so that the node tells of it. */
+  /** Notes that the plan names the service, so the node reports it. */
   public void owned(String service) {
     disowned.remove(service);
   }
@@ -169,14 +168,14 @@ public final class NodeTruth {
     return running.contains(service);
   }
 
-  /** It has heard of its cluster, and isolates itself when it hears no more. */
+  /** Notes that the node has orders, and so isolates itself if it loses contact. */
   public void hasOrders() {
     forgotten = false;
   }
 
   /**
-   * Its cluster was destroyed, or is about to be, or nobody can read any more what it said of what
-   * runs on: until it has orders again, it leaves everything as it is.
+   * Notes that the cluster is destroyed or about to be, or that the node's report of running
+   * services is no longer readable. The node changes nothing until it has orders again.
    */
   public void forget() {
     forgotten = true;
@@ -186,7 +185,7 @@ public final class NodeTruth {
     return forgotten;
   }
 
-  /** From now on it may be unable to stop its services in time, through no fault of ours. */
+  /** From now on an external fault may keep the node from stopping its services in time. */
   public void beginUnresponsive() {
     unresponsive++;
   }
@@ -196,12 +195,12 @@ public final class NodeTruth {
     lastUnresponsive = at;
   }
 
-  /** Something made it break its word about stopping just now. */
+  /** Notes that a fault has just kept the node from stopping a service in time. */
   public void wasUnresponsive(long at) {
     lastUnresponsive = Math.max(lastUnresponsive, at);
   }
 
-  /** Whether it could not be relied upon to stop, at any moment since then. */
+  /** Whether the node was unresponsive at any time since then. */
   boolean wasUnresponsiveSince(long since) {
     return unresponsive > 0 || lastUnresponsive >= since;
   }

@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promise 1 over the records in the order in which the store took them. A record that a person puts
- * back from a backup begins a new count, and so does a group or cluster that was taken away.
+ * Promise 1, checked on the records in commit order. The count restarts after a restore, and after
+ * a group or cluster was removed.
  */
 final class OneOwnerPerEpoch implements Invariant {
 

@@ -40,7 +40,7 @@ final class OnlyToTheFit implements Invariant {
     }
   }
 
-  /** A group with a blocked service stays where it is, its addresses too, whatever is forbidden. */
+  /** A group with a blocked service stays where it is with its addresses, despite any ban. */
   private static boolean isHeldFast(ClusterRecord record, String group, String node) {
     return node.equals(record.group(group).owner())
         && record.spec().group(group).stream()

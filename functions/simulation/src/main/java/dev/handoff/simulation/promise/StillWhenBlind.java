@@ -4,7 +4,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import java.util.Map;
 
-/** Promise 5: no call while nothing can be known, and none while the committed record holds. */
+/** Promise 5: no call while the state is unknown, or while the committed record is on hold. */
 final class StillWhenBlind implements Invariant {
 
   @Override

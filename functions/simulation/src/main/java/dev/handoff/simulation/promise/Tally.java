@@ -5,7 +5,7 @@ import dev.handoff.simulation.fault.FaultKind;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** How much of what happened. */
+/** Counts the events of a simulation. */
 public final class Tally {
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
@@ -41,7 +41,7 @@ public final class Tally {
     }
   }
 
-  /** Takes in another one. */
+  /** Adds the counts of another tally. */
   public void add(Tally other) {
     other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
     evaluations += other.evaluations;
@@ -60,7 +60,7 @@ public final class Tally {
     return evaluations;
   }
 
-  /** Functions that did not come to their end. */
+  /** Returns the number of functions that did not complete. */
   public long killed() {
     return killed;
   }
@@ -74,7 +74,7 @@ public final class Tally {
     return calls;
   }
 
-  /** Handovers that came to their end. */
+  /** Returns the number of completed handovers. */
   public long failovers() {
     return failovers;
   }

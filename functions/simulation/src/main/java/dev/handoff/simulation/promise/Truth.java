@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What is true of one cluster, and since when the controller could have known it. */
+/** The real state of one cluster, and since when the controller could have known it. */
 public final class Truth {
 
   /** For the evaluation that notices a silence, beyond the timeout. */
@@ -26,14 +26,14 @@ public final class Truth {
   /** When the record last got another start of its grace window, in nanoseconds. */
   private long graceBegan;
 
-  /** A sighting, and when it was first committed. */
+  /** A node's last beat, and when it was first committed. */
   private record Seen(LastBeat sighting, long at) {}
 
   public Truth(ClusterSpec spec) {
     this.spec = spec;
   }
 
-  /** The spec that the world was built from, which operators may have replaced since. */
+  /** Returns the initial spec, which operators may have replaced since. */
   public ClusterSpec spec() {
     return spec;
   }
@@ -74,7 +74,7 @@ public final class Truth {
     nodes.values().forEach(NodeTruth::restored);
   }
 
-  /** The clocks of functions were wrong at this moment: they cost patience, and nothing else. */
+  /** Notes that function clocks were wrong at this time. That may only cause delays. */
   public void clocksWrong(long at) {
     clocksWrong = Math.max(clocksWrong, at);
   }
@@ -95,8 +95,8 @@ public final class Truth {
   }
 
   /**
-   * Whether the sighting was committed after the last beat, and names that beat. A controller that
-   * takes a dead node for a living one may name a later beat than there ever was.
+   * Whether the recorded beat is the last one, and was committed after it arrived. A controller
+   * that mistakes a dead node for a live one may record a later beat than was ever sent.
    */
   private boolean isNewest(String node, @Nullable Seen known) {
     NodeTruth truth = node(node);

@@ -1,9 +1,9 @@
 package dev.handoff.simulation.promise;
 
 /**
- * A promise that was not kept.
+ * A violation of an invariant.
  *
  * @param promise its number and name in docs/promises.md
- * @param at when, in nanoseconds of the world
+ * @param at when, in nanoseconds of virtual time
  */
 public record Violation(String promise, long at, String cluster, String words) {}

@@ -1,4 +1,4 @@
-/** The promises of docs/promises.md as checkers over what truly happened in a simulated world. */
+/** The promises of docs/promises.md as checkers of what really happened in a simulation. */
 @NullMarked
 package dev.handoff.simulation.promise;
 

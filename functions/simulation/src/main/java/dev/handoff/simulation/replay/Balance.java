@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a journal comes to.
+ * The totals of a journal.
  *
- * @param moves groups that got another owner than the one before
+ * @param moves how often a group changed its owner
  * @param restarts services that were started again where they had failed
- * @param unserved how long each group was not served against anybody's will: from when its service
- *     failed, its node went, or it was taken away, until it was served again. Only groups of which
- *     that is more than zero
+ * @param unserved the unwanted downtime of each group: from when its service failed, its node was
+ *     lost, or it was taken away, until it was served again. Groups without downtime are omitted
  * @param down groups that are not served at the end
  */
 public record Balance(int moves, int restarts, Map<String, Duration> unserved, Set<String> down) {
@@ -24,7 +23,7 @@ public record Balance(int moves, int restarts, Map<String, Duration> unserved, S
     down = Collections.unmodifiableSortedSet(new TreeSet<>(down));
   }
 
-  /** Of all groups together. */
+  /** Returns the total downtime of all groups. */
   public Duration allUnserved() {
     return unserved.values().stream().reduce(Duration.ZERO, Duration::plus);
   }

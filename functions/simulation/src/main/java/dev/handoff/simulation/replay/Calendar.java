@@ -8,12 +8,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The clock of a world beside that of the journal. Where a quiet time is left out, or the world is
- * waited for, the two are set anew.
+ * Maps virtual time to the journal's time. The two are realigned when idle time is skipped, or when
+ * the replay waits for the simulation.
  */
 final class Calendar {
 
-  /** Moments of the world, in nanoseconds since it began, and of the journal. */
+  /** Journal times by virtual time, in nanoseconds since the start. */
   private final NavigableMap<Long, Instant> settings = new TreeMap<>();
 
   /** Sets the clocks for the first time. */
@@ -21,23 +21,23 @@ final class Calendar {
     settings.put(0L, beginning);
   }
 
-  /** Sets the clocks: this moment of the world is that one of the journal. */
+  /** Aligns a virtual time with a journal time. */
   void set(long world, Instant recorded) {
     settings.put(world, recorded);
   }
 
-  /** What the world's clock is behind that of the journal at its beginning. */
+  /** Returns how far the simulation's clock is behind the journal's at the start. */
   Duration shift() {
     return Duration.between(Cloud.BEGINNING, settings.firstEntry().getValue());
   }
 
-  /** When a moment of the journal comes, as the clocks are set now; nanoseconds of the world. */
+  /** Converts a journal time to virtual nanoseconds, by the current alignment. */
   long world(Instant recorded) {
     Map.Entry<Long, Instant> last = settings.lastEntry();
     return Math.max(0, last.getKey() + Duration.between(last.getValue(), recorded).toNanos());
   }
 
-  /** The moment of the journal at a moment of the world; it never goes back. */
+  /** Converts a virtual time to the journal's time. The result never goes back. */
   Instant recorded(Instant world) {
     long nanos = Duration.between(Cloud.BEGINNING, world).toNanos();
     Map.Entry<Long, Instant> setting = settings.floorEntry(Math.max(0, nanos));

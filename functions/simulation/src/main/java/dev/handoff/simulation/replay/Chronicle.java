@@ -7,7 +7,7 @@ import dev.handoff.simulation.promise.Truth;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the journal of a world as it is written. */
+/** Collects the journal of a simulation as it is written. */
 final class Chronicle implements Invariant {
 
   private final List<JournalEntry> entries = new ArrayList<>();

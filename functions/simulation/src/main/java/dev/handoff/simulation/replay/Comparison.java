@@ -19,13 +19,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorded past beside its replay under another spec.
+ * Compares a recorded history with its replay under another spec.
  *
- * @param rows what befell the cluster and what came of it, by its time
- * @param recorded what the journal comes to
- * @param control what the replay under the recorded spec comes to; null: there was none
- * @param changed what the replay under the other spec comes to
- * @param gaps what the replay cannot know, in words for people
+ * @param rows the external events and their outcomes, in time order
+ * @param recorded the totals of the journal
+ * @param control the totals of the replay under the recorded spec; null: there was none
+ * @param changed the totals of the replay under the other spec
+ * @param gaps descriptions of what the replay cannot know
  */
 public record Comparison(
     List<Row> rows,
@@ -34,7 +34,7 @@ public record Comparison(
     Balance changed,
     List<String> gaps) {
 
-  /** Outcomes that nothing asked for are the same one if they are no further apart. */
+  /** Outcomes without an external cause match if they are at most this far apart. */
   private static final Duration SAME_TIME = Duration.ofMinutes(5);
 
   public Comparison {
@@ -43,10 +43,10 @@ public record Comparison(
   }
 
   /**
-   * What came of something.
+   * The result of an event in one run.
    *
-   * @param outcomes by their time
-   * @param refusal why the command was refused; null: it was not, or it was none
+   * @param outcomes in time order
+   * @param refusal why the command was refused; null: it was accepted, or the event is no command
    */
   public record Side(List<JournalEntry> outcomes, @Nullable String refusal) {
     static final Side NOTHING = new Side(List.of(), null);
@@ -55,7 +55,7 @@ public record Comparison(
       outcomes = List.copyOf(outcomes);
     }
 
-    /** Whether it comes to the same, whenever it was and whatever it counts. */
+    /** Whether the results are equal, ignoring times and counts. */
     public boolean isAs(Side other) {
       return gist().equals(other.gist()) && (refusal == null) == (other.refusal == null);
     }
@@ -68,8 +68,8 @@ public record Comparison(
   /**
    * One line of the comparison.
    *
-   * @param occurrence what befell the cluster; null: nothing, the controller acted by itself
-   * @param control what the replay under the recorded spec made of it; null: there was none
+   * @param occurrence the external event; null: none, the controller acted by itself
+   * @param control the result of the replay under the recorded spec; null: there was none
    */
   public record Row(
       Instant at,
@@ -83,25 +83,25 @@ public record Comparison(
       return !(control == null ? recorded : control).isAs(changed);
     }
 
-    /** Whether the replay under the recorded spec does what the journal tells. */
+    /** Whether the replay under the recorded spec matches the journal. */
     public boolean isReproduced() {
       return control == null || control.isAs(recorded);
     }
   }
 
-  /** Compares without an audience. */
+  /** Compares without progress reports. */
   public static Comparison of(
       Past past, @Nullable ClusterSpec recordedSpec, ClusterSpec changedSpec) {
     return of(past, recordedSpec, changedSpec, at -> {});
   }
 
   /**
-   * Compares.
+   * Runs the replays, and compares them with the journal.
    *
    * @param recordedSpec the spec of the control; null: there is none
    * @param changedSpec the other spec
-   * @param audience hears how far into the journal the replay under the other spec is, on a thread
-   *     of its own
+   * @param audience receives the journal time that the replay under the other spec has reached, on
+   *     another thread
    */
   public static Comparison of(
       Past past,
@@ -176,7 +176,7 @@ public record Comparison(
     return rows;
   }
 
-  /** Takes the first that is the same as another out of a list. */
+  /** Removes the first matching entry from a list. */
   private static Side taken(List<JournalEntry> from, JournalEntry like) {
     for (JournalEntry entry : from) {
       boolean near = Duration.between(entry.at(), like.at()).abs().compareTo(SAME_TIME) < 0;

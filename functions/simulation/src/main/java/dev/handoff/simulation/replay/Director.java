@@ -8,14 +8,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Sees to it that everything happens in its turn. Quiet times in which nothing can happen any more
- * are left out. What befell the cluster when all was in order befalls the world when all is in
- * order: simulated calls may take seconds longer than those that were recorded, and nobody kills a
- * service that has not started yet.
+ * Schedules the recorded events, and skips idle time in which nothing can happen. An event that hit
+ * a settled cluster waits until the simulated cluster has settled too: simulated calls may take
+ * seconds longer than the recorded ones, and a service cannot be killed before it has started.
  */
 final class Director {
 
-  /** What is left out ends so long before the next cue. */
+  /** Skipped time ends this long before the next event. */
   private static final Duration AHEAD = Duration.ofMinutes(1);
 
   private static final long LOOKS = Duration.ofMillis(250).toNanos();
@@ -31,14 +30,14 @@ final class Director {
   private final Consumer<Instant> audience;
   private final List<Cue> cues = new ArrayList<>();
 
-  /** When something was last done to the world; it takes a moment until that is told of. */
+  /** When the last event was injected. It takes a moment until that is reported. */
   private long befallen = Long.MIN_VALUE / 2;
 
   /**
-   * Prepares.
+   * Creates the scheduler of a replay.
    *
-   * @param quiet after so long nothing follows any more from what has happened
-   * @param audience hears of each moment that something is planned for, when it comes
+   * @param quiet the time after which an event has no further effects
+   * @param audience receives the time of each scheduled event when it is reached
    */
   Director(Past past, Stage stage, Calendar calendar, Duration quiet, Consumer<Instant> audience) {
     this.past = past;
@@ -49,15 +48,15 @@ final class Director {
   }
 
   /**
-   * Plans something.
+   * Schedules an event.
    *
-   * @param waits whether it waits for the world, if the recorded cluster was in order
+   * @param waits whether it waits for the simulation to settle, if the recorded cluster had
    */
   void cue(Instant at, boolean waits, Runnable what) {
     cues.add(new Cue(at, waits, what));
   }
 
-  /** Lets it all happen, up to the end of the journal and that long after it. */
+  /** Runs all events, up to the end of the journal plus the given time. */
   void play(Duration after) {
     cues.sort(Comparator.comparing(Cue::at));
     Instant before = past.from();
@@ -98,7 +97,7 @@ final class Director {
     calendar.set(stage.agenda().now(), recorded);
   }
 
-  /** Whether the journal had told the end of every handover and of every failure by then. */
+  /** Whether every handover and every failure in the journal had ended by then. */
   private boolean wasInOrder(Instant at) {
     return Quiescence.isAtTheEndOf(
         past.entries().stream().filter(entry -> entry.at().isBefore(at)).toList());

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up a journal, recorded or replayed, by the same rules. Not reusable. */
+/** Computes the totals of a recorded or replayed journal by the same rules. Not reusable. */
 final class DowntimeCalculator {
 
   private final ClusterSpec spec;
@@ -65,7 +65,7 @@ final class DowntimeCalculator {
       perhapsUntil = null;
     }
 
-    /** What came back without a word was served. */
+    /** A recovery without a journal entry counts as served. */
     void settle() {
       if (perhapsUntil != null && decided == null) {
         serves(perhapsUntil);
@@ -85,11 +85,11 @@ final class DowntimeCalculator {
   }
 
   /**
-   * Adds up.
+   * Computes the totals.
    *
-   * @param spec tells which group a resource is of
+   * @param spec maps resources to their groups
    * @param owners of groups at the beginning
-   * @param pace how long work is taken to last, whatever the entries say
+   * @param pace the assumed durations, which override those of the entries
    */
   static Balance balance(
       Past past,

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What a journal does not hold, said once each. */
+/** Describes the information that a journal lacks, without duplicates. */
 final class Gaps {
 
   /** More gaps than these, and the journal was filtered. */

@@ -4,16 +4,13 @@ import dev.handoff.events.OperatorCommand;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something that befell a cluster from outside: what a journal tells of, less what the controller
- * made of it.
- */
+/** An external event in a cluster's journal, as opposed to the controller's reaction to it. */
 public sealed interface Occurrence {
 
-  /** When it was, as near as the journal tells. */
+  /** Returns its time, as exactly as the journal shows it. */
   Instant at();
 
-  /** A service failed; dated from when the controller was told, because nobody wrote down more. */
+  /** A service failed. The time is when the controller learned of it; no other is recorded. */
   record ServiceFails(Instant at, String resource, String node) implements Occurrence {}
 
   /**
@@ -25,26 +22,26 @@ public sealed interface Occurrence {
   record StartFails(Instant at, String target, String node, @Nullable Instant until)
       implements Occurrence {}
 
-  /** A node was heard no more. */
+  /** A node stopped reporting. */
   record NodeGoes(Instant at, String node, Absence absence) implements Occurrence {}
 
   /**
-   * A node was heard for the first time, or again.
+   * A node reported for the first time, or again.
    *
-   * @param gone how it had gone; null: it had not been heard before
+   * @param gone how it had gone; null: it had not reported before
    */
   record NodeComes(Instant at, String node, @Nullable NodeGoes gone) implements Occurrence {}
 
-  /** A node booted so fast that nobody missed it. */
+  /** A node rebooted too fast to be declared silent. */
   record NodeReboots(Instant at, String node) implements Occurrence {}
 
   /** An operator's command was granted. */
   record Commanded(Instant at, OperatorCommand command) implements Occurrence {}
 
-  /** Somebody led an address elsewhere. */
+  /** An address was moved externally. */
   record AddressStrays(Instant at, String group, String address) implements Occurrence {}
 
-  /** Why a node was not heard. */
+  /** Why a node did not report. */
   enum Absence {
     /** It had no power, and came back by booting. */
     OFF,

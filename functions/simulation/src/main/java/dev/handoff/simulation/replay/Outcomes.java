@@ -14,16 +14,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the controller made of what befell the cluster: the entries of a journal that are outcomes,
- * each beside the occurrence that it answers.
+ * The controller's reactions: the journal entries that are outcomes, each with the external event
+ * that caused it.
  *
- * @param answers outcomes by the occurrence that they answer
- * @param unasked outcomes that answer nothing that befell the cluster, by their time: what had
- *     expired, for example
+ * @param answers outcomes by the event that caused them
+ * @param unasked outcomes without an external cause, such as those of an expiry, in time order
  */
 record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> unasked) {
 
-  /** What names no cause answers what befell the cluster so short a time before. */
+  /** An outcome that names no cause is attributed to an event within this time before it. */
   private static final Duration PROMPT = Duration.ofMinutes(2);
 
   /** Attributes each outcome of a journal. */
@@ -91,7 +90,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     return outcomes;
   }
 
-  /** Whether what came of a failure is told by itself. */
+  /** Whether the result of a failure has its own entry. */
   private static boolean isAnswered(ClusterEvent.ResourceFailed failed, List<JournalEntry> after) {
     for (JournalEntry entry : after) {
       switch (entry.happening()) {

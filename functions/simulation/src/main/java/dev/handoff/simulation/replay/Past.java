@@ -12,15 +12,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a journal tells, taken apart: what befell the cluster, and how it stood at the beginning.
+ * A parsed journal: the external events, and the initial state of the cluster.
  *
- * @param entries of the cluster's last life, by their time; at least one
+ * @param entries since the cluster was last created, in time order; at least one
  * @param created whether the journal begins with the cluster; else it was there before
- * @param owners of groups at the beginning, as far as the journal tells
+ * @param owners of groups at the beginning, as far as the journal shows
  * @param users nodes on which a resource ran at the beginning, by the resource
  * @param absent nodes that were not there at the beginning
- * @param occurrences what befell the cluster, by its time
- * @param gaps what the journal does not hold, in words for people
+ * @param occurrences the external events, in time order
+ * @param gaps descriptions of what the journal lacks
  */
 public record Past(
     List<JournalEntry> entries,
@@ -44,7 +44,7 @@ public record Past(
   }
 
   /**
-   * Takes a journal apart.
+   * Parses a journal.
    *
    * @param journal at least one entry that is no {@code cluster-destroyed}
    * @throws IllegalArgumentException if there is none
@@ -53,7 +53,7 @@ public record Past(
     return new PastReader(silence).read(journal);
   }
 
-  /** When it begins: nothing is told that was earlier. */
+  /** Returns the time of the earliest entry or event. */
   public Instant from() {
     Instant told = entries.getFirst().at();
     return occurrences.isEmpty() || occurrences.getFirst().at().isAfter(told)
@@ -66,7 +66,7 @@ public record Past(
     return entries.getLast().at();
   }
 
-  /** Who owned a group at the beginning; null: nobody, or the journal does not tell. */
+  /** Returns the initial owner of a group; null: none, or the journal does not show it. */
   public @Nullable String owner(GroupSpec group) {
     String told = owners.get(group.name());
     boolean moved = entries.stream().anyMatch(entry -> isHandover(entry, group.name()));

@@ -19,10 +19,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a journal for what befell the cluster. Not reusable. */
+/** Extracts the external events from a journal. Not reusable. */
 final class PastReader {
 
-  /** What is told of a start that failed belongs together if it is no further apart. */
+  /** Entries within this time of each other belong to the same failed start. */
   private static final Duration ONE_START = Duration.ofMinutes(10);
 
   private final Silence silence;
@@ -32,16 +32,16 @@ final class PastReader {
   private final Set<String> absent = new TreeSet<>();
   private final Gaps gaps = new Gaps();
 
-  /** Groups of which the journal has told who owned them first, if anybody. */
+  /** Groups whose initial owner, or lack of one, is known from the journal. */
   private final Set<String> placed = new HashSet<>();
 
   /** Nodes that have been mentioned as being there. */
   private final Set<String> known = new HashSet<>();
 
-  /** When each node was last heard, or gone. */
+  /** When each node last returned or was lost. */
   private final Map<String, Instant> lastChange = new HashMap<>();
 
-  /** Nodes that are gone, and how; of silent ones it is known when they come back. */
+  /** Absent nodes, with the reason. For a silent node that is known only when it returns. */
   private final Map<String, Occurrence.NodeGoes> gone = new HashMap<>();
 
   private List<JournalEntry> entries = List.of();
@@ -66,7 +66,7 @@ final class PastReader {
     return new Past(entries, created, owners, users, absent, occurrences, gaps.words());
   }
 
-  /** What comes after the last destroy, or before it, if nothing comes after it. */
+  /** Returns the entries after the last destroy, or those before it if there are none. */
   private List<JournalEntry> lastLife(List<JournalEntry> journal) {
     List<JournalEntry> sorted =
         journal.stream().distinct().sorted(Comparator.comparing(JournalEntry::at)).toList();
@@ -201,7 +201,7 @@ final class PastReader {
     known.add(failed.node());
   }
 
-  /** It was so before the start that failed, which began with a failure or with a handover. */
+  /** Dates the fault before the failed start, which began with a failure or a handover. */
   private void startFails(int index, Instant at, String target, String node) {
     Instant begun = at;
     for (JournalEntry entry : entries.subList(0, index + 1).reversed()) {

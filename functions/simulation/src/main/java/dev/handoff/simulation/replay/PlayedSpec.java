@@ -21,11 +21,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A spec as a world without a past can play it: what depends on things that no journal holds is
- * taken out, and said.
+ * A spec adapted for a replay. Parts that depend on data that no journal holds are removed, and
+ * reported.
  *
- * @param spec for the world
- * @param gaps what is not played of the spec, in words for people
+ * @param spec for the simulation
+ * @param gaps descriptions of the parts that are not replayed
  */
 record PlayedSpec(ClusterSpec spec, List<String> gaps) {
 
@@ -37,9 +37,9 @@ record PlayedSpec(ClusterSpec spec, List<String> gaps) {
   }
 
   /**
-   * Makes a spec playable.
+   * Adapts a spec for a replay.
    *
-   * @param shift what the world's clock is behind that of the journal
+   * @param shift how far the simulation's clock is behind the journal's
    */
   static PlayedSpec of(ClusterSpec spec, Duration shift) {
     Set<String> gaps = new LinkedHashSet<>();
@@ -129,7 +129,7 @@ record PlayedSpec(ClusterSpec spec, List<String> gaps) {
     };
   }
 
-  /** The same rule by the world's clock. */
+  /** Shifts the dates of a rule to the simulation's clock. */
   private static Rule shifted(Rule rule, Duration shift) {
     return switch (rule) {
       case Rule.Between r -> new Rule.Between(shifted(r.from(), shift), shifted(r.to(), shift));

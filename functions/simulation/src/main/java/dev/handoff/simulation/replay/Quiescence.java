@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether all that a journal has told the beginning of has ended: handovers and failures. */
+/** Checks whether all handovers and failures in a journal have ended. */
 final class Quiescence {
 
   private final Set<String> moving = new HashSet<>();
@@ -35,8 +35,8 @@ final class Quiescence {
   }
 
   /**
-   * What a group left behind has not to recover. The journal does not say of which group a failed
-   * service is, so all are forgotten: at most the world is waited for where it need not be.
+   * Services that a group left behind need not recover. The journal does not name a failed
+   * service's group, so all failures are cleared. At worst the replay waits needlessly.
    */
   private void ended(String group) {
     moving.remove(group);

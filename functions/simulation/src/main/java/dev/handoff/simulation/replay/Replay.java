@@ -30,16 +30,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a recorded past under a spec: the production controller and the production loops of the
- * beacons, in virtual time, with what befell the cluster and nothing else. The same past and the
- * same spec give the same replay.
+ * Replays a recorded history under a spec. It runs the production controller and beacon loops in
+ * virtual time, with only the recorded external events. The same history and the same spec give the
+ * same replay.
  */
 public final class Replay {
 
   /** What a machine takes from power to its first beat, on average. */
   private static final Duration BOOT = Duration.ofMillis(2_500);
 
-  /** Before its first entry a journal tells nothing; the world needs a moment to be built. */
+  /** The time to set up the simulation before the journal's first entry. */
   private static final Duration BEFORE_CREATION = Duration.ofMinutes(1);
 
   private final Past past;
@@ -53,7 +53,7 @@ public final class Replay {
   private final List<String> gaps;
   private final Map<String, String> owners = new TreeMap<>();
 
-  /** Silences that were played as such, which only these can take back. */
+  /** The faults injected for node absences, which are needed to end them. */
   private final Map<Occurrence.NodeGoes, Fault> absences = new HashMap<>();
 
   private final Map<Occurrence.StartFails, Fault> failing = new HashMap<>();
@@ -75,7 +75,7 @@ public final class Replay {
   }
 
   /**
-   * Plays a past under a spec.
+   * Replays a history under a spec.
    *
    * @param spec with every node and group of the past
    * @throws IllegalStateException if the replay itself fails
@@ -85,13 +85,13 @@ public final class Replay {
   }
 
   /**
-   * Begins to play; several may be played at the same time.
+   * Starts a replay. Several may run concurrently.
    *
-   * @param audience hears how far into the journal it is
+   * @param audience receives the journal time that the replay has reached
    */
   static CompletableFuture<Replayed> begin(
       Past past, ClusterSpec spec, Consumer<Instant> audience) {
-    // Worlds are made of virtual threads, and hand over fastest when they are driven by one too.
+    // Simulations use virtual threads, and switch fastest if a virtual thread drives them too.
     CompletableFuture<Replayed> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
@@ -141,7 +141,7 @@ public final class Replay {
     stage.operate(new OperatorCommand.Apply(played.spec()), reply -> {});
   }
 
-  // How the cluster stood when the journal begins.
+  // The initial state of the cluster.
 
   /** Lets the cluster come up, then has its groups moved to where they were. */
   private void prepare() {
@@ -187,7 +187,7 @@ public final class Replay {
     }
   }
 
-  // What befell it.
+  // The external events.
 
   private void arrange(Occurrence occurrence) {
     Instant at =
@@ -202,7 +202,7 @@ public final class Replay {
     }
   }
 
-  /** Nodes come by themselves, and what is told of starts belongs to a handover. */
+  /** Node returns do not wait, and neither do start failures, which belong to a handover. */
   private static boolean waits(Occurrence occurrence) {
     return switch (occurrence) {
       case Occurrence.ServiceFails _,
@@ -218,7 +218,7 @@ public final class Replay {
     return comes.gone() == null || comes.gone().absence() != Occurrence.Absence.CUT;
   }
 
-  /** It got power a while before it was heard, but not before it had lost it. */
+  /** Returns the power-on time: shortly before the first beat, but after the power loss. */
   private static Instant booting(Occurrence.NodeComes comes) {
     Instant usual = comes.at().minus(BOOT);
     Occurrence.NodeGoes gone = comes.gone();
@@ -266,7 +266,7 @@ public final class Replay {
     stage.machine(comes.node()).powerOn();
   }
 
-  /** A service that failed to start dies where it runs, and starts there no more for a while. */
+  /** Kills the service on that node, and makes its starts fail there for a while. */
   private void failStarts(Occurrence.StartFails fails) {
     Fault fault = begin(fails.node(), FaultKind.START_FAILS, fails.target());
     if (fault != null) {
@@ -287,7 +287,7 @@ public final class Replay {
   }
 
   /**
-   * Lets a fault befall a node.
+   * Injects a fault into a node.
    *
    * @param target a service, or the group whose first service is meant; null: the node itself
    * @return null: the spec has no such service
@@ -302,7 +302,7 @@ public final class Replay {
     return fault;
   }
 
-  /** Which of all services of the spec it is, as faults count them; negative: none. */
+  /** Returns the service's index in the spec, as faults use it; negative: none. */
   private int service(String target) {
     List<Service> all =
         played.spec().groups().stream().flatMap(group -> group.services().stream()).toList();
@@ -320,7 +320,7 @@ public final class Replay {
     return Objects.requireNonNull(mischief.get(node), node);
   }
 
-  /** An entry of the world by the clock of the journal. */
+  /** Converts an entry of the simulation to the journal's clock. */
   private JournalEntry asRecorded(JournalEntry entry) {
     Instant at = calendar.recorded(entry.at());
     Duration shift = Duration.between(entry.at(), at);

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came of a replay.
+ * The result of a replay.
  *
  * @param entries the journal of the replayed cluster, by the clock of the recorded one
  * @param owners of groups when the journal begins
  * @param refusals commands that were refused, and why
- * @param gaps what was not played, in words for people
+ * @param gaps descriptions of what was not replayed
  */
 public record Replayed(
     List<JournalEntry> entries,

@@ -10,14 +10,14 @@ import dev.handoff.events.spec.Rule;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** How long after an occurrence something may still follow by itself, because it expires. */
+/** How long after an event an expiry may still cause a change. */
 final class SettleTime {
 
   private static final Duration FOR_EVER = Duration.ofDays(100_000);
 
   private SettleTime() {}
 
-  /** After this nothing that the spec or an operator has begun is waited for. */
+  /** Returns the time after which no timer of the spec or of an operator is pending. */
   static Duration of(Past past, ClusterSpec spec) {
     boolean dated =
         spec.constraints().stream()

@@ -4,9 +4,9 @@ import dev.handoff.simulation.replay.Occurrence.Absence;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What a node's silence is taken for: no journal tells whether it was off, or only not heard. */
+/** How to interpret a silence: no journal shows whether the node was off or only unreachable. */
 public enum Silence {
-  /** Cut off if it was heard again sooner than machines boot, else off. */
+  /** Unreachable if it returned faster than a machine boots; otherwise off. */
   AUTO,
   /** It ran, and its beats did not arrive. */
   CUT,
@@ -17,9 +17,9 @@ public enum Silence {
   public static final Duration BOOT = Duration.ofMinutes(1);
 
   /**
-   * Decides.
+   * Classifies a silence.
    *
-   * @param lasted null: it was never heard again
+   * @param lasted null: the node never returned
    */
   Absence of(@Nullable Duration lasted) {
     return switch (this) {

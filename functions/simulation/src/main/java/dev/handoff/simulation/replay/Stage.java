@@ -28,17 +28,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A world of one cluster in which nothing befalls it by itself. */
+/** A simulation of one cluster without random faults. */
 final class Stage {
 
-  /** Chance only decides how long calls take; every replay has the same. */
+  /** Randomness only decides how long calls take. Every replay uses the same seed. */
   private static final long SEED = 1;
 
   private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
   private static final Duration PERSON_TRIES_AGAIN = Duration.ofSeconds(5);
   private static final Duration POWER_OFF_TAKES = Duration.ofSeconds(2);
 
-  /** OCI's names of things begin so. */
+  /** The prefix of OCI ids. */
   private static final String ORACLE = "ocid1.";
 
   private final ClusterSpec spec;
@@ -49,7 +49,7 @@ final class Stage {
   private final Cloud cloud;
   private final Functions functions;
 
-  /** Builds the world; its machines are off, and its cluster is not created. */
+  /** Builds the simulation. Its machines are off, and its cluster is not created yet. */
   Stage(ClusterSpec spec) {
     this.spec = spec;
     Provider provider = provider(spec);
@@ -95,7 +95,7 @@ final class Stage {
     return machine;
   }
 
-  /** A person gives a command, and again until it is answered. */
+  /** Runs an operator's command, and retries until it is answered. */
   void operate(OperatorCommand command, Consumer<Reply> answer) {
     functions.operate(
         spec.cluster(),
@@ -116,7 +116,7 @@ final class Stage {
     return record == null ? null : record.group(group).owner();
   }
 
-  /** Whether no group is on its way, and every group that has an owner is served by it. */
+  /** Whether no handover is in progress, and every owner serves its group. */
   boolean isInOrder() {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     return row != null
@@ -138,10 +138,10 @@ final class Stage {
   }
 
   /**
-   * The world ends.
+   * Ends the simulation.
    *
    * @return its journal
-   * @throws IllegalStateException if the production code, or the world, has failed in it
+   * @throws IllegalStateException if the production code or the simulation has failed
    */
   List<JournalEntry> end() {
     functions.end();

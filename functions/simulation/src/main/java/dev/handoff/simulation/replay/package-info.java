@@ -1,4 +1,4 @@
-/** A recorded past, played again: the production code under another spec, with nothing new. */
+/** Replays a recorded history with the production code under another spec, without new events. */
 @NullMarked
 package dev.handoff.simulation.replay;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.PriorityQueue;
 
 /**
- * Virtual time and what is to happen when. Things happen in the order of their time, and at the
- * same time in the order in which they were planned: there is one history for one seed.
+ * Virtual time and the scheduled events. Events run in time order, and at equal times in the order
+ * in which they were scheduled. So one seed has one history.
  */
 public final class EventQueue {
 
@@ -22,7 +22,7 @@ public final class EventQueue {
   private long horizon;
   private long digest;
 
-  /** Nanoseconds since the world began. */
+  /** Returns the nanoseconds since the simulation began. */
   public long now() {
     return now;
   }
@@ -40,7 +40,7 @@ public final class EventQueue {
   }
 
   /**
-   * Lets time pass without giving way, if nothing else is to happen meanwhile.
+   * Advances the time without yielding, if no other event is due meanwhile.
    *
    * @return whether it has passed
    */
@@ -54,7 +54,7 @@ public final class EventQueue {
     return true;
   }
 
-  /** Lets everything happen that is planned up to this moment, then stands at it. */
+  /** Runs all events up to this time, and then sets the clock to it. */
   public void runUntil(long end) {
     horizon = end;
     for (Entry next = queue.peek(); next != null && next.at <= end; next = queue.peek()) {
@@ -71,7 +71,7 @@ public final class EventQueue {
     digest = SeededRandom.mix(digest ^ (what + now));
   }
 
-  /** Stands for everything that has happened, in its order. */
+  /** Returns a hash of all events so far, in their order. */
   public long digest() {
     return digest;
   }

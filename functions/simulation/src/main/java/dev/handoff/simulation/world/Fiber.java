@@ -5,13 +5,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocking code that can be suspended in virtual time. Each fiber has a thread, but a baton sees to
- * it that only one thread of a world runs at any moment: the agenda's, or one fiber's. Who runs
- * next is decided by the agenda alone, so threads bring no chance into the world.
+ * Blocking code that can be suspended in virtual time. Each fiber has a thread, but only one thread
+ * of a simulation runs at a time: the event queue's, or one fiber's. The queue alone decides which
+ * runs next, so threads add no nondeterminism.
  */
 public final class Fiber {
 
-  /** Thrown out of {@link #sleep} when the world ends before the fiber does. */
+  /** Thrown by {@link #sleep} when the simulation ends before the fiber does. */
   public static final class WorldEnded extends Error {
     private static final long serialVersionUID = 1L;
 
@@ -31,7 +31,7 @@ public final class Fiber {
   /**
    * Prepares a fiber.
    *
-   * @param body what it lets out ends the world
+   * @param body the code to run; an exception from it ends the simulation
    */
   public Fiber(EventQueue queue, Consumer<Fiber> body) {
     this.queue = queue;
@@ -41,7 +41,7 @@ public final class Fiber {
               try {
                 body.accept(this);
               } catch (WorldEnded e) {
-                // As it should: nobody is left to hear of it.
+                // Expected at the end of the simulation.
               } catch (RuntimeException | Error e) {
                 failure = e;
               } finally {
@@ -79,7 +79,7 @@ public final class Fiber {
     return finished;
   }
 
-  /** Ends a fiber that sleeps, because its world has ended. */
+  /** Ends a sleeping fiber, because its simulation has ended. */
   public void end() {
     if (!finished) {
       ended = true;

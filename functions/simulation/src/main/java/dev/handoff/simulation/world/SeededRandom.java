@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Seeded chance (SplitMix64). Whoever needs chance has dice of their own, forked by name, so that
- * taking one fault out of a plan does not change everybody else's luck.
+ * A seeded random source (SplitMix64). Each user forks its own by name, so that removing one fault
+ * from a plan does not change the others' random numbers.
  */
 public final class SeededRandom {
 
@@ -19,7 +19,7 @@ public final class SeededRandom {
     this.state = this.seed;
   }
 
-  /** Other dice, which depend on this seed and on the name only. */
+  /** Returns another source, which depends only on this seed and the name. */
   public SeededRandom fork(String name) {
     return new SeededRandom(seed ^ mix(name.hashCode() * GOLDEN));
   }

@@ -1,6 +1,4 @@
-/**
- * Virtual time, seeded chance, and functions that can be suspended: all that makes it replayable.
- */
+/** Virtual time, seeded randomness and suspendable functions, which make runs reproducible. */
 @NullMarked
 package dev.handoff.simulation.world;
 

@@ -6,8 +6,8 @@ import dev.handoff.simulation.chaos.Result;
 import java.util.Set;
 
 /**
- * Plays worlds until one of them breaks a promise. In a process of its own, whose class path has
- * the broken class first. Exit code 1 and what was broken: caught; 0: survived.
+ * Runs simulations until one violates an invariant. It runs in its own process, with the mutated
+ * class first on the class path. Exit code 1 and the violation: caught; 0: survived.
  */
 final class ChaosTrial {
 

@@ -19,14 +19,14 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  *
  * @param source the class that has it, for example {@code controller/handover/Handovers}
  * @param name what the broken code does
- * @param was text that stands once in the source
+ * @param was text that occurs once in the source
  * @param becomes what it is replaced by
  */
 record Mutant(String source, String name, String was, String becomes) {
 
   private static final String PACKAGES = "src/main/java/dev/handoff";
 
-  /** All that a list names, in its order. */
+  /** Reads all mutants of a list, in order. */
   static List<Mutant> read(Path list) throws IOException {
     Map<String, List<Map<String, String>>> sources =
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(list));

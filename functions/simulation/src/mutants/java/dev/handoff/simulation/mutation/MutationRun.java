@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries every mutant: first against the tests of the module that it is in; what survives these,
- * against the simulation, for a number of seeds. Prints a line for each, and the survivors. Before
- * that the code as it is has to pass the same: what fails anyway catches nothing.
+ * Tries every mutant against the tests of its module, and the survivors against a number of
+ * simulation seeds. Prints a line for each, and the survivors. The unchanged code must pass the
+ * same checks first, because a check that always fails proves nothing.
  *
  * <p>Arguments: the root of the sources, the number of seeds, and, to try some only, a part of
  * their names or sources. Exit code 1 when a mutant survives, 2 when the code as it is does not.
  */
 final class MutationRun {
 
-  /** A mutant that makes the code run for ever is caught by that. */
+  /** A mutant that makes the code hang counts as caught. */
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
   /** Tests of the beacon need it, as its POM has it; the JDK reads it only once. */
@@ -59,7 +59,7 @@ final class MutationRun {
     System.exit(run.tryAll(chosen) ? 0 : 1);
   }
 
-  /** What fails although nothing is broken; null: nothing does. */
+  /** Returns the check that fails without a mutant; null: none. */
   private @Nullable Catcher control(Path module) throws IOException, InterruptedException {
     Path nothing = Files.createTempDirectory("control");
     try {
@@ -101,7 +101,7 @@ final class MutationRun {
     }
   }
 
-  /** What notices the classes in a folder; null: nothing does. */
+  /** Returns the check that fails with the classes of a folder; null: none. */
   private @Nullable Catcher catcher(Path broken, Path module)
       throws IOException, InterruptedException {
     String tests = module.resolve("target/test-classes").toString();

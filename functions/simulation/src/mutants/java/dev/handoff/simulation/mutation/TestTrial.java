@@ -55,7 +55,7 @@ final class TestTrial {
       }
     }
 
-    /** Without its package. */
+    /** Returns the test's class name without its package. */
     private static String className(TestIdentifier test) {
       return UniqueId.parse(test.getUniqueId()).getSegments().stream()
           .filter(segment -> segment.getType().equals("class"))

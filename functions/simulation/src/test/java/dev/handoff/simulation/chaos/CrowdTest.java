@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** One of the few worlds that have as many clusters as a company. */
+/** One of the few simulations that have as many clusters as a company. */
 class CrowdTest {
 
   private static final long SEED = 5754;

@@ -47,7 +47,7 @@ class QuickRunTest {
     return report;
   }
 
-  /** Of the first world only: its story says enough. */
+  /** Describes only the first failed simulation, which is enough. */
   private static List<String> stories(Chaos chaos, Report report) {
     return report.broken().stream()
         .limit(1)

@@ -34,7 +34,7 @@ class ReplayTest {
   }
 
   @Test
-  void worldsPlayedAtTheSameTimeDoNotTouchEachOther() {
+  void concurrentSimulationsAreIndependent() {
     Report alone = new Chaos(Set.of(), 1).run(1, SEEDS, result -> true);
     Report together = new Chaos(Set.of(), 4).run(1, SEEDS, result -> true);
 

@@ -20,7 +20,7 @@ class SpecsTest {
 
   @ParameterizedTest
   @EnumSource
-  void drawsOnlySpecsThatTheControllerTakes(Provider provider) {
+  void generatesOnlySpecsThatTheControllerAccepts(Provider provider) {
     for (long seed = 0; seed < SEEDS; seed++) {
       ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
       assertEquals(List.of(), SpecChecks.problems(spec), "seed " + seed + ": " + spec);

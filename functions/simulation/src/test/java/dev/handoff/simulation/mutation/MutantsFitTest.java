@@ -15,10 +15,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/**
- * The bugs that are made on purpose are looked for by their text: the code moves on, and so must
- * they.
- */
+/** Mutants are located by their source text, so they must be updated when the code changes. */
 class MutantsFitTest {
 
   private static final Path ROOT = Path.of("../..");
@@ -35,8 +32,7 @@ class MutantsFitTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("mutants")
-  void whatAMutantChangesStandsOnceInItsSource(String source, String name, String was)
-      throws IOException {
+  void mutatedTextOccursOnceInItsSource(String source, String name, String was) throws IOException {
     String module = source.startsWith("beacon/") ? "node-beacon" : "functions/controller";
     String text =
         Files.readString(ROOT.resolve(module + "/src/main/java/dev/handoff/" + source + ".java"));

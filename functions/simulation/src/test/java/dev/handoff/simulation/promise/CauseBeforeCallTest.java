@@ -16,7 +16,7 @@ class CauseBeforeCallTest {
   private final CheckedCluster cluster = new CheckedCluster(new CauseBeforeCall());
 
   @Test
-  void aCallThatAnEntryAnnouncedIsAsItShouldBe() {
+  void announcedCallIsAccepted() {
     begins(new Cause.NodeSilent("node-a"));
 
     cluster.asksFor("node-b");
@@ -60,7 +60,7 @@ class CauseBeforeCallTest {
   }
 
   @Test
-  void aCallForADriftInTheJournalIsAsItShouldBe() {
+  void callForAJournaledDriftIsAccepted() {
     cluster.commits(new ClusterEvent.DriftFound("web", "eip", "node-a"));
     begins(new Cause.Drift());
 

@@ -94,17 +94,17 @@ final class CheckedCluster {
     return this;
   }
 
-  /** The store takes the record as it is now, written by function 1. */
+  /** Commits the current record as function 1. */
   void commits() {
     commits(record, 1);
   }
 
-  /** The store takes a record with one more entry. */
+  /** Commits the record with one more entry. */
   void commits(ClusterEvent happening) {
     commits(record.withEvent(Instant.EPOCH, happening), 1);
   }
 
-  /** The store takes {@code after}; function 0 is a restore from a backup. */
+  /** Commits {@code after}. Function 0 is a restore from a backup. */
   void commits(@Nullable ClusterRecord after, long function) {
     see(new Fact.Committed("shop", 2, record, after, function));
     truth.committed(after, now);

@@ -16,7 +16,7 @@ class ClaimedCauseTest {
   private final CheckedCluster cluster = new CheckedCluster(new NoMoveWithoutReason());
 
   @Test
-  void aSilenceThatWasNoneIsReported() {
+  void falselyClaimedSilenceIsReported() {
     beats();
     assertReported(new Cause.NodeSilent("node-a"), "its beats came");
   }
@@ -53,7 +53,7 @@ class ClaimedCauseTest {
   }
 
   @Test
-  void aMoveToABetterNodeSoonAfterAFaultIsNot() {
+  void moveToABetterNodeSoonAfterAFaultIsAccepted() {
     cluster.now = LONG_AFTER;
     cluster.see(new Fact.Healed("shop", "all is repaired"));
 

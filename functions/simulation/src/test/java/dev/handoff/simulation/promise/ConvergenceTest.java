@@ -43,23 +43,23 @@ class ConvergenceTest {
   private @Nullable Hold hold;
 
   @Test
-  void whatServesAloneIsAsItShouldBe() {
+  void singleInstanceIsAccepted() {
     assertEquals(List.of(), problems(SPEC, Failures.NONE, false, "node-b"));
   }
 
   @Test
-  void whatRunsBesideItIsAProblem() {
+  void secondInstanceIsAProblem() {
     assertEquals(
         List.of("httpd runs on node-a as well"), problems(SPEC, Failures.NONE, true, "node-b"));
   }
 
   @Test
-  void whatHasFailedAndIsToBeLeftAsItIsMayRunBesideIt() {
+  void blockedSecondInstanceIsAccepted() {
     assertEquals(List.of(), problems(SPEC, ONE, true, "node-b"));
   }
 
   @Test
-  void whatHasFailedAndIsToBeRestartedMayNot() {
+  void failedSecondInstanceWithOnFailRestartIsAProblem() {
     String restarting = SPEC.replace("on-fail: block", "on-fail: restart");
 
     assertEquals(
@@ -67,7 +67,7 @@ class ConvergenceTest {
   }
 
   @Test
-  void anAddressThatLeadsElsewhereIsAProblem() {
+  void addressThatPointsElsewhereIsAProblem() {
     assertEquals(
         List.of("address is AtNode[node=node-a], not at node-b"),
         problems(SPEC, Failures.NONE, false, "node-a"));
@@ -111,7 +111,7 @@ class ConvergenceTest {
   }
 
   @Test
-  void aGroupThatIsToBeBesideOneThatRunsNowhereMayRunInPart() {
+  void groupColocatedWithAStoppedOneMayRunPartially() {
     String beside =
         SPEC
             + """

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the checkers of a cluster learn of what befalls another one. */
+/** Which faults of one cluster the checkers of another one see. */
 class HistoryTest {
 
   private static final long CROWD = 5754;
@@ -53,7 +53,7 @@ class HistoryTest {
   }
 
   @Test
-  void somethingIsOwedAsLongAsOneCheckerWaitsForIt() {
+  void historyIsPendingWhileAnyCheckerWaits() {
     begin();
     assertFalse(history.owes());
 

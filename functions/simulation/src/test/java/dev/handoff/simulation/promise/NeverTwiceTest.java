@@ -30,14 +30,14 @@ class NeverTwiceTest {
   private Failures blocked = Failures.NONE;
 
   @Test
-  void aServiceThatBeginsBesideItselfBreaksThePromise() {
+  void secondInstanceIsAViolation() {
     former.runs("httpd", true);
 
     assertEquals(TWICE, startedOnNodeB());
   }
 
   @Test
-  void aServiceThatHasStoppedThereDoesNot() {
+  void startAfterTheOtherInstanceStoppedIsAccepted() {
     former.runs("httpd", true);
     former.runs("httpd", false);
 
@@ -45,7 +45,7 @@ class NeverTwiceTest {
   }
 
   @Test
-  void aMachineThatStandsStillIsExcused() {
+  void unresponsiveMachineIsExcused() {
     former.runs("httpd", true);
     former.beginUnresponsive();
 
@@ -53,7 +53,7 @@ class NeverTwiceTest {
   }
 
   @Test
-  void whatTheSpecDroppedWhileItWasLeftAloneIsNobodysUntilAPlanNamesItAgain() {
+  void droppedUnmanagedServiceIsExcusedUntilAPlanNamesItAgain() {
     former.runs("httpd", true);
     former.disowned("httpd");
     assertEquals(List.of(), startedOnNodeB());
@@ -63,7 +63,7 @@ class NeverTwiceTest {
   }
 
   @Test
-  void whatStartsAgainOnceItHasStoppedIsSomebodysAgain() {
+  void droppedServiceIsNotExcusedAfterARestart() {
     former.runs("httpd", true);
     former.disowned("httpd");
     former.runs("httpd", false);
@@ -73,7 +73,7 @@ class NeverTwiceTest {
   }
 
   @Test
-  void whatRunsOnBlockedSinceItsMachineStoodStillDoesNotKeepTheOwnerFromStartingAgain() {
+  void ownerMayRestartBesideAnInstanceBlockedSinceAPause() {
     former.runs("httpd", true);
     former.beginUnresponsive();
     startedOnNodeB();

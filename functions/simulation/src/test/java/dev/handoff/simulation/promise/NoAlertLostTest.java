@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A node was lost, which people are to be alerted of. */
+/** A node was lost, which must be alerted. */
 class NoAlertLostTest {
 
   private final NoAlertLost checker = new NoAlertLost();
@@ -26,7 +26,7 @@ class NoAlertLostTest {
   }
 
   @Test
-  void nothingIsOwedOnceJournalAndPeopleHaveIt() {
+  void nothingIsPendingOnceJournaledAndDelivered() {
     assertTrue(checker.owes());
 
     cluster.see(new Fact.Appended("shop", entry));
@@ -51,7 +51,7 @@ class NoAlertLostTest {
   }
 
   @Test
-  void anEntryThatIsAnotherInTheJournalIsReported() {
+  void entryThatDiffersInTheJournalIsReported() {
     ClusterEvent other = new ClusterEvent.NodeLeft("node-b");
 
     cluster.see(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A group starts anew on a node that is said to have rebooted since boot-1. */
+/** A group restarts on a node that supposedly has rebooted since boot-1. */
 class NoMoveWithoutReasonTest {
 
   private final ClusterSpec spec = Scenes.draw(1).specs().getFirst();
@@ -33,7 +33,7 @@ class NoMoveWithoutReasonTest {
   }
 
   @Test
-  void itIsOneAlsoWhenABeatOfTheBootBeforeArrivesLast() {
+  void rebootIsAReasonEvenIfAStaleBeatArrivesLast() {
     truth.node(node).booted("boot-2");
     truth.node(node).arrived("boot-1", 9, false, 0);
 
@@ -48,7 +48,7 @@ class NoMoveWithoutReasonTest {
     assertEquals(List.of(begun + ", but it has not"), broken());
   }
 
-  /** Then nobody can tell that it is not the last one. */
+  /** The controller cannot know that it is not the latest boot. */
   @Test
   void theFirstBeatOfABootThatTheNextOneHasOvertakenIsAReason() {
     truth.node(node).booted("boot-1");
@@ -59,7 +59,7 @@ class NoMoveWithoutReasonTest {
   }
 
   @Test
-  void aLaterBeatOfItIsNone() {
+  void laterBeatOfAnEndedBootIsNoReason() {
     truth.node(node).booted("boot-0");
     truth.node(node).arrived("boot-0", 8, false, 0);
     truth.node(node).booted("boot-1");
@@ -69,9 +69,9 @@ class NoMoveWithoutReasonTest {
     assertEquals(List.of(begun + ", but it has not"), broken("boot-0"));
   }
 
-  /** Nor can a record that has forgotten it. */
+  /** A restored record does not know that the boot has ended. */
   @Test
-  void itIsAReasonOnceARecordWasRestored() {
+  void staleBeatIsAReasonAfterARestore() {
     truth.node(node).booted("boot-0");
     truth.node(node).arrived("boot-0", 8, false, 0);
     truth.node(node).booted("boot-1");

@@ -23,7 +23,7 @@ class NoRunningInCirclesTest {
   private final List<String> broken = new ArrayList<>();
 
   @Test
-  void theSameDecisionForTheFourthTimeIsOneTooMany() {
+  void fourthEqualDecisionIsAViolation() {
     commits(7, FAILED, 3);
     assertEquals(List.of(), broken);
 
@@ -32,7 +32,7 @@ class NoRunningInCirclesTest {
   }
 
   @Test
-  void anotherEvaluationBeginsAnew() {
+  void countRestartsWithEachEvaluation() {
     commits(7, FAILED, 3);
     commits(8, FAILED, 3);
 
@@ -40,14 +40,14 @@ class NoRunningInCirclesTest {
   }
 
   @Test
-  void aBackupMayTellTheSameAsOftenAsItIs() {
+  void restoredEntriesAreNotCounted() {
     commits(0, FAILED, 4);
 
     assertEquals(List.of(), broken);
   }
 
   @Test
-  void differentDecisionsAreNoCircle() {
+  void differentDecisionsAreAccepted() {
     for (long epoch = 1; epoch < 9; epoch++) {
       commits(7, new ClusterEvent.StartFailed("web", "node-a", epoch, "died"), 1);
     }

@@ -2,7 +2,7 @@ package dev.handoff.simulation.promise;
 
 import java.util.List;
 
-/** Notes what a checker finds broken, at the beginning of the world. */
+/** Collects the violations that a checker reports, at virtual time zero. */
 record Noted(List<String> broken) implements Invariant.Verdicts {
 
   @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Node-a owns the group under epoch 2, and the store takes another record. */
+/** Node-a owns the group under epoch 2, and another record is committed. */
 class OneOwnerPerEpochTest {
 
   private final CheckedCluster cluster = new CheckedCluster(new OneOwnerPerEpoch());
@@ -18,7 +18,7 @@ class OneOwnerPerEpochTest {
   }
 
   @Test
-  void anotherOwnerUnderTheNextEpochIsAsItShouldBe() {
+  void anotherOwnerUnderTheNextEpochIsAccepted() {
     commits(3, "node-b", "boot", 1);
 
     assertEquals(List.of(), cluster.broken());

@@ -23,7 +23,7 @@ class OnlyToTheFitTest {
   private final CheckedCluster cluster = new CheckedCluster(new OnlyToTheFit());
 
   @Test
-  void aHealthyNodeMayHaveIt() {
+  void healthyTargetIsAccepted() {
     cluster.asksFor("node-b");
 
     assertEquals(List.of(), cluster.broken());
@@ -95,7 +95,7 @@ class OnlyToTheFitTest {
   }
 
   @Test
-  void itIsNotReportedWithinTheTimeout() {
+  void silentNodeIsAcceptedWithinTheTimeout() {
     silent("node-b");
     cluster.now = 12 * CheckedCluster.SECOND;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A function has the address moved, and could see the cluster, or could not. */
+/** A function moves the address, with or without a view of the cluster. */
 class StillWhenBlindTest {
 
   private static final String CALL = "call   by function 1: eip to node-b";
@@ -64,7 +64,7 @@ class StillWhenBlindTest {
   }
 
   @Test
-  void aCallWhileOneNodeIsHeardIsNot() {
+  void callIsAcceptedWhileOneNodeReports() {
     silent("node-a");
     cluster.now = 14 * CheckedCluster.SECOND;
 

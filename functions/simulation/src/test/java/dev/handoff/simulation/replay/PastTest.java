@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a journal is read for. */
+/** The events that are extracted from a journal. */
 class PastTest {
 
   private static final Duration FIRST = Duration.ofMinutes(10);
@@ -33,7 +33,7 @@ class PastTest {
   }
 
   @Test
-  void aShortSilenceIsACutUnlessItIsSaidToBeNone() {
+  void shortSilenceIsANetworkCutByDefault() {
     Told told =
         new Told()
             .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
@@ -44,7 +44,7 @@ class PastTest {
   }
 
   @Test
-  void aLongSilenceIsAPowerLossUnlessItIsSaidToBeNone() {
+  void longSilenceIsAPowerLossByDefault() {
     Told told =
         new Told()
             .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
@@ -72,7 +72,7 @@ class PastTest {
   }
 
   @Test
-  void whatTheControllerDidIsNoOccurrence() {
+  void controllerActionsAreNotOccurrences() {
     Past past =
         new Told().changed(FIRST, "node-b", "node-a", new Cause.BetterNode("node-a")).past();
 
@@ -94,7 +94,7 @@ class PastTest {
   }
 
   @Test
-  void aStartThatFailedIsToldOnceAndLastsUntilTheCleanup() {
+  void failedStartCountsOnceAndLastsUntilTheCleanup() {
     Past past =
         new Told()
             .tell(
@@ -114,7 +114,7 @@ class PastTest {
   }
 
   @Test
-  void onlyTheLastLifeOfAClusterIsPlayed() {
+  void onlyEntriesSinceTheLastCreationAreReplayed() {
     Past past =
         new Told()
             .created()
@@ -151,14 +151,14 @@ class PastTest {
   }
 
   @Test
-  void nodesOfANewClusterAreOffUntilTheyAreHeard() {
+  void nodesOfANewClusterAreOffUntilTheyReport() {
     Past past = new Told().created().past();
 
     assertEquals(Set.of("node-a", "node-b"), past.absent());
   }
 
   @Test
-  void aJournalOfNothingHasNoPast() {
+  void emptyJournalIsRefused() {
     assertThrows(IllegalArgumentException.class, () -> Past.of(List.of(), Silence.AUTO));
   }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What another spec makes of the same past. */
+/** Replays of the same history under another spec. */
 class ReplayedPastTest {
 
   private static final Duration FIRST = Duration.ofMinutes(10);
@@ -63,7 +63,7 @@ class ReplayedPastTest {
   }
 
   @Test
-  void theRecordedSpecDoesWhatTheJournalTells() {
+  void recordedSpecReproducesTheJournal() {
     Past past = twoFailures().past();
 
     Comparison comparison = Comparison.of(past, Told.spec(), Told.spec());
@@ -76,7 +76,7 @@ class ReplayedPastTest {
   }
 
   @Test
-  void howFarItIsIsHeardInTheOrderOfTheJournal() {
+  void progressIsReportedInJournalOrder() {
     List<Instant> heard = new ArrayList<>();
 
     Comparison.of(twoFailures().past(), null, Told.spec(), heard::add);
@@ -171,7 +171,7 @@ class ReplayedPastTest {
   }
 
   @Test
-  void aGroupThatWouldHaveBeenElsewhereIsSaid() {
+  void differentInitialPlacementIsReported() {
     Past past = new Told().fails(FIRST, "node-b", 1).past();
 
     Replayed replayed = Replay.play(past, Told.spec("stickiness: 200", "stickiness: 0"));

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A journal as a test tells it. */
+/** Builds a journal for a test. */
 final class Told {
 
   static final Instant START = Instant.parse("2026-03-02T08:00:00Z");
@@ -49,12 +49,12 @@ final class Told {
     return spec("", "");
   }
 
-  /** The same with one of its texts replaced. */
+  /** Returns the spec with one text replaced. */
   static ClusterSpec spec(String old, String other) {
     return old.isEmpty() ? spec(Map.of()) : spec(Map.of(old, other));
   }
 
-  /** The same with other texts in the place of some of its own. */
+  /** Returns the spec with several texts replaced. */
   static ClusterSpec spec(Map<String, String> others) {
     String text = SPEC;
     for (Map.Entry<String, String> other : others.entrySet()) {
