@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,10 @@ final class Attributes {
 
   private final References references;
 
-  Attributes(References references) {
+  private final Set<String> refusals;
+
+  Attributes(References references, Set<String> refusals) {
+    this.refusals = refusals;
     this.references = references;
   }
 
@@ -26,13 +30,13 @@ final class Attributes {
    */
   void collect(
       @Nullable Element parent, String setName, boolean overwrite, Map<String, String> into)
-      throws InvalidCib, UnsupportedCib {
+      throws InvalidCib {
     if (parent == null) {
       return;
     }
     for (Element set : sorted(parent, setName)) {
       if (set.child("rule") != null) {
-        throw new UnsupportedCib("a rule in <%s id=\"%s\">".formatted(setName, set.id()));
+        refusals.add("a rule in <%s id=\"%s\">".formatted(setName, set.id()));
       }
       Element list = set.child("attributes") == null ? set : set.child("attributes");
       collect(list == null ? set : list, overwrite, into);

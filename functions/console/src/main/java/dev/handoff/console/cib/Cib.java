@@ -1,6 +1,7 @@
 package dev.handoff.console.cib;
 
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The document, with what all of its readers need. */
@@ -12,13 +13,15 @@ final class Cib {
   private final References references;
   private final Attributes attributes;
   private final Options options;
+  private final Set<String> refusals;
 
-  Cib(Element root, Element configuration, Instant now) throws InvalidCib, UnsupportedCib {
+  Cib(Element root, Element configuration, Instant now, Set<String> refusals) throws InvalidCib {
+    this.refusals = refusals;
     this.root = root;
     this.configuration = configuration;
     this.now = now;
     this.references = new References(root);
-    this.attributes = new Attributes(references);
+    this.attributes = new Attributes(references, refusals);
     this.options = new Options(this);
   }
 
@@ -50,5 +53,31 @@ final class Cib {
 
   Options options() {
     return options;
+  }
+
+  /** Reads one part of the document. */
+  interface Part {
+    void read() throws InvalidCib, UnsupportedCib;
+  }
+
+  /** Reads a part. If it is unsupported, records why, so that all reasons are reported at once. */
+  void attempt(Part part) throws InvalidCib {
+    try {
+      part.read();
+    } catch (UnsupportedCib e) {
+      refuse(String.valueOf(e.getMessage()));
+    }
+  }
+
+  void refuse(String reason) {
+    refusals.add(reason);
+  }
+
+  /** Whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
+  boolean fencesLostNodes() {
+    return options.fencing()
+        && (Values.isTrue(root.get("have-quorum"))
+            || options.get("no-quorum-policy", "").equals("ignore"))
+        && section("resources").all().anyMatch(e -> e.get("class", "").equals("stonith"));
   }
 }

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Turns a CIB into a placement problem. What it cannot carry over it names and refuses; it never
@@ -45,17 +47,18 @@ public final class CibReader {
   }
 
   private static Reading read(Element root, Instant now) {
+    Set<String> refusals = new LinkedHashSet<>();
+    Reading reading;
     try {
-      return new Reading.Understood(problem(root, now));
+      reading = understood(root, now, refusals);
     } catch (InvalidCib e) {
-      return new Reading.Invalid(String.valueOf(e.getMessage()));
-    } catch (UnsupportedCib e) {
-      return new Reading.Unsupported(String.valueOf(e.getMessage()));
+      reading = new Reading.Invalid(String.valueOf(e.getMessage()));
     }
+    return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
   }
 
-  private static PlacementProblem problem(Element root, Instant now)
-      throws InvalidCib, UnsupportedCib {
+  private static Reading understood(Element root, Instant now, Set<String> refusals)
+      throws InvalidCib {
     if (!root.is("cib")) {
       throw new InvalidCib("the root element is <%s>, not <cib>".formatted(root.name()));
     }
@@ -64,23 +67,25 @@ public final class CibReader {
       throw new InvalidCib("there is no <configuration>");
     }
     Instant date = Values.epoch("execution-date", root.get("execution-date"));
-    Cib cib = new Cib(root, configuration, date == null ? now : date);
+    Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
     Nodes nodes = new Nodes(cib);
     Resources resources = new Resources(cib);
     List<Unit> units = new Observations(cib, nodes, resources).units();
     List<PlacementConstraint> wishes = new ArrayList<>(new Health(cib, nodes, resources).wishes());
     wishes.addAll(new Constraints(cib, nodes, resources).wishes());
-    return new PlacementProblem(
-        cib.now(), policy(cib, resources), nodes.candidates(), units, wishes);
+    wishes.addAll(resources.clones().all());
+    return new Reading.Understood(
+        new PlacementProblem(cib.now(), policy(cib, resources), nodes.candidates(), units, wishes),
+        cib.options().unknown());
   }
 
-  private static Policy policy(Cib cib, Resources resources) throws InvalidCib, UnsupportedCib {
+  private static Policy policy(Cib cib, Resources resources) throws InvalidCib {
     Options options = cib.options();
     if (!options.get("placement-strategy", "default").equals("default")) {
-      throw new UnsupportedCib("placement-strategy " + options.get("placement-strategy", ""));
+      cib.refuse("placement-strategy " + options.get("placement-strategy", ""));
     }
     if (options.isOn("shutdown-lock", false)) {
-      throw new UnsupportedCib("shutdown-lock");
+      cib.refuse("shutdown-lock");
     }
     // Where fencing is wanted but nothing can fence, Pacemaker manages nothing.
     boolean crippled = options.fencing() && !resources.canFence();
@@ -91,7 +96,7 @@ public final class CibReader {
         quorum(cib));
   }
 
-  private static Quorum quorum(Cib cib) throws UnsupportedCib {
+  private static Quorum quorum(Cib cib) {
     String policy = cib.options().get("no-quorum-policy", "stop").toLowerCase(Locale.ROOT);
     if (Values.isTrue(cib.root().get("have-quorum"))) {
       return Quorum.HELD;
@@ -99,9 +104,9 @@ public final class CibReader {
     return switch (policy) {
       case "ignore" -> Quorum.HELD;
       case "freeze" -> Quorum.LOST_FREEZE;
-      case "suicide" -> {
+      case "suicide", "fence" -> {
         if (cib.options().fencing()) {
-          throw new UnsupportedCib("no-quorum-policy suicide");
+          cib.refuse("no-quorum-policy " + policy);
         }
         yield Quorum.LOST_STOP;
       }

@@ -6,6 +6,7 @@ import dev.handoff.console.pacemaker.Draft.Section;
 import dev.handoff.console.pacemaker.Entry.Node;
 import dev.handoff.console.pacemaker.Malformed;
 import dev.handoff.console.pacemaker.Settings;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -21,12 +22,13 @@ public final class ConfigurationReader {
           "acls", "who may do what is the cloud's business",
           "alerts", "people are told through the topic of 'alerts'");
 
-  private final Draft draft = new Draft(Configuration.CIB);
+  private final Draft draft;
   private final ConfiguredSets sets;
   private final ConfiguredResources resources;
   private final ConfiguredConstraints constraints;
 
-  private ConfigurationReader(Element root) {
+  private ConfigurationReader(Element root, Draft draft) {
+    this.draft = draft;
     References references = new References(root);
     sets = new ConfiguredSets(references, draft);
     resources = new ConfiguredResources(references, sets, draft);
@@ -41,10 +43,43 @@ public final class ConfigurationReader {
   public static Configuration read(byte[] document) throws Malformed {
     try {
       Element root = XmlTree.read(document);
-      return new ConfigurationReader(root).read(root);
+      return new ConfigurationReader(root, new Draft(Configuration.CIB)).read(root);
     } catch (InvalidCib e) {
       throw e.asMalformed();
     }
+  }
+
+  /**
+   * Reads the element of an {@code xml} statement of crm into a draft.
+   *
+   * @param line where the element begins, counted from one
+   * @throws Malformed if it is not well-formed
+   */
+  public static void readElement(String xml, int line, Draft draft) throws Malformed {
+    Element element;
+    try {
+      element = XmlTree.read(("\n".repeat(line - 1) + xml).getBytes(StandardCharsets.UTF_8));
+    } catch (InvalidCib e) {
+      throw e.asMalformed();
+    }
+    String parent =
+        switch (element.name()) {
+          case "primitive", "group", "clone", "master", "bundle" -> "resources";
+          case "node" -> "nodes";
+          case "cluster_property_set" -> "crm_config";
+          case "rsc_location", "rsc_colocation", "rsc_order", "rsc_ticket" -> "constraints";
+          default -> "xml";
+        };
+    Element section = new Element(parent, line, Map.of());
+    section.add(element);
+    // crm prints the members of a group twice: on their own, and inside its XML.
+    element
+        .all()
+        .skip(1)
+        .filter(e -> e.is("primitive") || e.is("group"))
+        .forEach(e -> draft.removed(e.get("id", "")));
+    new ConfigurationReader(element, draft)
+        .section(element.name().endsWith("_defaults") ? element : section);
   }
 
   private Configuration read(Element root) throws Malformed {
@@ -58,7 +93,7 @@ public final class ConfigurationReader {
     }
     Element status = root.child("status");
     if (status != null && !status.children().isEmpty()) {
-      draft.unread(
+      draft.notNeeded(
           status.line(),
           "the status: what runs where, fail-counts, transient attributes",
           "that is the present, not the configuration");
@@ -67,6 +102,7 @@ public final class ConfigurationReader {
   }
 
   private void section(Element section) throws Malformed {
+    draft.about("");
     switch (section.name()) {
       case "crm_config" ->
           draft.settings(Section.PROPERTIES, sets.settings(section, "cluster_property_set"));

@@ -35,6 +35,7 @@ final class ConfiguredConstraints {
 
   void read(Element constraint) throws Malformed {
     String id = required(constraint, "id");
+    draft.about(constraint.get("rsc", ""));
     if (constraint.child("lifetime") != null) {
       draft.unread(constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
     }
@@ -108,17 +109,17 @@ final class ConfiguredConstraints {
           "patterns of names: write a location for each group");
       return;
     }
-    List<String> resources = new ArrayList<>();
-    sets(constraint).forEach(set -> resources.addAll(set.members()));
-    if (resources.isEmpty()) {
-      resources.add(required(constraint, "rsc"));
+    List<ResourceSet> sets = sets(constraint);
+    if (sets.isEmpty()) {
+      sets.add(new ResourceSet(List.of(required(constraint, "rsc")), Settings.NONE));
     }
-    Settings rest = rest(constraint, Set.of("id", "rsc", "node"));
-    for (String resource : resources) {
-      if (constraint.children("rule").isEmpty()) {
-        Where where = new Where.On(required(constraint, "node"));
-        draft.constraint(new Location(id, constraint.line(), resource, where, rest));
-      } else {
+    for (ResourceSet set : sets) {
+      Settings rest = set.settings().orElse(rest(constraint, Set.of("id", "rsc", "node")));
+      for (String resource : set.members()) {
+        if (constraint.children("rule").isEmpty()) {
+          Where where = new Where.On(required(constraint, "node"));
+          draft.constraint(new Location(id, constraint.line(), resource, where, rest));
+        }
         for (Element child : constraint.children("rule")) {
           byRule(new Target(id, constraint.line(), resource, rest), child);
         }

@@ -39,6 +39,7 @@ final class ConfiguredResources {
       templates.put(required(template, "id"), Template.of(primitive(template)));
     }
     for (Element element : section.children()) {
+      draft.about("");
       @Nullable Entry entry = entry(element);
       if (entry != null) {
         draft.resource(entry);
@@ -64,6 +65,7 @@ final class ConfiguredResources {
 
   private Primitive primitive(Element element) throws Malformed {
     String id = required(element, "id");
+    draft.about(id);
     String name = element.get("template");
     Template template = name == null ? null : templates.get(name);
     if (name != null && template == null) {
@@ -112,6 +114,7 @@ final class ConfiguredResources {
     if (members.isEmpty()) {
       throw new Malformed(element.line(), 0, "group %s has no members".formatted(id));
     }
+    draft.about(id);
     sets.leaveOthers(element, id, "primitive", "meta_attributes");
     return new Group(id, element.line(), sets.settings(element, "meta_attributes"), members);
   }
@@ -124,6 +127,7 @@ final class ConfiguredResources {
     if (of == null) {
       throw new Malformed(element.line(), 0, "clone %s of nothing".formatted(id));
     }
+    draft.about(id);
     sets.leaveOthers(element, id, "primitive", "group", "meta_attributes");
     Settings meta = sets.settings(element, "meta_attributes");
     Setting promotable = meta.get("promotable");

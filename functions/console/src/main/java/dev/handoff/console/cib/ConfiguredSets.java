@@ -31,10 +31,9 @@ final class ConfiguredSets {
       if (set.child("rule") == null) {
         sets.addFirst(set);
       } else {
-        draft.unread(
-            child.line(),
-            "<%s id=\"%s\">, which depends on a rule".formatted(setName, set.get("id", "")),
-            "settings hold always");
+        Map<String, Setting> pairs = new LinkedHashMap<>();
+        collect(set, pairs);
+        draft.conditional(child.line(), pairs.keySet());
       }
     }
     Map<Element, Integer> ranks = new LinkedHashMap<>();
@@ -87,7 +86,7 @@ final class ConfiguredSets {
       }
     }
     if (element.get("description") != null) {
-      draft.unread(element.line(), what + ": its description", "write it as a comment");
+      draft.notNeeded(element.line(), what + ": its description", "write it as a comment");
     }
   }
 

@@ -27,23 +27,26 @@ final class Constraints {
             .collect(Collectors.toSet());
   }
 
-  List<PlacementConstraint> wishes() throws InvalidCib, UnsupportedCib {
+  List<PlacementConstraint> wishes() throws InvalidCib {
     for (Element constraint : cib.section("constraints").children()) {
-      // A constraint may be written in a rule of lifetime of its own, long obsolete.
-      if (constraint.child("lifetime") != null) {
-        throw new UnsupportedCib("<lifetime> in constraint " + constraint.id());
-      }
-      refuseTags(constraint);
-      switch (constraint.name()) {
-        case "rsc_location" -> wishes.addAll(locations.read(constraint));
-        case "rsc_colocation" -> colocation(constraint);
-        case "rsc_order" -> order(constraint);
-        default ->
-            throw new UnsupportedCib(
-                "<%s id=\"%s\">".formatted(constraint.name(), constraint.id()));
-      }
+      cib.attempt(() -> read(resources.clones().redirected(constraint)));
     }
     return wishes;
+  }
+
+  private void read(Element constraint) throws InvalidCib, UnsupportedCib {
+    // A constraint may be written in a rule of lifetime of its own, long obsolete.
+    if (constraint.child("lifetime") != null) {
+      throw new UnsupportedCib("<lifetime> in constraint " + constraint.id());
+    }
+    refuseTags(constraint);
+    switch (constraint.name()) {
+      case "rsc_location" -> wishes.addAll(locations.read(constraint));
+      case "rsc_colocation" -> colocation(constraint);
+      case "rsc_order" -> order(constraint);
+      default ->
+          throw new UnsupportedCib("<%s id=\"%s\">".formatted(constraint.name(), constraint.id()));
+    }
   }
 
   private void refuseTags(Element constraint) throws InvalidCib, UnsupportedCib {

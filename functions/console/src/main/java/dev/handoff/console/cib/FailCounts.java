@@ -41,8 +41,10 @@ final class FailCounts {
   }
 
   List<FailCount> of(String resource) throws InvalidCib {
-    Pattern count = Pattern.compile("fail-count-" + Pattern.quote(resource) + suffix);
-    Pattern moment = Pattern.compile("last-failure-" + Pattern.quote(resource) + suffix);
+    Pattern count =
+        Pattern.compile("fail-count-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
+    Pattern moment =
+        Pattern.compile("last-failure-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
     List<FailCount> counts = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       Score sum = Score.ZERO;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes, their attributes, and whether they are there. */
@@ -15,21 +15,21 @@ final class Nodes {
 
   private final Cib cib;
   private final Map<String, Candidate> byName = new LinkedHashMap<>();
-  private final Map<String, Element> states = new HashMap<>();
+  private final Map<String, Element> states = new LinkedHashMap<>();
 
-  Nodes(Cib cib) throws InvalidCib, UnsupportedCib {
+  Nodes(Cib cib) throws InvalidCib {
     this.cib = cib;
     Element status = cib.status();
     if (status != null) {
       for (Element state : status.children("node_state")) {
         String name = state.get("uname");
         if (name != null && states.put(name, state) != null) {
-          throw new UnsupportedCib("two states of node " + name);
+          cib.refuse("two states of node " + name);
         }
       }
     }
     for (Element node : cib.section("nodes").children("node")) {
-      add(node);
+      cib.attempt(() -> add(node));
     }
   }
 
@@ -91,6 +91,13 @@ final class Nodes {
     if (leaving) {
       return Availability.LEAVING;
     }
+    boolean joining =
+        cib.options().fencing()
+            && state != null
+            && !(state.get("join", "").equalsIgnoreCase("member") && isExpected(state));
+    if (joining) {
+      throw new UnsupportedCib("node %s is still joining".formatted(name));
+    }
     return Values.isTrue(attributes.get("standby")) ? Availability.STANDBY : Availability.ONLINE;
   }
 
@@ -100,10 +107,10 @@ final class Nodes {
 
   private static boolean isOnline(String name, @Nullable Element state, boolean leaving)
       throws UnsupportedCib {
-    if (state == null || !Values.isTrue(state.get("in_ccm"))) {
+    if (state == null || !isUp(state.get("in_ccm", ""))) {
       return false;
     }
-    if ("online".equalsIgnoreCase(state.get("crmd"))) {
+    if (isUp(state.get("crmd", ""))) {
       return "member".equalsIgnoreCase(state.get("join"));
     }
     if (!leaving && "member".equalsIgnoreCase(state.get("expected"))) {
@@ -112,26 +119,42 @@ final class Nodes {
     return false;
   }
 
-  /** With fencing, anything that is not clearly there or clearly gone would have to be fenced. */
-  private static boolean isOnlineFenced(
+  /** With fencing, a node that is neither clearly there nor clearly gone is fenced. */
+  private boolean isOnlineFenced(
       String name, @Nullable Element state, boolean leaving, Map<String, String> attributes)
       throws UnsupportedCib {
-    if (state == null || state.get("in_ccm") == null || attributes.containsKey("terminate")) {
+    String terminate = attributes.getOrDefault("terminate", "");
+    if (state != null && state.get("in_ccm") != null && !isUp(terminate)) {
+      boolean member = isUp(state.get("in_ccm", ""));
+      boolean peer = isUp(state.get("crmd", ""));
+      if (leaving) {
+        return peer;
+      }
+      if (!isExpected(state)) {
+        return member;
+      }
+      if (member && peer && state.get("join", "").matches("member|pending|down")) {
+        return true;
+      }
+    }
+    if (!cib.fencesLostNodes()) {
       throw new UnsupportedCib("node %s would have to be fenced".formatted(name));
     }
-    boolean member = Values.isTrue(state.get("in_ccm"));
-    boolean peer = "online".equalsIgnoreCase(state.get("crmd"));
-    if (leaving) {
-      return peer;
-    }
-    boolean expected = !state.get("expected", "down").toLowerCase(Locale.ROOT).equals("down");
-    if (!expected && !member && !peer) {
-      return false;
-    }
-    if (expected && member && peer && "member".equalsIgnoreCase(state.get("join"))) {
-      return true;
-    }
-    throw new UnsupportedCib("node %s is pending or would have to be fenced".formatted(name));
+    return false;
+  }
+
+  private static boolean isExpected(Element state) {
+    return !state.get("expected", "down").equalsIgnoreCase("down");
+  }
+
+  /** Since Pacemaker 2.1.7 the status has the time since when a node is up, or 0. */
+  private static boolean isUp(String value) {
+    return Values.isTrue(value) || value.matches("(?i)online|[1-9][0-9]*");
+  }
+
+  /** The nodes that have a state, in the order of the status section. */
+  List<Candidate> inOrderOfStatus() {
+    return states.keySet().stream().flatMap(name -> Stream.ofNullable(byName.get(name))).toList();
   }
 
   List<Candidate> candidates() {

@@ -8,6 +8,7 @@ import dev.handoff.controller.placement.Member.Failure;
 import dev.handoff.controller.placement.Member.Observed;
 import dev.handoff.controller.placement.Member.Reaction;
 import dev.handoff.controller.placement.Member.Settings;
+import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.controller.placement.Unit;
 import dev.handoff.events.spec.Meta;
 import java.time.Duration;
@@ -23,39 +24,47 @@ final class Observations {
   private final Resources resources;
   private final FailCounts failCounts;
 
-  Observations(Cib cib, Nodes nodes, Resources resources) throws InvalidCib, UnsupportedCib {
+  Observations(Cib cib, Nodes nodes, Resources resources) throws InvalidCib {
     this.cib = cib;
     this.nodes = nodes;
     this.resources = resources;
     this.failCounts = new FailCounts(cib, nodes);
-    refuseManagedStrangers();
+    cib.attempt(this::refuseManagedStrangers);
   }
 
-  List<Unit> units() throws InvalidCib, UnsupportedCib {
+  List<Unit> units() throws InvalidCib {
     List<Unit> units = new ArrayList<>();
     for (Resources.Root root : resources.roots()) {
-      List<Member> members = new ArrayList<>();
-      for (Resource resource : root.members()) {
-        members.add(member(resource));
-      }
-      units.add(new Unit(root.id(), root.priority(), members, root.group()));
+      PlacementConstraint.Clone clone = resources.clones().get(root.id());
+      cib.attempt(() ->
+          units.addAll(
+              clone == null
+                  ? List.of(unit(root, ""))
+                  : new CloneInstances(this, root, clone).units(nodes)));
     }
     return units;
   }
 
-  private Member member(Resource resource) throws InvalidCib, UnsupportedCib {
+  /** A root, or with a suffix such as {@code :0} an instance of a unique clone. */
+  Unit unit(Resources.Root root, String suffix) throws InvalidCib, UnsupportedCib {
+    List<Member> members = new ArrayList<>();
+    for (Resource resource : root.members()) {
+      members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
+    }
+    return new Unit(root.id() + suffix, root.priority(), members, root.group());
+  }
+
+  /** A resource with its history on some nodes. */
+  Member member(Resource resource, List<Candidate> on) throws InvalidCib, UnsupportedCib {
     Settings settings = resource.settings();
     Duration timeout = settings.meta().failureTimeout();
     List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
     List<String> activeOn = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
     boolean managed = settings.managed() && !cib.options().isOn("maintenance-mode", false);
-    for (Candidate node : nodes.candidates()) {
+    for (Candidate node : on) {
       List<Element> operations = operations(node.name(), resource.id());
-      if (operations.isEmpty()) {
-        continue;
-      }
-      if (node.availability() == Availability.OFFLINE && !cib.options().fencing()) {
+      if (operations.isEmpty() || isSafelyDown(node, managed)) {
         continue;
       }
       History history =
@@ -71,15 +80,7 @@ final class Observations {
       if (history.isForgiven()) {
         counts.removeIf(count -> count.node().equals(node.name()));
       }
-      if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
-        failures.add(new Failure(node.name(), Reaction.RESTART));
-      }
-      if (history.isToRecover() && (managed || isInMaintenance(resource, node))) {
-        failures.add(new Failure(node.name(), Reaction.RECOVER));
-      }
-      for (Reaction reaction : history.reactions()) {
-        failures.add(new Failure(node.name(), reaction));
-      }
+      failures.addAll(failures(resource, node, history, managed));
     }
     if (activeOn.size() > 1) {
       throw new UnsupportedCib(
@@ -137,7 +138,7 @@ final class Observations {
     return List.of();
   }
 
-  private List<Element> entries(String node) {
+  List<Element> entries(String node) {
     Element state = nodes.state(node);
     Element lrm = state == null ? null : state.child("lrm");
     Element list = lrm == null ? null : lrm.child("lrm_resources");
@@ -155,7 +156,8 @@ final class Observations {
     for (Candidate node : nodes.candidates()) {
       for (Element entry : entries(node.name())) {
         @Nullable String id = entry.get("id");
-        boolean stranger = id != null && resources.get(id) == null;
+        boolean stranger =
+            id != null && resources.get(id) == null && !isConfigured(CloneIndex.withoutNumber(id));
         if (stranger && !entry.children("lrm_rsc_op").isEmpty()) {
           if (!stopped || (cib.options().fencing() && isFailed(entry))) {
             throw new UnsupportedCib("resource %s is not configured but known".formatted(id));
@@ -172,5 +174,33 @@ final class Observations {
       }
     }
     return false;
+  }
+
+  private List<Failure> failures(
+      Resource resource, Candidate node, History history, boolean managed)
+      throws InvalidCib, UnsupportedCib {
+    List<Failure> failures = new ArrayList<>();
+    if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RESTART));
+    }
+    if (history.isToRecover() && (managed || isInMaintenance(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RECOVER));
+    }
+    for (Reaction reaction : history.reactions()) {
+      failures.add(new Failure(node.name(), reaction));
+    }
+    return failures;
+  }
+
+  private boolean isSafelyDown(Candidate node, boolean managed) {
+    return node.availability() == Availability.OFFLINE
+        && (!cib.options().fencing()
+            || (managed
+                && cib.fencesLostNodes()
+                && !Values.isTrue(node.attributes().get("maintenance"))));
+  }
+
+  private boolean isConfigured(String id) {
+    return cib.section("resources").all().anyMatch(e -> id.equals(e.get("id")));
   }
 }

@@ -1,6 +1,8 @@
 package dev.handoff.console.cib;
 
+import dev.handoff.console.pacemaker.ClusterProperties;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,7 @@ final class Options {
 
   private final Map<String, String> values = new HashMap<>();
 
-  Options(Cib cib) throws InvalidCib, UnsupportedCib {
+  Options(Cib cib) throws InvalidCib {
     Element config = cib.section("crm_config");
     Element first = new Element("crm_config", Map.of());
     config.children().stream()
@@ -17,6 +19,12 @@ final class Options {
         .forEach(first::add);
     cib.attributes().collect(first, "cluster_property_set", false, values);
     cib.attributes().collect(config, "cluster_property_set", false, values);
+    Map.copyOf(values)
+        .forEach((name, value) -> {
+          if (!ClusterProperties.oldName(name).equals(name)) {
+            values.put(ClusterProperties.oldName(name), value);
+          }
+        });
   }
 
   @Nullable String get(String name) {
@@ -34,5 +42,12 @@ final class Options {
   boolean fencing() {
     String value = values.get("stonith-enabled");
     return value == null || Values.isTrue(value);
+  }
+
+  List<String> unknown() {
+    return values.keySet().stream()
+        .filter(name -> !ClusterProperties.isKnown(name))
+        .sorted()
+        .toList();
   }
 }

@@ -1,12 +1,38 @@
 package dev.handoff.console.cib;
 
+import dev.handoff.controller.placement.Placement;
+import dev.handoff.controller.placement.PlacementConstraint;
 import dev.handoff.controller.placement.PlacementProblem;
+import dev.handoff.controller.placement.PlacementResult.MemberPlacement;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What became of reading a CIB. */
 public sealed interface Reading {
 
-  /** It can be placed. */
-  record Understood(PlacementProblem problem) implements Reading {}
+  /**
+   * It can be placed.
+   *
+   * @param unknownProperties cluster properties that are not known and so have no effect
+   */
+  record Understood(PlacementProblem problem, List<String> unknownProperties) implements Reading {
+    /**
+     * Places the primitives. The instances of a clone are called {@code id:0}, {@code id:1} and so
+     * on.
+     */
+    public List<MemberPlacement> place() {
+      Set<String> clones =
+          problem.constraints().stream()
+              .filter(PlacementConstraint.Clone.class::isInstance)
+              .map(PlacementConstraint::id)
+              .collect(Collectors.toSet());
+      return Placement.place(problem).units().stream()
+          .filter(unit -> !clones.contains(unit.unit()))
+          .flatMap(unit -> unit.members().stream())
+          .toList();
+    }
+  }
 
   /** It uses something that the controller does not have. */
   record Unsupported(String why) implements Reading {}

@@ -29,4 +29,9 @@ record Resource(
   static List<String> agentOf(Element element) {
     return List.of(element.get("class", ""), element.get("provider", ""), element.get("type", ""));
   }
+
+  /** The same under the name of an instance of its clone. */
+  Resource named(String name) {
+    return new Resource(name, settings, maintenance, agent, parameters, operations);
+  }
 }

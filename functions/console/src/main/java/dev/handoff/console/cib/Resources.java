@@ -16,36 +16,64 @@ import org.jspecify.annotations.Nullable;
 /** Primitives and groups with their resolved meta-attributes. */
 final class Resources {
 
-  /** A group, or a primitive of its own. */
+  /** A clone, a group, or a primitive of its own. */
   record Root(String id, int priority, List<Resource> members, boolean group) {}
 
   private final Cib cib;
   private final List<Root> roots = new ArrayList<>();
   private final Map<String, Resource> byId = new LinkedHashMap<>();
   private final Map<String, Map<String, String>> metas = new HashMap<>();
+  private final CloneIndex clones;
   private boolean canFence;
 
-  Resources(Cib cib) throws InvalidCib, UnsupportedCib {
+  Resources(Cib cib) throws InvalidCib {
     this.cib = cib;
+    this.clones = new CloneIndex(cib);
     this.canFence = Values.isTrue(cib.options().get("have-watchdog"));
     for (Element element : cib.section("resources").children()) {
-      switch (element.name()) {
-        case "primitive" -> {
-          Resource resource = primitive(element, null, Map.of());
-          int priority = resource.settings().meta().priority();
-          roots.add(new Root(resource.id(), priority, List.of(resource), false));
-        }
-        case "group" -> group(element);
-        case "template" -> {}
-        default ->
-            throw new UnsupportedCib("<%s id=\"%s\">".formatted(element.name(), element.id()));
+      if (!element.is("template")) {
+        cib.attempt(() -> roots.add(root(element, Map.of())));
       }
     }
   }
 
-  private void group(Element group) throws InvalidCib, UnsupportedCib {
+  private Root root(Element element, Map<String, String> inherited)
+      throws InvalidCib, UnsupportedCib {
+    return switch (element.name()) {
+      case "primitive" -> {
+        Resource resource = primitive(element, null, inherited);
+        yield new Root(
+            resource.id(), resource.settings().meta().priority(), List.of(resource), false);
+      }
+      case "group" -> group(element, inherited);
+      case "clone" -> clone(element);
+      default -> throw new UnsupportedCib("<%s id=\"%s\">".formatted(element.name(), element.id()));
+    };
+  }
+
+  /** The root of a clone has the members of one instance. */
+  private Root clone(Element clone) throws InvalidCib, UnsupportedCib {
+    Map<String, String> meta = new HashMap<>();
+    cib.attributes().collect(clone, "meta_attributes", false, meta);
+    defaults(meta);
+    meta.putIfAbsent("resource-stickiness", "1");
+    Element child = clones.add(clone, meta);
+    remember(clone.id(), meta);
+    meta.remove("ordered");
+    Root instance = root(child, meta);
+    return new Root(
+        clone.id(), meta(clone.id(), meta).priority(), instance.members(), instance.group());
+  }
+
+  CloneIndex clones() {
+    return clones;
+  }
+
+  private Root group(Element group, Map<String, String> inherited)
+      throws InvalidCib, UnsupportedCib {
     Map<String, String> meta = new HashMap<>();
     cib.attributes().collect(group, "meta_attributes", false, meta);
+    inherited.forEach(meta::putIfAbsent);
     List<Resource> members = new ArrayList<>();
     for (Element child : group.children()) {
       if (child.is("primitive")) {
@@ -62,7 +90,7 @@ final class Resources {
     }
     defaults(meta);
     remember(group.id(), meta);
-    roots.add(new Root(group.id(), settings(group.id(), meta).meta().priority(), members, true));
+    return new Root(group.id(), settings(group.id(), meta).meta().priority(), members, true);
   }
 
   private Resource primitive(Element element, @Nullable Element parent, Map<String, String> group)
@@ -79,6 +107,10 @@ final class Resources {
     cib.attributes().collect(merged(element, template), "meta_attributes", false, meta);
     group.forEach(meta::putIfAbsent);
     defaults(meta);
+    if (parent != null && !settings(id, group).managed() && settings(id, meta).managed()) {
+      // Pacemaker pins an unmanaged group to its node, including the members that are managed.
+      meta.put("resource-stickiness", "INFINITY");
+    }
     refuse(id, meta);
     remember(id, meta);
     Resource resource =
@@ -131,9 +163,7 @@ final class Resources {
         throw new UnsupportedCib("resource %s with %s".formatted(id, name));
       }
     }
-    if (Values.isTrue(meta.get("allow-migrate"))) {
-      throw new UnsupportedCib("live migration of resource " + id);
-    }
+
     if (meta.getOrDefault("restart-type", "ignore").equalsIgnoreCase("restart")) {
       throw new UnsupportedCib("resource %s with restart-type=restart".formatted(id));
     }
@@ -229,7 +259,7 @@ final class Resources {
 
   /** Whether there is a group or primitive of that name. */
   boolean has(String id) {
-    return metas.containsKey(id);
+    return metas.containsKey(CloneIndex.withoutNumber(id)) || metas.containsKey(id);
   }
 
   boolean isCritical(String id) {

@@ -1,13 +1,10 @@
 package dev.handoff.console.cib;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.PlacementResult;
-import dev.handoff.controller.placement.PlacementResult.MemberPlacement;
-import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +68,7 @@ public final class Simulate {
       case Reading.Understood r ->
           Placement.obstacle(r.problem())
               .map(why -> written(file, "unsupported", new JsonPrimitive(why)))
-              .orElseGet(() -> written(file, Placement.place(r.problem())));
+              .orElseGet(() -> written(file, r));
       case Reading.Unsupported u -> written(file, "unsupported", new JsonPrimitive(u.why()));
       case Reading.Invalid i -> {
         invalid = true;
@@ -80,37 +77,39 @@ public final class Simulate {
     };
   }
 
-  private String written(Path file, PlacementResult result) {
+  private String written(Path file, Reading.Understood cib) {
+    List<String> unknown = cib.unknownProperties();
     if (json) {
       JsonObject placement = new JsonObject();
-      for (UnitPlacement unit : result.units()) {
-        for (MemberPlacement member : unit.members()) {
-          placement.add(
-              member.member(),
-              member.node() == null ? JsonNull.INSTANCE : new JsonPrimitive(member.node()));
-        }
+      cib.place().forEach(member -> placement.addProperty(member.member(), member.node()));
+      JsonObject line = object(file, "placement", placement);
+      if (!unknown.isEmpty()) {
+        JsonArray names = new JsonArray();
+        unknown.forEach(names::add);
+        line.add("unknownProperties", names);
       }
-      return written(file, "placement", placement);
+      return line.toString();
     }
-    StringJoiner words = new StringJoiner(", ", file + ": ", "");
-    words.setEmptyValue(file + ": no resources");
-    for (UnitPlacement unit : result.units()) {
-      for (MemberPlacement member : unit.members()) {
-        String node = member.node();
-        words.add(member.member() + " " + (node == null ? "stopped" : "on " + node));
-      }
-    }
-    return words.toString();
+    StringJoiner words = new StringJoiner(", ").setEmptyValue("no resources");
+    cib.place()
+        .forEach(m -> words.add(m.member() + (m.node() == null ? " stopped" : " on " + m.node())));
+    return file
+        + ": "
+        + words
+        + (unknown.isEmpty() ? "" : "; unknown properties, ignored: " + String.join(", ", unknown));
   }
 
   private String written(Path file, String kind, JsonElement value) {
     if (!json) {
       return "%s: %s: %s".formatted(file, kind, value.getAsString());
     }
+    return object(file, kind, value).toString();
+  }
+
+  private static JsonObject object(Path file, String kind, JsonElement value) {
     JsonObject object = new JsonObject();
     object.addProperty("file", file.toString());
     object.add(kind, value);
-    // A resource that is placed nowhere is told as null, so nulls are kept.
-    return object.toString();
+    return object;
   }
 }

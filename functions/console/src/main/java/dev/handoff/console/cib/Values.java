@@ -20,7 +20,12 @@ public final class Values {
 
   private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
   private static final Set<String> FALSE = Set.of("false", "off", "no", "n", "0");
-  private static final Pattern INTERVAL = Pattern.compile("\\s*(\\d+)\\s*([a-zA-Z]*)\\s*");
+  private static final Pattern INTERVAL =
+      Pattern.compile("\\s*(\\d{1,12})(?!\\d)[\\d.]*+\\s*+(ms|us|.?).*");
+
+  private static final Pattern EXACT_INTERVAL =
+      Pattern.compile(
+          "(?i)P.*|\\d*\\s*(s|secs?|seconds?|ms|msec|us|usec|m|mins?|minutes?|h|hr|hours?)?");
 
   /** Pacemaker drops what follows the point. */
   private static final Pattern INTEGER = Pattern.compile("([+-]?\\d{1,18})(?:\\.\\d*)?");
@@ -81,32 +86,33 @@ public final class Values {
     return Long.parseLong(matcher.group(1));
   }
 
-  /** An interval: a number of seconds, or with a unit, or an ISO 8601 duration. */
+  /** Whether Pacemaker reads the whole text of an interval; see {@link #interval}. */
+  public static boolean isExactInterval(String value) {
+    return EXACT_INTERVAL.matcher(value.strip()).matches();
+  }
+
+  /**
+   * An interval as Pacemaker 2.1 reads it: an ISO 8601 duration, or the first whole number with the
+   * first unit (seconds if there is none). So {@code 1m30s} is one minute. An unknown unit gives
+   * zero.
+   *
+   * @throws InvalidCib if it is no ISO 8601 duration and does not begin with a number
+   */
   public static Duration interval(String what, @Nullable String value) throws InvalidCib {
     if (value == null || value.isBlank()) {
       return Duration.ZERO;
     }
-    Matcher matcher = INTERVAL.matcher(value);
-    if (matcher.matches() && matcher.group(1).length() <= 12) {
+    Matcher matcher = INTERVAL.matcher(value.toLowerCase(Locale.ROOT));
+    if (matcher.matches()) {
       long number = Long.parseLong(matcher.group(1));
-      switch (matcher.group(2).toLowerCase(Locale.ROOT)) {
-        case "", "s", "sec" -> {
-          return Duration.ofSeconds(number);
-        }
-        case "ms", "msec" -> {
-          return Duration.ofMillis(number);
-        }
-        case "us", "usec" -> {
-          return Duration.ofMillis(number / 1000);
-        }
-        case "m", "min" -> {
-          return Duration.ofMinutes(number);
-        }
-        case "h", "hr" -> {
-          return Duration.ofHours(number);
-        }
-        default -> {}
-      }
+      return switch (matcher.group(2)) {
+        case "", "s" -> Duration.ofSeconds(number);
+        case "ms" -> Duration.ofMillis(number);
+        case "us" -> Duration.ofMillis(number / 1000);
+        case "m" -> Duration.ofMinutes(number);
+        case "h" -> Duration.ofHours(number);
+        default -> Duration.ZERO;
+      };
     }
     try {
       // Hours, minutes and seconds are understood without their T as well.

@@ -12,6 +12,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -20,19 +22,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Turns a Pacemaker configuration into a cluster spec. */
+/** Turns a Pacemaker or keepalived configuration into a cluster spec. */
 @Command(
     name = "import",
     description = {
-      "Turn a Pacemaker configuration into a cluster spec.",
-      "It reads CIB XML, and what 'crm configure show' or 'pcs config' prints. Standard",
-      "error lists what has to be filled in, and everything that was not carried over as",
-      "it was."
+      "Turn a Pacemaker or keepalived configuration into a cluster spec.",
+      "It reads CIB XML, what 'crm configure show' or 'pcs config' prints, and",
+      "keepalived.conf with its notify scripts. What was not carried over is marked",
+      "'fill in' in the spec and listed on standard error; the exit code is then 1."
     })
 final class ImportCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "FILE", description = "the configuration")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "the configuration; - for standard input")
   private Path file = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "MORE",
+      description = "keepalived.conf of the other nodes, and scripts that are not beside it")
+  private List<Path> more = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
@@ -51,7 +62,8 @@ final class ImportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     String specName = output == null ? "spec" : output.toString();
-    ImportResult result = new Importer(file.toString(), specName, cloud).read(file);
+    ImportResult result =
+        new Importer(file.toString(), specName, cloud).read(file, more.toArray(Path[]::new));
     PrintWriter err = command.commandLine().getErr();
     return switch (result) {
       case Refused refused -> {
@@ -64,7 +76,9 @@ final class ImportCommand implements Callable<Integer> {
         }
         imported.remarks().forEach(err::println);
         imported.problems().forEach(err::println);
-        yield imported.problems().isEmpty() ? ExitCode.DONE : ExitCode.NOT_SO;
+        yield imported.problems().isEmpty() && imported.complete()
+            ? ExitCode.DONE
+            : ExitCode.NOT_SO;
       }
     };
   }

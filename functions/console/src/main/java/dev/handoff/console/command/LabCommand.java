@@ -3,11 +3,13 @@ package dev.handoff.console.command;
 import dev.handoff.console.ExitCode;
 import dev.handoff.console.lab.aws.AwsPlace;
 import dev.handoff.console.operator.OperatorVerbs.DurationWithUnit;
+import dev.handoff.console.scenario.FailoverScenario;
 import dev.handoff.console.scenario.Scenario;
 import dev.handoff.console.scenario.ScenarioPlayer;
 import dev.handoff.console.scenario.ScenarioReader;
 import dev.handoff.console.scenario.ScenarioResult;
 import dev.handoff.console.scenario.SpecFile;
+import dev.handoff.console.scenario.Stage;
 import dev.handoff.console.scenario.Variables;
 import dev.handoff.console.screen.LineMode;
 import dev.handoff.console.screen.TerminalScreen;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,7 +55,9 @@ final class LabCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "SPEC",
-      description = "the cluster spec to run; default: the quickstart's")
+      description =
+          "the cluster spec to run; default: the quickstart's. With - it is read from"
+              + " standard input, and the lab shows one failover")
   private @Nullable Path specFile;
 
   @Option(names = "--scenario", paramLabel = "FILE", description = "the scenario to play")
@@ -109,17 +114,24 @@ final class LabCommand implements Callable<Integer> {
   private int played(Path file, Variables set) throws IOException {
     return switch (ScenarioReader.read(file, set)) {
       case ScenarioResult.Invalid invalid -> refused(invalid.toString());
-      case ScenarioResult.Valid valid -> played(valid.scenario(), valid.warnings());
+      case ScenarioResult.Valid valid ->
+          played(
+              valid.scenario().spec(),
+              valid.scenario().off(),
+              valid.warnings(),
+              _ -> valid.scenario());
     };
   }
 
-  private int played(Scenario scenario, List<String> warnings) throws IOException {
+  private int played(
+      ClusterSpec spec, Set<String> off, List<String> warnings, Function<Stage, Scenario> scenario)
+      throws IOException {
     Telling telling = telling();
-    try (LabSession session =
-        LabSession.start(scenario.spec(), settings(scenario.spec(), scenario.off()), telling)) {
+    try (LabSession session = LabSession.start(spec, settings(spec, off), telling)) {
       telling.opens(session.lab().spec(), session.lab().urls(), notes(session, warnings));
       boolean ok =
-          new ScenarioPlayer(session.lab().stage(), telling, new SystemTime()).play(scenario);
+          new ScenarioPlayer(session.lab().stage(), telling, new SystemTime())
+              .play(scenario.apply(session.lab().stage()));
       return ok ? ExitCode.DONE : ExitCode.NOT_SO;
     }
   }
@@ -167,8 +179,15 @@ final class LabCommand implements Callable<Integer> {
 
   private int explored(Variables set) throws IOException {
     Path file = specFile == null ? quickstart() : specFile;
-    return switch (SpecFile.read(file, set)) {
+    boolean piped = file.toString().equals("-");
+    return switch (piped ? SpecFile.read(System.in, set) : SpecFile.read(file, set)) {
       case SpecResult.Invalid invalid -> refused(invalid.toString());
+      case SpecResult.Valid valid when piped ->
+          played(
+              valid.spec(),
+              Set.of(),
+              valid.warnings(),
+              stage -> FailoverScenario.await(valid.spec(), stage, new SystemTime()));
       case SpecResult.Valid valid -> {
         if (!json && Paint.isTerminal()) {
           onScreen(valid.spec());

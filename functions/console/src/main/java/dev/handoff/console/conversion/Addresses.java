@@ -1,6 +1,5 @@
 package dev.handoff.console.conversion;
 
-import dev.handoff.console.pacemaker.Entry.Operation;
 import dev.handoff.console.pacemaker.Entry.Primitive;
 import dev.handoff.console.pacemaker.Settings.Setting;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ final class Addresses {
   /** An address by itself, where nothing is said of its network. */
   private static final int HOST = 32;
 
-  private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+  static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]+");
 
   /** Reserved for documentation: nobody's address. */
@@ -51,9 +50,13 @@ final class Addresses {
     };
   }
 
+  static boolean isRoute(Primitive primitive) {
+    return "route".equals(kind(primitive));
+  }
+
   /** The private address that an agent moves, or null. */
-  static @Nullable String privateAddress(Primitive primitive) {
-    if (!"private-ip".equals(kind(primitive))) {
+  static @Nullable String movedAddress(Primitive primitive) {
+    if (!"private-ip".equals(kind(primitive)) && !isRoute(primitive)) {
       return null;
     }
     for (String name : List.of("ip", "secondary_private_ip", "private_ip", "address")) {
@@ -75,36 +78,26 @@ final class Addresses {
           default -> privateIp(primitive, claims);
         };
     if (!fields.isEmpty()) {
-      claims.leaveRest(findings, Addresses::why);
-      operations(primitive);
+      reportRest(claims);
+      primitive.operations().forEach(op -> findings.operationNotNeeded(primitive.id(), op.name()));
     }
     return fields;
   }
 
-  private static String why(String parameter) {
-    return switch (parameter) {
-      case "nic", "interface", "iflabel" ->
-          "the beacon finds the interface by itself; 'interface' in beacon.yaml names another";
-      case "awscli", "profile", "region", "auth_type", "api_delay", "curl_retries", "curl_sleep" ->
-          "the controller calls the cloud by itself, with its own permissions";
-      case "broadcast", "mac", "clusterip_hash", "lvs_support", "lvs_ipv6_addrlabel" ->
-          "a cloud's network knows nothing of it";
-      default ->
-          parameter.startsWith("arp_")
-              ? "a cloud's network learns of a move from its own API, not by ARP"
-              : "an address has nothing like it";
-    };
-  }
-
-  /** The controller asks the cloud where an address is; nothing on a node checks it. */
-  private void operations(Primitive primitive) {
-    for (Operation operation : primitive.operations()) {
-      new Claims(primitive.id() + ": " + operation.name(), operation.settings())
-          .dismissTogether(
-              findings,
-              operation.line(),
-              "the controller moves the address and asks the cloud where it is");
-    }
+  private void reportRest(Claims claims) {
+    claims
+        .takeAll(name -> name.matches("nic|interface|iflabel"))
+        .dismissRest(
+            findings,
+            "the beacon finds the interface by itself; 'interface' in beacon.yaml names another");
+    claims
+        .takeAll(name -> name.matches("awscli|profile|region|auth_type|api_delay|curl_.*"))
+        .dismissRest(
+            findings, "the controller calls the cloud by itself, with its own permissions");
+    claims
+        .takeAll(name -> name.matches("broadcast|arp_.*"))
+        .dismissRest(findings, "a cloud's network learns of a move from its own API, not by ARP");
+    claims.leaveRest(findings, _ -> "an address has nothing like it");
   }
 
   private List<Field> elastic(Claims claims, String name) {

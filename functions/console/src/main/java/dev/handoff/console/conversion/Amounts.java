@@ -7,6 +7,7 @@ import dev.handoff.console.pacemaker.Settings.Setting;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.yaml.Durations;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Values of settings, read as Pacemaker reads them. */
 final class Amounts {
@@ -29,11 +30,18 @@ final class Amounts {
     }
   }
 
-  static Duration interval(String what, Setting setting) throws Malformed {
+  static Duration interval(String what, Setting setting, Findings findings) throws Malformed {
     try {
       Duration interval = Values.interval(what, setting.value());
       if (interval.isNegative() || interval.toDays() > 36_500) {
         throw new Malformed(setting.line(), 0, what + ": longer than anybody waits");
+      }
+      if (!Values.isExactInterval(setting.value())) {
+        findings.changed(
+            setting.line(),
+            what + "=" + Words.shortened(setting.value()),
+            "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
+                .formatted(Durations.shown(interval)));
       }
       return interval;
     } catch (InvalidCib e) {
@@ -48,7 +56,7 @@ final class Amounts {
   /** The interval as the spec writes it, within what the spec allows. */
   static String within(Range range, String what, Setting setting, Findings findings)
       throws Malformed {
-    Duration asked = interval(what, setting);
+    Duration asked = interval(what, setting, findings);
     Duration given =
         asked.compareTo(range.least()) < 0
             ? range.least()
@@ -64,6 +72,14 @@ final class Amounts {
                   Durations.shown(given)));
     }
     return Durations.shown(Duration.ofMillis(given.toMillis()));
+  }
+
+  /** The timeout of an operation. If it is absent or zero, it is Pacemaker's default of 20 s. */
+  static String timeout(String what, @Nullable Setting setting, Findings findings)
+      throws Malformed {
+    return setting == null || interval(what, setting, findings).isZero()
+        ? "20s"
+        : within(Range.OF_ACTION, what, setting, findings);
   }
 
   /** The shortest and the longest time that a spec allows. */

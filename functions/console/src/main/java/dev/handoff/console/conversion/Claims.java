@@ -4,7 +4,9 @@ import dev.handoff.console.pacemaker.Settings;
 import dev.handoff.console.pacemaker.Settings.Setting;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,19 +58,22 @@ final class Claims {
     left.clear();
   }
 
-  /** Reports what is left as not needed. */
+  /** Reports what is left as not needed, in one finding. */
   void dismissRest(Findings findings, String why) {
-    left.forEach((name, setting) -> findings.notNeeded(setting.line(), shown(name, setting), why));
-    left.clear();
+    if (!left.isEmpty()) {
+      StringJoiner what = new StringJoiner(" ", owner + ": ", "");
+      left.forEach((name, setting) -> what.add(name + "=" + Words.shown(name, setting.value())));
+      findings.notNeeded(left.values().iterator().next().line(), what.toString(), why);
+      left.clear();
+    }
   }
 
-  /** Reports what is left as not needed, all in one. */
-  void dismissTogether(Findings findings, int line, String why) {
-    StringBuilder what = new StringBuilder(owner);
-    left.forEach((name, setting) ->
-        what.append(' ').append(name).append('=').append(Words.shown(name, setting.value())));
-    findings.notNeeded(line, Words.shortened(what.toString()), why);
-    left.clear();
+  /** Takes the settings whose names match, for a report of their own. */
+  Claims takeAll(Predicate<String> names) {
+    Map<String, Setting> taken = new LinkedHashMap<>(left);
+    taken.keySet().removeIf(names.negate());
+    left.keySet().removeAll(taken.keySet());
+    return new Claims(owner, new Settings(taken));
   }
 
   private String shown(String name, Setting setting) {

@@ -5,6 +5,7 @@ import dev.handoff.console.pacemaker.Entry.Primitive;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The cloud that placeholders are written for. */
 public enum Cloud {
@@ -20,12 +21,33 @@ public enum Cloud {
     return oci ? OCI : AWS;
   }
 
+  /** The unsupported cloud that an agent or a command line tool belongs to, or null. */
+  static @Nullable String unsupported(String program) {
+    return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
+      case "azure", "az" -> "Azure";
+      case "gcp", "gce", "gcloud" -> "Google Cloud";
+      case "aliyun" -> "Alibaba Cloud";
+      case "openstack" -> "OpenStack";
+      case "powervs", "ibmcloud" -> "IBM Cloud";
+      case "hcloud" -> "Hetzner Cloud";
+      case "doctl" -> "DigitalOcean";
+      default -> null;
+    };
+  }
+
   static Stream<Primitive> primitives(Entry entry) {
     return switch (entry) {
       case Primitive primitive -> Stream.of(primitive);
       case Entry.Group group -> group.members().stream();
       case Entry.Clone clone -> primitives(clone.of());
     };
+  }
+
+  /** The fields of a node that only the operator knows. */
+  List<Field> placeholders(String node) {
+    return List.of(
+        Field.toFillIn("instance", instance(node), "the machine of " + node),
+        Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
   }
 
   String instance(String node) {

@@ -1,26 +1,26 @@
 package dev.handoff.console.conversion;
 
 import dev.handoff.console.conversion.Names.Named;
+import dev.handoff.console.pacemaker.Configuration;
 import dev.handoff.console.pacemaker.Constraint;
 import dev.handoff.console.pacemaker.Constraint.Colocation;
 import dev.handoff.console.pacemaker.Constraint.Location;
 import dev.handoff.console.pacemaker.Constraint.OfSets;
 import dev.handoff.console.pacemaker.Constraint.Order;
+import dev.handoff.console.pacemaker.Entry;
 import dev.handoff.console.pacemaker.Malformed;
 import dev.handoff.console.pacemaker.Settings.Setting;
 import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Turns constraints into constraints, as far as what they bind is there. */
 final class Constraints {
-
-  /** Sets multiply: a few of them can stand for millions of pairs. */
-  private static final int MOST_PAIRS = 10_000;
 
   private final Names names;
   private final Findings findings;
@@ -28,59 +28,66 @@ final class Constraints {
   private final Circles colocated = new Circles();
   private final Circles ordered = new Circles();
 
+  private final Configuration from;
+
   /**
-   * Each as one line of YAML; sorted, because the forms of configurations list them differently.
+   * The lines of YAML, sorted by what they bind, because the tools list constraints differently.
+   * Those that bind the same keep their order, and duplicates stay: both affect placement.
    */
-  private final Set<String> locationLines = new TreeSet<>();
+  private final Map<String, List<String>> lines = new TreeMap<>();
 
-  private final Set<String> colocationLines = new TreeSet<>();
-  private final Set<String> orderLines = new TreeSet<>();
-  private int pairs;
-
-  Constraints(Conversion conversion) {
+  Constraints(Conversion conversion, Set<String> published) {
+    this.from = conversion.from();
     this.names = conversion.names();
     this.findings = conversion.findings();
-    this.locations = new Locations(conversion);
+    this.locations = new Locations(conversion, published);
   }
 
   void add(Constraint constraint) throws Malformed {
-    if (++pairs > MOST_PAIRS) {
-      throw new Malformed(
-          constraint.line(), 0, "constraints that bind more than " + MOST_PAIRS + " pairs");
-    }
+    findings.about(Layout.ends(constraint).getFirst());
     switch (constraint) {
       case Location location -> {
         String line = locations.line(location);
-        if (line != null) {
-          locationLines.add(line);
+        Named named = names.of(location.resource());
+        if (line != null && named != null) {
+          binding("1 " + named.group()).add(line);
         }
       }
       case Colocation colocation -> colocation(colocation);
       case Order order -> order(order);
-      case OfSets sets -> {
-        for (Constraint pair : new Sets(sets, findings).pairs()) {
-          add(pair);
-        }
+      case OfSets _ -> throw new IllegalArgumentException("the layout has only pairs");
+    }
+  }
+
+  private List<String> binding(String key) {
+    return lines.computeIfAbsent(key, _ -> new ArrayList<>());
+  }
+
+  /**
+   * In a spec only resources are critical, so a group's value becomes the colocation's influence.
+   */
+  private @Nullable Setting criticalOfGroup(String id) {
+    for (Entry entry : from.resources()) {
+      if (entry instanceof Entry.Group && entry.id().equals(id)) {
+        return entry.meta().orElse(from.defaults().meta()).get("critical");
       }
     }
+    return null;
   }
 
   /** All of them: locations, colocations, orders. */
   List<String> lines() {
-    List<String> lines = new ArrayList<>(locationLines);
-    lines.addAll(colocationLines);
-    lines.addAll(orderLines);
-    return lines;
+    return lines.values().stream().flatMap(List::stream).toList();
   }
 
   private void colocation(Colocation c) throws Malformed {
-    String what = "colocation of %s with %s".formatted(c.resource(), c.with()) + idOf(c);
+    String what = Layout.describe(c);
     Claims claims = new Claims(what, c.settings());
     Setting scoreSetting = claims.take("score");
     Score score = scoreSetting == null ? Score.ZERO : Amounts.score(what, scoreSetting);
     Named dependent = named(c.resource(), what, c.line());
     Named primary = dependent == null ? null : named(c.with(), what, c.line());
-    boolean roles = hasForeignRole(claims, what, "rsc-role", "with-rsc-role");
+    boolean roles = primary != null && hasForeignRole(claims, what, "rsc-role", "with-rsc-role");
     Setting attribute = claims.takeFirst("node-attribute", "rsc-instance", "with-rsc-instance");
     if (dependent == null || primary == null || roles) {
       return;
@@ -88,24 +95,27 @@ final class Constraints {
     if (attribute != null) {
       findings.leftOut(c.line(), what, "groups are together on one node, by nothing less");
     } else if (score.equals(Score.ZERO)) {
-      findings.leftOut(c.line(), what, "with a score of 0 it has no effect");
+      findings.notNeeded(c.line(), what, "with a score of 0 it has no effect");
     } else if (dependent.group().equals(primary.group())) {
       withinGroup(c.line(), what, score.value() > 0);
     } else if (colocated.closes(dependent.group(), primary.group())) {
       findings.leftOut(c.line(), what, "with the others it goes round in a circle");
     } else {
       Setting influence = claims.take("influence");
+      influence = influence == null ? criticalOfGroup(c.resource()) : influence;
       String said =
           influence == null ? "" : ", influence: " + Amounts.truth(what + ": influence", influence);
       claims.leaveRest(findings, name -> "a colocation has a score and an influence only");
-      colocationLines.add(
-          "{type: colocation, group: %s, with: %s, score: %s%s}"
-              .formatted(Words.yaml(dependent.name()), Words.yaml(primary.name()), score, said));
+      binding("2 " + dependent.group() + " " + primary.group())
+          .add(
+              "{type: colocation, group: %s, with: %s, score: %s%s}"
+                  .formatted(
+                      Words.yaml(dependent.name()), Words.yaml(primary.name()), score, said));
     }
   }
 
   private void order(Order o) throws Malformed {
-    String what = "order of %s then %s".formatted(o.first(), o.then()) + idOf(o);
+    String what = Layout.describe(o);
     Claims claims = new Claims(what, o.settings());
     Kind kind = kind(what, claims);
     Named first = named(o.first(), what, o.line());
@@ -120,7 +130,7 @@ final class Constraints {
     } else if (kind == Kind.SERIALIZE) {
       findings.leftOut(o.line(), what, "there is no 'Serialize': use an order, or none");
     } else if (first.group().equals(then.group())) {
-      boolean forward = first.place() < then.place() || first.place() < 0 || then.place() < 0;
+      boolean forward = first.place() <= then.place() || first.place() < 0 || then.place() < 0;
       withinGroup(o.line(), what, forward);
     } else if (ordered.closes(first.group(), then.group())) {
       findings.leftOut(o.line(), what, "with the others it goes round in a circle");
@@ -129,7 +139,9 @@ final class Constraints {
       boolean oneWay = symmetrical != null && !Amounts.truth(what + ": symmetrical", symmetrical);
       claims.leaveRest(findings, name -> "an order is mandatory or not, no more");
       String mandatory = kind == Kind.OPTIONAL ? ", mandatory: false" : "";
-      orderLines.add(
+      List<String> same = binding("3 " + first.name() + " " + then.name());
+      noteIfCancelled(o, what, kind, same);
+      same.add(
           "{type: order, first: %s, then: %s%s%s}"
               .formatted(
                   Words.yaml(first.name()),
@@ -193,7 +205,13 @@ final class Constraints {
     return named;
   }
 
-  private static String idOf(Constraint constraint) {
-    return constraint.id().isEmpty() ? "" : " (" + constraint.id() + ")";
+  private void noteIfCancelled(Order o, String what, Kind kind, List<String> same) {
+    if (kind == Kind.MANDATORY
+        && same.stream().anyMatch(line -> line.contains("mandatory: false"))) {
+      findings.note(
+          o.line(),
+          what,
+          "as in Pacemaker, the optional order before it cancels it: remove that one");
+    }
   }
 }

@@ -18,6 +18,9 @@ record Conversion(Configuration from, Cloud cloud, Names names, Findings finding
     Claims claims = new Claims("op_defaults", from.defaults().operations());
     claims.take("timeout");
     claims.take("on-fail");
+    claims
+        .takeAll("record-pending"::equals)
+        .dismissRest(findings, "the status always shows pending operations");
     claims.leaveRest(findings, name -> "operations have a timeout and on-fail");
   }
 

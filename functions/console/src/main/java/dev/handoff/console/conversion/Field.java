@@ -1,6 +1,7 @@
 package dev.handoff.console.conversion;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn
 
   static Field of(String key, List<Field> inner) {
     return new Field(key, "", inner, null);
+  }
+
+  static Field of(String key, Map<String, List<Field>> byName) {
+    return of(key, byName.entrySet().stream().map(e -> of(e.getKey(), e.getValue())).toList());
   }
 
   /** A placeholder, legal as to its form. */

@@ -6,11 +6,14 @@ package dev.handoff.console.conversion;
  * @param line of the configuration, counted from one; zero: none in particular
  * @param what the part, in the words of the configuration
  * @param why the reason, and what takes its place
+ * @param subject id of the resource or group that it concerns; empty for the whole cluster
  */
-public record Finding(Kind kind, int line, String what, String why) {
+public record Finding(Kind kind, String file, int line, String what, String why, String subject) {
 
   /** How much of it is left, the worst first. */
   public enum Kind {
+    /** Nothing, because Handoff does not support the cloud. */
+    UNSUPPORTED_CLOUD("cloud not supported"),
     /** Nothing: whoever needs it must act. */
     LEFT_OUT("not carried over"),
     /** It is in the spec in another form or with another value. */
@@ -28,8 +31,13 @@ public record Finding(Kind kind, int line, String what, String why) {
   }
 
   /** One line for people and editors. */
-  public String shown(String file) {
+  public String shown() {
     String place = line == 0 ? file : file + ":" + line;
-    return "%s: %s: %s: %s".formatted(place, kind.words, what, why);
+    return "%s: %s: %s: %s".formatted(place, kind.words, Words.oneLine(what), Words.oneLine(why));
+  }
+
+  /** Whether the operator has to act before the spec is equivalent. */
+  boolean isLoss() {
+    return kind == Kind.LEFT_OUT || kind == Kind.UNSUPPORTED_CLOUD;
   }
 }

@@ -2,7 +2,6 @@ package dev.handoff.console.conversion;
 
 import dev.handoff.console.conversion.Names.Named;
 import dev.handoff.console.pacemaker.Entry;
-import dev.handoff.console.pacemaker.Entry.Clone;
 import dev.handoff.console.pacemaker.Entry.Group;
 import dev.handoff.console.pacemaker.Entry.Primitive;
 import dev.handoff.console.pacemaker.Malformed;
@@ -11,142 +10,94 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
-/** Turns groups and lone primitives into groups, and clones into what comes near them. */
+/** Turns groups and lone primitives into groups. */
 final class Groups {
-
-  private final Conversion conversion;
+  private final Names names;
   private final Findings findings;
   private final Addresses addresses;
   private final Services services;
   private final MetaAttributes meta;
-  private final Probes probes;
-  private final Map<String, List<Field>> byName = new LinkedHashMap<>();
+  private final Layout layout;
+  private final Map<String, Converted> groups = new LinkedHashMap<>();
 
-  Groups(Conversion conversion, MetaAttributes meta, Probes probes) {
-    this.conversion = conversion;
+  private record Converted(List<Field> options, Map<String, List<Field>> resources) {}
+
+  Groups(Conversion conversion, MetaAttributes meta, Layout layout) {
+    this.names = conversion.names();
     this.findings = conversion.findings();
     this.addresses = new Addresses(conversion);
     this.services = new Services(conversion);
     this.meta = meta;
-    this.probes = probes;
+    this.layout = layout;
   }
 
   /** The fields of each group, by its name, in the order of the configuration. */
   Map<String, List<Field>> byName() {
+    Map<String, List<Field>> byName = new LinkedHashMap<>();
+    groups.forEach((name, group) -> {
+      List<Field> fields = new ArrayList<>(group.options());
+      fields.add(Field.of("resources", group.resources()));
+      byName.put(name, fields);
+    });
     return byName;
   }
 
+  /** Makes a resource of the spec unmanaged. */
+  void unmanage(Named resource) {
+    Converted group = Objects.requireNonNull(groups.get(resource.group()));
+    List<Field> fields = Objects.requireNonNull(group.resources().get(resource.name()));
+    fields.removeIf(field -> field.key().equals("managed"));
+    fields.add(Field.of("managed", "false"));
+  }
+
   void add(Entry entry) throws Malformed {
-    switch (entry) {
-      case Primitive ping when Probes.isProbe(ping) -> {
-        findings.changed(ping.line(), ping.id(), "it is a probe: it pings from every node");
-        probes.add(ping);
-      }
-      case Primitive lone -> group(lone.id(), lone.line(), Settings.NONE, List.of(lone));
-      case Group group -> group(group.id(), group.line(), group.meta(), group.members());
-      case Clone clone -> clone(clone);
-    }
-  }
-
-  private void clone(Clone clone) throws Malformed {
-    if (clone.of() instanceof Primitive ping && Probes.isProbe(ping)) {
-      findings.changed(clone.line(), "clone " + clone.id() + " of " + ping.id(), "it is a probe");
-      Probes.MetaAttributesOfProbe.leave(clone, conversion);
-      probes.add(ping);
-      return;
-    }
-    List<Primitive> all = Cloud.primitives(clone).toList();
-    String agents = String.join(", ", all.stream().map(p -> p.id() + " " + p.agent()).toList());
-    findings.leftOut(
-        clone.line(),
-        "%s %s (%s)"
-            .formatted(clone.promotable() ? "promotable clone" : "clone", clone.id(), agents),
-        clone.promotable()
-            ? "there are no roles; one group is active on one node"
-            : "write it as a service with 'runs: everywhere' in the group that needs it");
-  }
-
-  private void group(String id, int line, Settings own, List<Primitive> members) throws Malformed {
-    String name = conversion.names().free(id, line);
+    String name = names.free(entry.id(), entry.line());
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     List<Primitive> kept = new ArrayList<>();
-    for (Primitive member : members) {
-      boolean lone = member.id().equals(id);
-      if (isCovered(member, members)) {
-        continue;
-      }
-      String memberName = lone ? name : conversion.names().free(member.id(), member.line());
-      List<Field> fields =
-          Addresses.isAddress(member)
-              ? addresses.fields(member, memberName)
-              : services.fields(member);
+    for (Primitive member : Cloud.primitives(entry).toList()) {
+      String memberName = member.equals(entry) ? name : names.free(member.id(), member.line());
+      List<Field> fields = fields(member, memberName);
       if (!fields.isEmpty()) {
-        conversion.names().put(member.id(), new Named(memberName, name, kept.size()));
+        names.put(member.id(), new Named(memberName, name, kept.size()));
         kept.add(member);
-        resources.put(memberName, new ArrayList<>(fields));
+        resources.put(memberName, fields);
       }
     }
+    findings.about(entry.id());
     if (kept.isEmpty()) {
-      if (!members.getFirst().id().equals(id)) {
-        findings.leftOut(line, "group " + id, "none of its members was carried over");
+      if (entry instanceof Group) {
+        findings.leftOut(
+            entry.line(), "group " + entry.id(), "none of its members was carried over");
       }
       return;
     }
-    members.forEach(member -> alias(member, members));
-    conversion.names().put(id, new Named(name, name, -1));
-    MetaAttributes.OfGroup options = meta.of(id, own, kept);
+    names.put(entry.id(), new Named(name, name, -1));
+    MetaAttributes.OfGroup options =
+        meta.of(entry.id(), entry instanceof Group ? entry.meta() : Settings.NONE, kept);
     int place = 0;
     for (List<Field> resource : resources.values()) {
       resource.addAll(options.members().getOrDefault(kept.get(place++).id(), List.of()));
     }
-    List<Field> fields = new ArrayList<>(options.group());
-    fields.add(
-        Field.of(
-            "resources",
-            resources.entrySet().stream().map(r -> Field.of(r.getKey(), r.getValue())).toList()));
-    byName.put(name, fields);
-    if (kept.stream().noneMatch(Addresses::isAddress)) {
+    groups.put(name, new Converted(options.group(), resources));
+    if (groups.size() == 1
+        && layout.entries().stream().flatMap(Cloud::primitives).noneMatch(Addresses::isAddress)) {
       findings.note(
-          line,
-          "group " + name,
-          "it has no address; if one of its scripts moves one, let the controller move it:"
-              + " elastic-ip, route or private-ip");
+          0,
+          "the cluster has no address",
+          "if a script moves one, let the controller move it: elastic-ip, route or private-ip");
     }
   }
 
-  /** awsvip assigns in the cloud what IPaddr2 puts on the interface; a private-ip is both. */
-  private boolean isCovered(Primitive member, List<Primitive> members) {
-    Primitive other = covering(member, members);
-    if (other == null) {
-      return false;
+  private List<Field> fields(Primitive member, String name) throws Malformed {
+    findings.about(member.id());
+    List<Field> fields =
+        new ArrayList<>(
+            Addresses.isAddress(member) ? addresses.fields(member, name) : services.fields(member));
+    if (!fields.isEmpty() && layout.everywhere().contains(member.id())) {
+      fields.add(Field.of("runs", "everywhere"));
     }
-    findings.notNeeded(
-        member.line(),
-        "%s (%s)".formatted(member.id(), member.agent()),
-        "the private-ip " + other.id() + " is assigned by the controller");
-    new Claims(member.id(), member.meta()).dismissRest(findings, "those of the private-ip hold");
-    return true;
-  }
-
-  private static @Nullable Primitive covering(Primitive member, List<Primitive> members) {
-    String address = Addresses.privateAddress(member);
-    if (address == null || !member.agent().type().equals("awsvip")) {
-      return null;
-    }
-    return members.stream()
-        .filter(m -> !m.agent().type().equals("awsvip"))
-        .filter(m -> address.equals(Addresses.privateAddress(m)))
-        .findFirst()
-        .orElse(null);
-  }
-
-  private void alias(Primitive member, List<Primitive> members) {
-    Primitive other = covering(member, members);
-    Named named = other == null ? null : conversion.names().of(other.id());
-    if (named != null) {
-      conversion.names().put(member.id(), named);
-    }
+    return fields;
   }
 }

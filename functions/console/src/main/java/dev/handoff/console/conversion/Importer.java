@@ -1,15 +1,12 @@
 package dev.handoff.console.conversion;
 
 import dev.handoff.console.cib.ConfigurationReader;
+import dev.handoff.console.keepalived.ConfReader;
+import dev.handoff.console.keepalived.Source;
 import dev.handoff.console.pacemaker.Configuration;
-import dev.handoff.console.pacemaker.Constraint;
 import dev.handoff.console.pacemaker.CrmReader;
-import dev.handoff.console.pacemaker.Entry;
 import dev.handoff.console.pacemaker.Malformed;
 import dev.handoff.console.pacemaker.PcsReader;
-import dev.handoff.console.pacemaker.Unread;
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -20,12 +17,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code handoff import}: a Pacemaker configuration in, a cluster spec out. The form of the input
- * (CIB XML, {@code crm configure show}, {@code pcs config}) is told by its content.
+ * {@code handoff import}: a Pacemaker or keepalived configuration in, a cluster spec out. The form
+ * of the input (CIB XML, {@code crm configure show}, {@code pcs config}) is told by its content.
  *
  * <p>What only the operator can know stands in the spec as a placeholder of legal form, on a line
  * that ends with {@code # fill in: …}.
@@ -52,133 +48,101 @@ public final class Importer {
     this.cloud = cloud;
   }
 
-  /** Imports a file. */
-  public ImportResult read(Path path) {
-    try (InputStream in = Files.newInputStream(path)) {
-      return read(in.readNBytes(MOST_BYTES + 1));
-    } catch (NoSuchFileException e) {
-      return new ImportResult.Refused(file + ": there is no such file");
-    } catch (IOException e) {
-      return new ImportResult.Refused(file + ": cannot be read: " + e);
+  /**
+   * Imports a file.
+   *
+   * @param more for keepalived: the configurations of the other nodes, and scripts
+   */
+  public ImportResult read(Path path, Path... more) {
+    try {
+      List<Source> sources = new ArrayList<>(List.of(load(file, path)));
+      for (Path other : more) {
+        sources.add(load(other.toString(), other));
+      }
+      return converted(sources, new NearbyFiles(sources));
+    } catch (Malformed e) {
+      return new ImportResult.Refused(e.shown(file));
     }
   }
 
   /** Imports a configuration. */
   public ImportResult read(byte[] bytes) {
     try {
-      return converted(configuration(bytes));
+      return converted(List.of(decoded(file, bytes)), (_, _) -> List.of());
     } catch (Malformed e) {
       return new ImportResult.Refused(e.shown(file));
     }
   }
 
-  private static Configuration configuration(byte[] bytes) throws Malformed {
-    if (bytes.length > MOST_BYTES) {
-      throw new Malformed(0, 0, "larger than " + (MOST_BYTES >> 20) + " MB: no configuration");
+  private static Source load(String name, Path path) throws Malformed {
+    try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
+      return decoded(name, in.readNBytes(MOST_BYTES + 1));
+    } catch (NoSuchFileException e) {
+      throw new Malformed(name, 0, 0, "there is no such file");
+    } catch (IOException e) {
+      throw new Malformed(name, 0, 0, "cannot be read: " + e.getMessage());
     }
-    String text = decoded(bytes);
+  }
+
+  private ImportResult converted(List<Source> sources, Source.Finder finder) throws Malformed {
+    List<Source> confs =
+        sources.stream().filter(source -> ConfReader.recognizes(source.text())).toList();
+    if (!confs.isEmpty()) {
+      return new KeepalivedImport(new Findings(file), finder).convert(confs, cloud, specName);
+    }
+    if (sources.size() > 1) {
+      throw new Malformed(
+          0, 0, "only keepalived has several files: give one Pacemaker configuration");
+    }
+    return PacemakerImport.convert(
+        configuration(sources.getFirst().text()), cloud, new Findings(file), specName);
+  }
+
+  private static Configuration configuration(String printed) throws Malformed {
+    String text = withoutMessages(printed);
     List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     if (lines.isEmpty()) {
       throw new Malformed(0, 0, "empty");
     }
     if (lines.getFirst().startsWith("<")) {
-      return ConfigurationReader.read(bytes);
+      return ConfigurationReader.read(text.getBytes(StandardCharsets.UTF_8));
     }
     for (String line : lines) {
       if (PcsReader.begins(line)) {
         return PcsReader.read(text);
       } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
-        return CrmReader.read(text);
+        return CrmReader.read(text, ConfigurationReader::readElement);
+      } else if (line.matches("(sudo )?pcs .*")) {
+        throw new Malformed(
+            0,
+            0,
+            "these are pcs commands, and pcs adds defaults when it runs them: import the output of"
+                + " 'pcs cluster cib'");
       }
     }
     throw new Malformed(
-        1, 1, "neither a CIB in XML nor what 'crm configure show' or 'pcs config' prints");
+        1,
+        1,
+        "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs config'"
+            + " prints");
   }
 
-  private static String decoded(byte[] bytes) throws Malformed {
+  private static Source decoded(String name, byte[] bytes) throws Malformed {
+    if (bytes.length > MOST_BYTES) {
+      throw new Malformed(
+          name, 0, 0, "larger than " + (MOST_BYTES >> 20) + " MB: no configuration");
+    }
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return text.startsWith("\uFEFF") ? text.substring(1) : text;
+      return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
     } catch (CharacterCodingException e) {
-      throw new Malformed(0, 0, "not a text in UTF-8");
+      throw new Malformed(name, 0, 0, "not a text in UTF-8");
     }
   }
 
-  private ImportResult converted(Configuration from) throws Malformed {
-    Findings findings = new Findings();
-    for (Unread unread : from.unread()) {
-      findings.leftOut(unread.line(), unread.what(), unread.why());
-    }
-    Cloud target = cloud == null ? Cloud.of(from.resources()) : cloud;
-    SpecText text = text(new Conversion(from, target, findings));
-    if (text.isEmpty()) {
-      throw new Malformed(0, 0, "no resource in it has a counterpart: there is nothing to import");
-    }
-    String spec = text.toString();
-    List<String> problems =
-        switch (SpecReader.read(specName, spec)) {
-          case SpecResult.Valid valid -> List.of();
-          case SpecResult.Invalid invalid ->
-              invalid.problems().stream().map(problem -> problem.toString()).toList();
-        };
-    List<String> remarks = ImportResult.remarks(file, specName, text.fillIns(), findings.sorted());
-    return new ImportResult.Imported(spec, remarks, problems);
-  }
-
-  private SpecText text(Conversion conversion) throws Malformed {
-    Properties properties = new Properties(conversion);
-    MetaAttributes meta = new MetaAttributes(conversion);
-    Probes probes = new Probes(conversion);
-    Groups groups = new Groups(conversion, meta, probes);
-    for (Entry entry : conversion.from().resources()) {
-      groups.add(entry);
-    }
-    Map<String, List<Field>> nodes = new Nodes(conversion).byName(probes.byAttribute().keySet());
-    Constraints constraints = new Constraints(conversion);
-    for (Constraint constraint : conversion.from().constraints()) {
-      constraints.add(constraint);
-    }
-    SpecText text = new SpecText();
-    if (groups.byName().isEmpty()) {
-      return text;
-    }
-    if (groups.byName().size() > 1) {
-      conversion.tellOrder();
-    }
-    header(text);
-    List<Field> defaults = new ArrayList<>(meta.defaults());
-    defaults.addAll(properties.defaults());
-    text.field(0, properties.cluster());
-    text.fields(0, properties.head());
-    if (!defaults.isEmpty()) {
-      text.field(0, Field.of("defaults", defaults));
-    }
-    conversion.leaveOperationDefaults();
-    section(text, "nodes", nodes);
-    section(text, "groups", groups.byName());
-    if (!constraints.lines().isEmpty()) {
-      text.blank();
-      text.heading("constraints");
-      constraints.lines().forEach(text::item);
-    }
-    if (!probes.byAttribute().isEmpty()) {
-      section(text, "probes", probes.byAttribute());
-    }
-    return text;
-  }
-
-  private static void header(SpecText text) {
-    text.comment(
-        "Imported from a Pacemaker configuration; where that says nothing, the defaults of");
-    text.comment("Handoff hold. A line that ends with 'fill in' holds a placeholder, because");
-    text.comment("Pacemaker does not know what belongs there. Afterwards: handoff validate FILE");
-    text.comment("To be told of moves, add: alerts: {topic: …}");
-    text.blank();
-  }
-
-  private static void section(SpecText text, String key, Map<String, List<Field>> byName) {
-    text.blank();
-    text.heading(key);
-    byName.forEach((name, fields) -> text.field(1, Field.of(name, fields)));
+  /** Removes colours and the messages that the tools print; line numbers stay the same. */
+  private static String withoutMessages(String text) {
+    return text.replaceAll("\\e\\[[0-9;]*m", "")
+        .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
   }
 }

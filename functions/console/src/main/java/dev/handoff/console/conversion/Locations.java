@@ -1,6 +1,7 @@
 package dev.handoff.console.conversion;
 
 import dev.handoff.console.conversion.Names.Named;
+import dev.handoff.console.pacemaker.Configuration;
 import dev.handoff.console.pacemaker.Constraint.Location;
 import dev.handoff.console.pacemaker.Constraint.Where;
 import dev.handoff.console.pacemaker.Malformed;
@@ -8,7 +9,10 @@ import dev.handoff.console.pacemaker.Settings.Setting;
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns locations into locations, and names those that an operator has left behind. */
@@ -20,17 +24,23 @@ final class Locations {
   private final Names names;
   private final Findings findings;
 
-  Locations(Conversion conversion) {
+  private final boolean fromPcs;
+  private final Set<String> attributes = new HashSet<>(Set.of("#uname"));
+
+  Locations(Conversion conversion, Set<String> published) {
+    fromPcs = conversion.from().source().equals(Configuration.PCS);
+    attributes.addAll(published);
+    conversion
+        .from()
+        .nodes()
+        .forEach(node -> attributes.addAll(node.attributes().byName().keySet()));
     this.names = conversion.names();
     this.findings = conversion.findings();
   }
 
   /** One line of YAML, or null if it is not carried over. */
   @Nullable String line(Location location) throws Malformed {
-    String what =
-        "location of "
-            + location.resource()
-            + (location.id().isEmpty() ? "" : " (" + location.id() + ")");
+    String what = Layout.describe(location);
     Named group = names.of(location.resource());
     if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
       leftover(location, what, group);
@@ -52,7 +62,10 @@ final class Locations {
       return null;
     }
     if (byAttribute != null) {
-      findings.leftOut(location.line(), what, "a score is a number, not a node attribute");
+      findings.leftOut(
+          location.line(),
+          what,
+          "score-attribute: a score is a number; write one rule for each value of the attribute");
       return null;
     }
     claims.leaveRest(findings, name -> "a location has a node or a rule, and a score");
@@ -75,6 +88,7 @@ final class Locations {
       }
       case Where.By by -> {
         String rule = written(by.rule());
+        tests(by.rule()).forEach(test -> checkAttribute(test, location));
         if (rule == null) {
           findings.leftOut(location.line(), what, "its rule cannot be written in a spec");
         }
@@ -125,5 +139,33 @@ final class Locations {
               .orElse("");
       default -> "";
     };
+  }
+
+  /** The single tests of a rule. */
+  static Stream<Rule> tests(Rule rule) {
+    return switch (rule) {
+      case Rule.All all -> all.rules().stream().flatMap(Locations::tests);
+      case Rule.Any any -> any.rules().stream().flatMap(Locations::tests);
+      default -> Stream.of(rule);
+    };
+  }
+
+  /** Reports, once for each, an attribute that a rule tests and that nothing in the spec sets. */
+  private void checkAttribute(Rule test, Location location) {
+    String attribute =
+        switch (test) {
+          case Rule.Compare c -> c.attribute();
+          case Rule.Defined d -> d.attribute();
+          case Rule.NotDefined d -> d.attribute();
+          default -> "#uname";
+        };
+    if (attributes.add(attribute)) {
+      findings.leftOut(
+          location.line(),
+          "node attribute " + attribute,
+          fromPcs
+              ? "'pcs config' does not print node attributes, 'pcs cluster cib' does"
+              : "a rule tests it, but no node and no probe sets it");
+    }
   }
 }

@@ -93,6 +93,7 @@ final class MetaAttributes {
     claimKnown(rest);
     rest.leaveRest(findings, MetaAttributes::why);
     for (Primitive member : members) {
+      findings.about(member.id());
       Claims claims = new Claims(member.id(), member.meta());
       List<Field> ofMember = differing.getOrDefault(member.id(), List.of());
       if (!lone) {
@@ -190,9 +191,16 @@ final class MetaAttributes {
     boolean managed = isManaged(member.id(), member.meta(), group);
     if (managed != isManaged(id, group)) {
       fields.add(Field.of("managed", Boolean.toString(managed)));
+      if (managed && (group.get("is-managed") != null || group.isTrue("maintenance"))) {
+        // Pacemaker pins an unmanaged group to its node, including the members that are managed.
+        fields.removeIf(field -> field.key().equals("resource-stickiness"));
+        fields.add(Field.of("resource-stickiness", "INFINITY"));
+      }
     }
     Setting priority = member.meta().get("priority");
-    if (priority != null && Amounts.score(member.id() + ": priority", priority).value() != 0) {
+    if (priority != null
+        && Amounts.score(member.id() + ": priority", priority).value() != 0
+        && !priority.value().equals(group.value("priority", ""))) {
       findings.leftOut(
           priority.line(),
           member.id() + ": priority=" + priority.value(),

@@ -1,6 +1,5 @@
 package dev.handoff.console.conversion;
 
-import static dev.handoff.console.conversion.Amounts.Range.OF_ACTION;
 import static dev.handoff.console.conversion.Amounts.Range.OF_DAMPENING;
 import static dev.handoff.console.conversion.Amounts.Range.OF_MONITOR;
 
@@ -93,27 +92,36 @@ final class Monitors {
       return null;
     }
     if (enabled != null && !Amounts.truth(what + " enabled", enabled)) {
-      findings.leftOut(operation.line(), what + " that is not enabled", "it does nothing");
+      findings.operationNotNeeded(primitive.id(), "disabled monitor");
       return null;
     }
     Setting interval = claims.take("interval");
-    if (interval == null || Amounts.interval(what + " interval", interval).isZero()) {
-      findings.notNeeded(
-          operation.line(), what + " at start only", "a beacon always asks before it acts");
+    if (interval == null || Amounts.interval(what + " interval", interval, findings).isZero()) {
+      findings.operationNotNeeded(primitive.id(), "monitor without an interval");
       return null;
     }
-    Setting level = claims.take("OCF_CHECK_LEVEL");
-    boolean deep = level != null && isDeep(level, what);
+    claims.take(CheckLevels.PARAMETER);
+    int level = CheckLevels.deepest(primitive);
+    if (CheckLevels.of(primitive, operation) != level) {
+      findings.changed(
+          primitive.line(),
+          primitive.id() + ": monitors of several levels",
+          "a service has one OCF_CHECK_LEVEL; %d is the deepest that its parameters support"
+              .formatted(level));
+      return null;
+    }
+    return flow(what, level > 0 ? "" : check(primitive), interval, claims);
+  }
+
+  private String flow(String what, String check, Setting interval, Claims claims) throws Malformed {
     StringJoiner flow = new StringJoiner(", ").setEmptyValue("");
-    String check = deep ? "" : check(primitive);
+
     if (!check.isEmpty()) {
       flow.add(check);
     }
     flow.add("interval: " + Amounts.within(OF_MONITOR, what + " interval", interval, findings));
     Setting timeout = orDefault(claims.take("timeout"), "timeout");
-    if (timeout != null) {
-      flow.add("timeout: " + Amounts.within(OF_ACTION, what + " timeout", timeout, findings));
-    }
+    flow.add("timeout: " + Amounts.timeout(what + " timeout", timeout, findings));
     onFail(what, orDefault(claims.take("on-fail"), "on-fail"), flow);
     Setting delay = claims.take("start-delay");
     if (delay != null) {
@@ -123,17 +131,6 @@ final class Monitors {
     claims.leaveRest(
         findings, name -> "a monitor has an interval, a timeout, a start-delay and on-fail");
     return flow.toString();
-  }
-
-  private boolean isDeep(Setting level, String what) {
-    boolean deep = !level.value().equals("0");
-    if (deep) {
-      findings.leftOut(
-          level.line(),
-          what + ": OCF_CHECK_LEVEL=" + Words.shortened(level.value()),
-          "the agent is asked at its ordinary level; for more, write a command monitor");
-    }
-    return deep;
   }
 
   private @Nullable Setting orDefault(@Nullable Setting own, String name) {

@@ -33,9 +33,14 @@ final class Names {
 
   /** A name for an id that has none, unlike all others. */
   String free(String id, int line) {
-    String name = unique(fitted(id, Forms.NAME, "[^A-Za-z0-9_-]"), taken);
+    String name = generated(id);
     tellRenamed(id, name, line);
     return name;
+  }
+
+  /** A free name for something that the configuration does not name. */
+  String generated(String wanted) {
+    return unique(fitted(wanted, Forms.NAME, "[^A-Za-z0-9_-]"), taken);
   }
 
   void put(String id, Named named) {

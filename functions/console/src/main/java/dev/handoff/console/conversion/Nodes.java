@@ -7,12 +7,14 @@ import dev.handoff.console.pacemaker.Entry.Node;
 import dev.handoff.console.pacemaker.Malformed;
 import dev.handoff.console.pacemaker.Settings;
 import dev.handoff.console.pacemaker.Settings.Setting;
+import dev.handoff.events.spec.Rule;
 import dev.handoff.events.yaml.Forms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Turns the nodes into nodes whose machines the operator has to name. */
 final class Nodes {
@@ -34,12 +36,7 @@ final class Nodes {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
     for (Node node : nodes()) {
       String name = conversion.names().declareNode(node.name(), node.line());
-      Cloud cloud = conversion.cloud();
-      List<Field> fields = new ArrayList<>();
-      fields.add(Field.toFillIn("instance", cloud.instance(name), "the machine of " + name));
-      fields.add(
-          Field.toFillIn(
-              "interface", cloud.networkInterface(name), "where addresses go on " + name));
+      List<Field> fields = new ArrayList<>(conversion.cloud().placeholders(name));
       List<Field> attributes = attributes(node, published);
       if (!attributes.isEmpty()) {
         fields.add(Field.of("attributes", attributes));
@@ -56,17 +53,26 @@ final class Nodes {
     }
     Map<String, Node> named = new LinkedHashMap<>();
     for (Constraint constraint : conversion.from().constraints()) {
-      if (constraint instanceof Location(var id, var line, var rsc, Where.On on, var settings)) {
-        named.putIfAbsent(on.node(), new Node(on.node(), line, Settings.NONE));
+      if (constraint instanceof Location location) {
+        Stream<String> names =
+            switch (location.where()) {
+              case Where.On on -> Stream.of(on.node());
+              case Where.By by ->
+                  Locations.tests(by.rule())
+                      .flatMap(test ->
+                          test instanceof Rule.Compare c && c.attribute().equals("#uname")
+                              ? Stream.of(c.value())
+                              : Stream.<String>empty());
+            };
+        names.forEach(
+            name -> named.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
       }
     }
-    findings.note(
-        0,
-        "no node is listed",
-        named.isEmpty() ? "node1 and node2 stand for them" : "those that locations name are there");
-    return named.isEmpty()
-        ? List.of(new Node("node1", 0, Settings.NONE), new Node("node2", 0, Settings.NONE))
-        : List.copyOf(named.values());
+    for (int i = 1; named.size() < 2; i++) {
+      named.putIfAbsent("node" + i, new Node("node" + i, 0, Settings.NONE));
+    }
+    findings.note(0, "no node is listed", "the spec has " + String.join(" and ", named.keySet()));
+    return List.copyOf(named.values());
   }
 
   private List<Field> attributes(Node node, Set<String> published) throws Malformed {

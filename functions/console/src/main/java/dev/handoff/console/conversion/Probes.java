@@ -3,6 +3,7 @@ package dev.handoff.console.conversion;
 import static dev.handoff.console.conversion.Amounts.Range.OF_ACTION;
 import static dev.handoff.console.conversion.Amounts.Range.OF_DAMPENING;
 
+import dev.handoff.console.pacemaker.Entry;
 import dev.handoff.console.pacemaker.Entry.Operation;
 import dev.handoff.console.pacemaker.Entry.Primitive;
 import dev.handoff.console.pacemaker.Malformed;
@@ -19,12 +20,11 @@ final class Probes {
   /** As often as a probe may ask. */
   private static final int MOST_ATTEMPTS = 10;
 
-  private final Conversion conversion;
   private final Findings findings;
   private final Map<String, List<Field>> byAttribute = new LinkedHashMap<>();
 
   Probes(Conversion conversion) {
-    this.conversion = conversion;
+
     this.findings = conversion.findings();
   }
 
@@ -72,7 +72,7 @@ final class Probes {
     }
     operations(ping, fields);
     claims.leaveRest(findings, parameter -> "a probe pings its hosts once in an interval");
-    MetaAttributesOfProbe.leave(ping, conversion);
+    dismissMeta(ping, findings);
     byAttribute.put(attribute, fields);
   }
 
@@ -111,24 +111,20 @@ final class Probes {
       Claims claims = new Claims(what, operation.settings());
       Setting interval = claims.take("interval");
       boolean recurring =
-          interval != null && !Amounts.interval(what + " interval", interval).isZero();
+          interval != null && !Amounts.interval(what + " interval", interval, findings).isZero();
       if (interval != null && recurring && operation.name().equals("monitor") && !monitored) {
         monitored = true;
         String within = Amounts.within(OF_ACTION, what + " interval", interval, findings);
         fields.add(Field.of("interval", within));
+      } else {
+        findings.operationNotNeeded(ping.id(), operation.name());
       }
-      claims.dismissRest(findings, "a probe that fails counts no hosts");
     }
   }
 
   /** Meta-attributes of a ping or of its clone. */
-  static final class MetaAttributesOfProbe {
-
-    private MetaAttributesOfProbe() {}
-
-    static void leave(dev.handoff.console.pacemaker.Entry entry, Conversion conversion) {
-      new Claims(entry.id(), entry.meta())
-          .dismissRest(conversion.findings(), "a probe runs once on every node, always");
-    }
+  static void dismissMeta(Entry entry, Findings findings) {
+    new Claims(entry.id(), entry.meta())
+        .dismissRest(findings, "a probe runs once on every node, always");
   }
 }

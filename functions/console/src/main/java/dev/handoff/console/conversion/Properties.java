@@ -1,42 +1,24 @@
 package dev.handoff.console.conversion;
 
+import dev.handoff.console.pacemaker.ClusterProperties;
 import dev.handoff.console.pacemaker.Entry.Primitive;
 import dev.handoff.console.pacemaker.Malformed;
-import dev.handoff.console.pacemaker.Settings;
 import dev.handoff.console.pacemaker.Settings.Setting;
 import dev.handoff.events.yaml.Forms;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Turns the properties of the cluster into the head of a spec. */
 final class Properties {
 
-  private static final String BOOKKEEPING = "Pacemaker's own bookkeeping";
   private static final String FENCING = "the controller powers nodes off by itself: fence: stop";
-  private static final String TIMING =
-      "the controller evaluates on every event and once a minute, whatever is set";
-
-  private static final Set<String> BOOKKEPT =
-      Set.of("dc-version", "cluster-infrastructure", "last-lrm-refresh", "have-watchdog");
 
   private static final Map<String, String> WHY =
       Map.ofEntries(
-          Map.entry("cluster-recheck-interval", TIMING),
-          Map.entry("dc-deadtime", TIMING),
-          Map.entry("crmd-transition-delay", TIMING),
-          Map.entry("transition-delay", TIMING),
-          Map.entry("election-timeout", TIMING),
-          Map.entry("cluster-delay", TIMING),
           Map.entry("stonith-action", FENCING),
-          Map.entry("stonith-timeout", FENCING),
-          Map.entry("stonith-max-attempts", FENCING),
           Map.entry("stonith-watchdog-timeout", "an isolated node reboots: isolation: do: reboot"),
           Map.entry("startup-fencing", FENCING),
-          Map.entry("concurrent-fencing", FENCING),
-          Map.entry("priority-fencing-delay", FENCING),
           Map.entry("fence-reaction", FENCING),
-          Map.entry("expected-quorum-votes", "nodes do not vote, the controller decides alone"),
           Map.entry("default-action-timeout", "give it to op_defaults: timeout"),
           Map.entry("node-health-strategy", "write a location rule on a node attribute"),
           Map.entry("placement-strategy", "nodes are not counted by capacity"),
@@ -90,9 +72,10 @@ final class Properties {
     // These hold as defaults of resources; see MetaAttributes.
     claims.take("default-resource-stickiness");
     claims.take("is-managed-default");
-    BOOKKEPT.forEach(this::bookkeeping);
-    claims.leaveRest(
-        findings, name -> WHY.getOrDefault(name, name.startsWith("pe-") ? BOOKKEEPING : unknown()));
+    claims
+        .takeAll(ClusterProperties::isInternal)
+        .dismissRest(findings, "it concerns only Pacemaker's own daemons");
+    claims.leaveRest(findings, Properties::why);
     return fields;
   }
 
@@ -104,21 +87,18 @@ final class Properties {
         : List.of();
   }
 
-  private static String unknown() {
-    return "the controller has nothing like it";
-  }
-
-  private void bookkeeping(String name) {
-    Setting setting = claims.take(name);
-    if (setting != null) {
-      Settings one = new Settings(Map.of(name, setting));
-      new Claims("property", one).dismissRest(findings, BOOKKEEPING);
-    }
+  private static String why(String name) {
+    return WHY.getOrDefault(
+        ClusterProperties.oldName(name),
+        ClusterProperties.isKnown(name)
+            ? "the controller has nothing like it"
+            : "not a known property of Pacemaker");
   }
 
   /** Pacemaker fences unless it is told not to; without a device it cannot. */
   private boolean fences() throws Malformed {
-    Setting enabled = claims.takeFirst("stonith-enabled", "fencing-enabled");
+    Setting enabled = claims.takeFirst("fencing-enabled", "stonith-enabled");
+    claims.take("stonith-enabled");
     List<Primitive> devices =
         conversion.from().resources().stream()
             .flatMap(Cloud::primitives)
@@ -154,7 +134,8 @@ final class Properties {
           policy.line(),
           what,
           alone
-              + "; to have an isolated node stop its groups, write isolation: {do: stop, after: …}");
+              + "; to have an isolated node stop its groups, write isolation: {do: stop, after:"
+              + " …}");
     }
   }
 

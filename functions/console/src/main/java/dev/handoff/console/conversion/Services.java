@@ -1,7 +1,5 @@
 package dev.handoff.console.conversion;
 
-import static dev.handoff.console.conversion.Amounts.Range.OF_ACTION;
-
 import dev.handoff.console.pacemaker.Agent;
 import dev.handoff.console.pacemaker.Entry.Operation;
 import dev.handoff.console.pacemaker.Entry.Primitive;
@@ -27,13 +25,6 @@ final class Services {
           Map.entry("ipsrcaddr", "the source address of a node is not managed"),
           Map.entry("portblock", "ports are not blocked during a move"),
           Map.entry("aws-vpc-route53", "names are not moved, addresses are: use an elastic-ip"),
-          Map.entry("azure-lb", "load balancers of Azure are not managed"),
-          Map.entry("azure-events", "Azure is not managed"),
-          Map.entry("azure-events-az", "Azure is not managed"),
-          Map.entry("gcp-vpc-move-vip", "Google's cloud is not managed"),
-          Map.entry("gcp-vpc-move-ip", "Google's cloud is not managed"),
-          Map.entry("gcp-vpc-move-route", "Google's cloud is not managed"),
-          Map.entry("aliyun-vpc-move-ip", "Alibaba's cloud is not managed"),
           Map.entry("remote", "every node of a cluster runs a beacon of its own"),
           Map.entry("sysinfo", "only ping publishes node attributes"),
           Map.entry("ethmonitor", "only ping publishes node attributes"),
@@ -52,6 +43,10 @@ final class Services {
 
   /** The fields of a service, or none if nothing of Handoff is like it. */
   List<Field> fields(Primitive primitive) throws Malformed {
+    String cloud = Cloud.unsupported(primitive.agent().type());
+    if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
+      return List.of();
+    }
     String lost = whyLost(primitive.agent());
     if (lost != null) {
       findings.leftOut(primitive.line(), primitive.id() + " (" + primitive.agent() + ")", lost);
@@ -87,17 +82,7 @@ final class Services {
       case "ocf" -> {
         fields.add(Field.of("type", "ocf"));
         fields.add(Field.of("agent", Words.yaml(agent.provider() + ":" + agent.type())));
-        List<Field> passed = new ArrayList<>();
-        primitive
-            .parameters()
-            .byName()
-            .forEach((name, setting) -> {
-              if (Forms.PARAMETER.matches(name)) {
-                parameters.take(name);
-                passed.add(Field.of(name, Words.yaml(setting.value())));
-              }
-            });
-        passed.sort(java.util.Comparator.comparing(Field::key));
+        List<Field> passed = agentParameters(primitive, parameters);
         if (!passed.isEmpty()) {
           fields.add(Field.of("parameters", passed));
         }
@@ -135,16 +120,12 @@ final class Services {
       }
       if (general != null) {
         String what = primitive.id() + ": " + action + " timeout";
-        fields.add(
-            Field.of(action + "-timeout", Amounts.within(OF_ACTION, what, general, findings)));
+        fields.add(Field.of(action + "-timeout", Amounts.timeout(what, general, findings)));
       }
     }
     for (Operation operation : primitive.operations()) {
       if (!List.of("start", "stop", "monitor").contains(operation.name())) {
-        findings.leftOut(
-            operation.line(),
-            primitive.id() + ": operation " + operation.name(),
-            "a service is started, stopped and monitored, no more");
+        findings.operationNotNeeded(primitive.id(), operation.name());
       }
     }
   }
@@ -163,5 +144,25 @@ final class Services {
               ? "a failed start bans the node for the group until 'cleanup'; another is tried"
               : "'fence' and 'isolation' decide what follows a failed stop";
         });
+  }
+
+  private static List<Field> agentParameters(Primitive primitive, Claims parameters) {
+    List<Field> passed = new ArrayList<>();
+    primitive
+        .parameters()
+        .byName()
+        .forEach((name, setting) -> {
+          if (Forms.PARAMETER.matches(name)) {
+            parameters.take(name);
+            passed.add(Field.of(name, Words.yaml(setting.value())));
+          }
+        });
+    int level = CheckLevels.deepest(primitive);
+    if (level > 0) {
+      passed.removeIf(field -> field.key().equals(CheckLevels.PARAMETER));
+      passed.add(Field.of(CheckLevels.PARAMETER, Integer.toString(level)));
+    }
+    passed.sort(java.util.Comparator.comparing(Field::key));
+    return passed;
   }
 }

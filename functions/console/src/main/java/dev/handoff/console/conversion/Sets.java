@@ -34,10 +34,12 @@ final class Sets {
     for (ResourceSet set : constraint.sets()) {
       boolean allNeeded = set.get("require-all") == null || isTrue(set, "require-all");
       if (!allNeeded && set.members().size() > 1) {
-        findings.leftOut(
-            constraint.line(),
-            what + " of sets " + constraint.id(),
-            "one of several cannot be waited for (require-all=false)");
+        findings
+            .about(Layout.ends(constraint).getLast())
+            .leftOut(
+                constraint.line(),
+                what + " of sets " + constraint.id(),
+                "one of several cannot be waited for (require-all=false)");
         return List.of();
       }
     }
@@ -45,7 +47,7 @@ final class Sets {
     for (ResourceSet set : constraint.sets()) {
       if (isSequential(set)) {
         for (int i = 1; i < set.members().size(); i++) {
-          within(set, set.members().get(i - 1), set.members().get(i));
+          within(set, set.members().subList(0, i), set.members().get(i));
         }
       }
       if (last != null) {
@@ -64,11 +66,18 @@ final class Sets {
     return set.get("sequential") == null || isTrue(set, "sequential");
   }
 
-  private void within(ResourceSet set, String before, String after) throws Malformed {
-    if (constraint.kind() == Kind.ORDER) {
-      add(before, after, set, set);
+  /** With a negative score a member stays apart from all before it, not only from the last. */
+  private void within(ResourceSet set, List<String> before, String member) throws Malformed {
+    if (constraint.kind() == Kind.COLOCATION
+        && set.settings().orElse(constraint.settings()).value("score", "").startsWith("-")) {
+      for (String other : before) {
+        add(member, other, set, set);
+      }
+    } else if (constraint.kind() == Kind.ORDER
+        || !set.settings().value("ordering", "group").equals("group")) {
+      add(before.getLast(), member, set, set);
     } else {
-      add(after, before, set, set);
+      add(member, before.getLast(), set, set);
     }
   }
 
@@ -80,10 +89,11 @@ final class Sets {
     boolean order = constraint.kind() == Kind.ORDER;
     List<String> from = earlier.members();
     List<String> to = later.members();
-    if (isSequential(earlier)) {
+    // An order binds all members of a set, unless the set says explicitly that it is sequential.
+    if (order ? isTrue(earlier, "sequential") : isSequential(earlier)) {
       from = List.of(order ? from.getLast() : from.getFirst());
     }
-    if (isSequential(later)) {
+    if (order ? isTrue(later, "sequential") : isSequential(later)) {
       to = List.of(order ? to.getFirst() : to.getLast());
     }
     for (String one : from) {
@@ -104,7 +114,7 @@ final class Sets {
         .settings()
         .byName()
         .forEach((name, setting) -> {
-          if ((name.equals("score") || name.equals("kind")) && ofOne.equals(ofOther)) {
+          if (name.matches("score|kind|symmetrical") && ofOne.equals(ofOther)) {
             settings.put(name, setting);
           }
         });

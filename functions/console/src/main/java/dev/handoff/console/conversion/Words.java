@@ -24,7 +24,7 @@ final class Words {
   }
 
   static String shortened(String value) {
-    String line = value.replaceAll("[\\p{Cntrl}\\p{Cf}\\u2028\\u2029]", " ");
+    String line = oneLine(value);
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
   }
 
@@ -56,5 +56,10 @@ final class Words {
           }
         });
     return quoted.append('"').toString();
+  }
+
+  /** The text without characters that would end a YAML comment or control a terminal. */
+  static String oneLine(String text) {
+    return text.replaceAll("[\\p{C}\\u2028\\u2029]", " ");
   }
 }

@@ -38,7 +38,10 @@ public record Agent(String standard, String provider, String type) {
           parts[0].equals("ocf")
               ? new Agent("ocf", "heartbeat", parts[1])
               : new Agent(parts[0], "", parts[1]);
-      default -> new Agent(parts[0], parts[1], parts[2]);
+      default ->
+          parts[0].equals("ocf")
+              ? new Agent(parts[0], parts[1], parts[2])
+              : new Agent(parts[0], "", parts[1] + ":" + parts[2]);
     };
   }
 

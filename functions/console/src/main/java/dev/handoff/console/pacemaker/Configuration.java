@@ -23,6 +23,9 @@ public record Configuration(
   /** The source that keeps the order in which things were defined. */
   public static final String CIB = "CIB XML";
 
+  /** The source that may lack node attributes. */
+  public static final String PCS = "pcs config";
+
   /**
    * What holds where nothing else is said.
    *

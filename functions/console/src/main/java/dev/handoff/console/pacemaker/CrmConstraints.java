@@ -51,6 +51,7 @@ final class CrmConstraints {
   private void location() throws Malformed {
     List<Word> resources = resources();
     Word first = resources.getFirst();
+    draft.about(first.text());
     if (first.text().startsWith("/")) {
       draft.unread(
           id.line(), "location " + id.text(), "patterns of names: write a location for each group");
@@ -100,7 +101,18 @@ final class CrmConstraints {
           setting(new Word(option.text().substring(1), option.line(), 0, false), own);
         }
       }
-      own.put("score", score());
+      if (own.containsKey("id-ref")) {
+        draft.unread(
+            rule.line(),
+            "location " + id.text(),
+            "it refers to another rule: import the output of 'cibadmin --query'");
+        continue;
+      }
+      // crm omits a score of INFINITY in some versions.
+      boolean scored = next == words.size() || words.get(next).text().endsWith(":");
+      Setting score = scored ? score() : new Setting("INFINITY", rule.line());
+      own.put(
+          score.value().matches("[+-]?(INFINITY|[0-9.]+)") ? "score" : "score-attribute", score);
       int end = next;
       while (end < words.size() && !words.get(end).is("rule")) {
         end++;

@@ -59,6 +59,8 @@ final class CrmLexer {
       while (at < text.length() && text.charAt(at) != '\n') {
         at++;
       }
+    } else if (c == '<' && statement.size() == 1 && statement.getFirst().is("xml")) {
+      xml();
     } else {
       word();
     }
@@ -138,5 +140,24 @@ final class CrmLexer {
 
   private static boolean isEscapable(char c) {
     return isQuote(c) || c == '\\';
+  }
+
+  /** Reads the rest of an {@code xml} statement as one word, with its quotes and line breaks. */
+  private void xml() {
+    int startLine = line;
+    int startColumn = column(at);
+    StringBuilder content = new StringBuilder();
+    boolean continued = true;
+    while (continued) {
+      int end = text.indexOf('\n', at);
+      String part = text.substring(at, end < 0 ? text.length() : end);
+      at += part.length();
+      continued = end >= 0 && part.stripTrailing().endsWith("\\");
+      content.append(continued ? part.substring(0, part.lastIndexOf('\\')) : part).append('\n');
+      if (continued) {
+        newLine();
+      }
+    }
+    statement.add(new Word(content.toString(), startLine, startColumn, true));
   }
 }

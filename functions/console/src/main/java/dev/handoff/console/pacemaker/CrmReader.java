@@ -8,6 +8,7 @@ import dev.handoff.console.pacemaker.Entry.Node;
 import dev.handoff.console.pacemaker.Entry.Primitive;
 import dev.handoff.console.pacemaker.Entry.Template;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,8 +31,7 @@ public final class CrmReader {
           "role", "who may do what is the cloud's business",
           "acl_target", "who may do what is the cloud's business",
           "acl_group", "who may do what is the cloud's business",
-          "bundle", "containers are not managed; a service may run one",
-          "xml", "give the CIB itself to 'handoff import'");
+          "bundle", "containers are not managed; a service may run one");
 
   private static final Set<String> STATEMENTS =
       Set.of(
@@ -48,7 +48,12 @@ public final class CrmReader {
           "order",
           "property",
           "rsc_defaults",
-          "op_defaults");
+          "op_defaults",
+          "xml");
+
+  /** Commands of scripts that configure nothing. */
+  private static final Set<String> SESSION =
+      Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
   private final Draft draft = new Draft("crm configure show");
   private final Map<String, Template> templates = new HashMap<>();
@@ -56,6 +61,13 @@ public final class CrmReader {
 
   /** A group or a clone, which may stand before what it holds. */
   private record Holder(String keyword, Word id, List<Word> members, Settings meta) {}
+
+  /** Reads an element that crm prints as XML because its own syntax cannot express it. */
+  @FunctionalInterface
+  public interface XmlReader {
+    /** Adds the element that begins at {@code line} of the text to the draft. */
+    void read(String xml, int line, Draft draft) throws Malformed;
+  }
 
   private CrmReader() {}
 
@@ -66,30 +78,38 @@ public final class CrmReader {
   }
 
   /** Reads the text. */
-  public static Configuration read(String text) throws Malformed {
+  public static Configuration read(String text, XmlReader xml) throws Malformed {
     CrmReader reader = new CrmReader();
-    List<List<Word>> statements = CrmLexer.statements(text);
+    List<List<Word>> statements =
+        CrmLexer.statements(text).stream()
+            .map(CrmReader::bare)
+            .filter(words -> !words.isEmpty() && !SESSION.contains(words.getFirst().text()))
+            .toList();
     for (List<Word> statement : statements) {
-      reader.templates(bare(statement));
+      reader.templates(statement);
     }
     for (List<Word> statement : statements) {
-      reader.statement(bare(statement));
+      reader.draft.about("");
+      if (statement.getFirst().is("xml") && statement.size() == 2) {
+        xml.read(statement.getLast().text(), statement.getLast().line(), reader.draft);
+      } else {
+        reader.statement(statement);
+      }
     }
+    reader.holders.sort(Comparator.comparing(holder -> !holder.keyword().equals("group")));
     for (Holder holder : reader.holders) {
       reader.resolve(holder);
     }
     return reader.draft.configuration();
   }
 
-  private static List<Word> bare(List<Word> words) throws Malformed {
+  private static List<Word> bare(List<Word> words) {
     int at = 0;
     while (at < words.size()
         && (words.get(at).is("crm") || words.get(at).is("configure") || words.get(at).is("-F"))) {
       at++;
     }
-    if (at == words.size()) {
-      throw words.getLast().misplaced("a statement of crm");
-    }
+
     return words.subList(at, words.size());
   }
 
@@ -125,14 +145,14 @@ public final class CrmReader {
   }
 
   private void settings(Section section, List<Word> words) throws Malformed {
-    CrmStatement statement = statementOf(words);
-    refuseRest(statement, 0, "name=value");
-    draft.settings(section, statement.settings("params").orElse(statement.settings("meta")));
+    draft.settings(
+        section, new Settings(CrmStatement.pairs(words.subList(1, words.size()), draft)));
   }
 
   private CrmStatement statementOf(List<Word> words) throws Malformed {
     List<Word> rest = new ArrayList<>(words.subList(1, words.size()));
-    rest.removeIf(word -> word.text().endsWith("-options:") || word.text().startsWith("$id="));
+    rest.removeIf(word -> word.text().startsWith("$id="));
+    draft.about(rest.isEmpty() || words.getFirst().is("node") ? "" : rest.getFirst().text());
     CrmStatement statement = new CrmStatement(rest, draft);
     leave(words.getFirst(), statement, "utilization", "nodes are not counted by capacity");
     return statement;
@@ -216,7 +236,6 @@ public final class CrmReader {
     holders.add(new Holder(keyword, id, members, statement.settings("meta")));
   }
 
-  /** crm prints groups before the clones that hold them. */
   private void resolve(Holder holder) throws Malformed {
     String id = holder.id().text();
     int line = holder.id().line();
@@ -233,7 +252,12 @@ public final class CrmReader {
         throw holder.members().get(1).misplaced("one resource or group only");
       }
       draft.resource(
-          new Clone(id, line, holder.meta(), !holder.keyword().equals("clone"), held.getFirst()));
+          new Clone(
+              id,
+              line,
+              holder.meta(),
+              !holder.keyword().equals("clone") || holder.meta().isTrue("promotable"),
+              held.getFirst()));
       return;
     }
     List<Primitive> members = new ArrayList<>();

@@ -3,7 +3,10 @@ package dev.handoff.console.pacemaker;
 import dev.handoff.console.pacemaker.CrmLexer.Word;
 import dev.handoff.console.pacemaker.Entry.Operation;
 import dev.handoff.console.pacemaker.Settings.Setting;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,22 +25,30 @@ final class CrmStatement {
   private final List<Word> words;
   private final Draft draft;
   private final List<Word> head = new ArrayList<>();
-  private final Map<String, Map<String, Setting>> sections = new LinkedHashMap<>();
+  private final Deque<PairSet> sets = new ArrayDeque<>();
   private final List<Operation> operations = new ArrayList<>();
+
+  /** One set of pairs. The set with the higher score wins, among equals the later one. */
+  private record PairSet(String section, long score, Map<String, Setting> pairs) {}
 
   CrmStatement(List<Word> words, Draft draft) throws Malformed {
     this.words = words;
     this.draft = draft;
+    Map<String, Setting> parameters = new LinkedHashMap<>();
     int at = 0;
-    while (at < words.size() && !begins(words.get(at))) {
+    while (at < words.size() && (at == 0 || !begins(words.get(at)))) {
       Word word = words.get(at++);
-      // crm allows parameters right after the agent, without the word.
       if (word.text().indexOf('=') <= 0) {
         head.add(word);
+      } else if (word.text().startsWith("description=")) {
+        draft.notNeeded(
+            word.line(), words.getFirst().text() + ": its description", "write it as a comment");
       } else if (!isLabel(word)) {
-        put("params", word);
+        // crm allows parameters right after the agent, without the keyword.
+        addTo(parameters, word);
       }
     }
+    sets.add(new PairSet("params", 0, parameters));
     while (at < words.size()) {
       at = section(at);
     }
@@ -49,35 +60,50 @@ final class CrmStatement {
 
   private int section(int start) throws Malformed {
     String name = words.get(start).text().toLowerCase(Locale.ROOT);
-    int at = start + 1;
     if (name.equals("op")) {
-      return operation(at);
+      return operation(start + 1);
     }
-    while (at < words.size() && !begins(words.get(at))) {
-      Word word = words.get(at);
-      if (word.is("rule")) {
-        at = skippedRule(name, at);
-        continue;
-      }
-      boolean nameOfSet = at == start + 1 && word.text().endsWith(":");
-      if (!isLabel(word) && !nameOfSet) {
-        put(name, word);
-      }
-      at++;
+    int end = start + 1;
+    while (end < words.size() && !begins(words.get(end))) {
+      end++;
     }
-    return at;
+    List<Word> body = words.subList(start + 1, end);
+    long score =
+        body.stream()
+            .limit(2)
+            .map(Word::text)
+            .filter(word -> word.matches("-?[0-9]{1,9}:"))
+            .mapToLong(word -> Long.parseLong(word.replace(":", "")))
+            .sum();
+    sets.addFirst(new PairSet(name, score, pairs(body, draft)));
+    return end;
   }
 
-  /** What a rule governs is left out whole: it would not hold always. */
-  private int skippedRule(String section, int start) throws Malformed {
-    int at = start;
-    while (at < words.size() && !begins(words.get(at))) {
-      at++;
+  /**
+   * Reads one set of pairs. Labels and names without a value set nothing. A set with a rule is
+   * reported and gives no pairs.
+   */
+  static Map<String, Setting> pairs(List<Word> body, Draft draft) throws Malformed {
+    Map<String, Setting> pairs = new LinkedHashMap<>();
+    boolean conditional = body.stream().anyMatch(word -> word.is("rule"));
+    for (Word word : body) {
+      String text = word.text();
+      if (text.startsWith("$id-ref=") || text.startsWith("@")) {
+        draft.unread(
+            word.line(),
+            "reference " + Texts.shortened(text),
+            "import the output of 'cibadmin --query'");
+      } else if (text.indexOf('=') > 0 && !isLabel(word)) {
+        addTo(pairs, word);
+      } else if (!conditional && !isLabel(word) && !text.endsWith(":")) {
+        draft.notNeeded(word.line(), Texts.shortened(text), "a name without a value sets nothing");
+      }
     }
-    sections.remove(section);
-    draft.unread(
-        words.get(start).line(), section + " that depend on a rule", "settings hold always");
-    return at;
+    if (conditional) {
+      draft.conditional(body.getFirst().line(), pairs.keySet());
+      return Map.of();
+    }
+    return pairs;
   }
 
   private int operation(int start) throws Malformed {
@@ -102,17 +128,13 @@ final class CrmStatement {
     return word.text().startsWith("$id=");
   }
 
-  private void put(String section, Word word) throws Malformed {
-    addTo(sections.computeIfAbsent(section, s -> new LinkedHashMap<>()), word);
-  }
-
   private static void addTo(Map<String, Setting> settings, Word word) throws Malformed {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
       throw word.misplaced("name=value");
     }
     settings.putIfAbsent(
-        word.text().substring(0, equals),
+        word.text().substring(0, equals).replaceFirst("^\\$[^:]*:", ""),
         new Setting(word.text().substring(equals + 1), word.line()));
   }
 
@@ -122,7 +144,12 @@ final class CrmStatement {
   }
 
   Settings settings(String section) {
-    return new Settings(sections.getOrDefault(section, Map.of()));
+    Map<String, Setting> all = new LinkedHashMap<>();
+    sets.stream()
+        .filter(set -> set.section().equals(section))
+        .sorted(Comparator.comparingLong(set -> -set.score()))
+        .forEach(set -> set.pairs().forEach(all::putIfAbsent));
+    return new Settings(all);
   }
 
   List<Operation> operations() {

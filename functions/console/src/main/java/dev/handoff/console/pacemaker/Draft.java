@@ -3,9 +3,11 @@ package dev.handoff.console.pacemaker;
 import dev.handoff.console.pacemaker.Entry.Node;
 import dev.handoff.console.pacemaker.Settings.Setting;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration while it is read. */
@@ -21,6 +23,7 @@ public final class Draft {
   private final List<Unread> unread = new ArrayList<>();
   private final Map<Section, Map<String, Setting>> settings = new LinkedHashMap<>();
   private @Nullable String clusterName;
+  private String subject = "";
 
   /** Where settings of the whole cluster stand. */
   public enum Section {
@@ -66,9 +69,34 @@ public final class Draft {
     refuseTooMany(constraints.size(), "constraints", constraint.line());
   }
 
+  /** Sets the resource that the following unread parts belong to; empty for the cluster. */
+  public void about(String id) {
+    subject = id;
+  }
+
+  /** Records a part that is lost. */
   public void unread(int line, String what, String why) throws Malformed {
-    unread.add(new Unread(line, what, why));
-    refuseTooMany(unread.size(), "things that Handoff does not know", line);
+    add(new Unread(line, what, why, subject, true));
+  }
+
+  /** Records a part that has no effect on the imported cluster. */
+  public void notNeeded(int line, String what, String why) throws Malformed {
+    add(new Unread(line, what, why, subject, false));
+  }
+
+  /**
+   * Records settings that apply only where a rule holds. Values may be secret and are not named.
+   */
+  public void conditional(int line, Collection<String> names) throws Malformed {
+    unread(
+        line,
+        (subject.isEmpty() ? "" : subject + ": ") + String.join(", ", new TreeSet<>(names)),
+        "set by a rule, but the settings of a spec apply always and on every node");
+  }
+
+  private void add(Unread part) throws Malformed {
+    unread.add(part);
+    refuseTooMany(unread.size(), "things that Handoff does not know", part.line());
   }
 
   /** Adds settings of the whole cluster; the first value of a name holds. */

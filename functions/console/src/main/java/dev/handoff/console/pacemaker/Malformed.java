@@ -5,6 +5,7 @@ public final class Malformed extends Exception {
 
   private static final long serialVersionUID = 1;
 
+  private final String otherFile;
   private final int line;
   private final int column;
 
@@ -16,7 +17,13 @@ public final class Malformed extends Exception {
    * @param wrong what is wrong, and what would be right
    */
   public Malformed(int line, int column, String wrong) {
+    this("", line, column, wrong);
+  }
+
+  /** Says what is wrong in one of several files; an empty name means the imported file. */
+  public Malformed(String file, int line, int column, String wrong) {
     super(wrong);
+    this.otherFile = file;
     this.line = line;
     this.column = column;
   }
@@ -24,6 +31,6 @@ public final class Malformed extends Exception {
   /** One line for people and editors: {@code file:line:column: what is wrong}. */
   public String shown(String file) {
     String place = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
-    return file + ":" + place + " " + getMessage();
+    return (otherFile.isEmpty() ? file : otherFile) + ":" + place + " " + getMessage();
   }
 }

@@ -47,6 +47,12 @@ final class PcsConstraints {
 
   void read(PcsLine section) throws Malformed {
     for (PcsLine line : section.children()) {
+      draft.about("");
+      if (line.label().equals("Resource Sets") && section.label().startsWith("Location")) {
+        draft.unread(
+            line.line(), "locations of resource sets", "import the output of 'pcs cluster cib'");
+        continue;
+      }
       if (line.label().equals("Resource Sets")) {
         sets.inLines(line, section.label().startsWith("Order") ? Kind.ORDER : Kind.COLOCATION);
         continue;
@@ -135,6 +141,7 @@ final class PcsConstraints {
 
   private void rules(String resource, String id, PcsLine line, Map<String, Setting> settings)
       throws Malformed {
+    draft.about(resource);
     List<PcsLine> rules = new ArrayList<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Rules")) {

@@ -2,17 +2,25 @@ package dev.handoff.console.pacemaker;
 
 import dev.handoff.console.pacemaker.Settings.Setting;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The small print of pcs: {@code name=value} and remarks in parentheses. */
 final class PcsPairs {
 
   private static final Pattern REMARK =
       Pattern.compile("\\(([a-zA-Z][a-zA-Z0-9-]*)[:=] ?([^()]*)\\)");
+
+  private static final Pattern SCORE =
+      Pattern.compile("[^ =]+ score=([+-]?(?:[0-9]{1,9}|INFINITY))");
 
   /** A text without its remarks, and these: {@code (score:50) (id:x)}. */
   record Remarked(String text, Settings remarks) {}
@@ -80,7 +88,7 @@ final class PcsPairs {
    */
   static void collect(String text, PcsLine line, Map<String, Setting> into) throws Malformed {
     String last = "";
-    for (String word : words(text, line)) {
+    for (String word : words(withoutId(text), line)) {
       int equals = word.indexOf('=');
       Setting before = into.get(last);
       if (equals > 0) {
@@ -101,7 +109,7 @@ final class PcsPairs {
    */
   static Settings settings(PcsLine line, Draft draft) throws Malformed {
     Map<String, Setting> settings = new LinkedHashMap<>();
-    if (line.children().isEmpty() || line.rest().indexOf('=') > 0) {
+    if (score(line) == null && (line.children().isEmpty() || line.rest().indexOf('=') > 0)) {
       String rest = line.rest();
       if (line.children().isEmpty() && rest.indexOf('=') < 0) {
         return Settings.NONE;
@@ -109,13 +117,43 @@ final class PcsPairs {
       boolean named = rest.indexOf('=') > rest.indexOf(' ') && rest.indexOf(' ') > 0;
       collect(named ? rest.substring(rest.indexOf(' ')) : rest, line, settings);
     }
+    boolean conditional = false;
     for (PcsLine child : line.children()) {
-      if (child.text().startsWith("Rule")) {
-        draft.unread(child.line(), line.label() + " that depend on a rule", "settings hold always");
-        return Settings.NONE;
+      if (child.label().matches("Rule( \\(.*)?")) {
+        conditional = true;
+      } else if (child.label().startsWith("Secret ")) {
+        draft.unread(child.line(), child.label(), "they are not in the CIB: add them to the spec");
+      } else {
+        collect(child.text(), child, settings);
       }
-      collect(child.text(), child, settings);
+    }
+    if (conditional) {
+      draft.conditional(line.line(), settings.keySet());
+      return Settings.NONE;
     }
     return new Settings(settings);
+  }
+
+  /** Since 0.11.6 pcs prints the id of a pair behind it. */
+  private static String withoutId(String text) {
+    int id = text.lastIndexOf(" (id:");
+    return id >= 0 && text.endsWith(")") ? text.substring(0, id) : text;
+  }
+
+  /** The lines with those sets of pairs first that take precedence: by score, then the later. */
+  static List<PcsLine> byPrecedence(List<PcsLine> lines) {
+    Predicate<PcsLine> isSet = line -> line.label().contains("Attr");
+    return Stream.concat(
+            lines.reversed().stream()
+                .filter(isSet)
+                .sorted(
+                    Comparator.comparingLong(line -> -Objects.requireNonNullElse(score(line), 0L))),
+            lines.stream().filter(isSet.negate()))
+        .toList();
+  }
+
+  private static @Nullable Long score(PcsLine heading) {
+    Matcher score = SCORE.matcher(heading.rest());
+    return score.matches() ? Long.valueOf(score.group(1).replace("INFINITY", "1000000")) : null;
   }
 }

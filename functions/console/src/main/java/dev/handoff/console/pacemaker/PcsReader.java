@@ -8,12 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads what {@code pcs config} prints, in the layouts of pcs 0.9, 0.10 and 0.11. */
+/**
+ * Reads what {@code pcs config} prints, in the layouts of pcs 0.9 to 0.12, and {@code pcs resource
+ * config}.
+ */
 public final class PcsReader {
 
   private static final Set<String> SECTIONS =
       Set.of(
           "Cluster Name",
+          "Resource",
+          "Group",
+          "Clone",
+          "Master",
           "Corosync Nodes",
           "Pacemaker Nodes",
           "Resources",
@@ -32,7 +39,7 @@ public final class PcsReader {
           "Node Utilization", "nodes are not counted by capacity",
           "Quorum", "nodes do not vote: the controller decides alone");
 
-  private final Draft draft = new Draft("pcs config");
+  private final Draft draft = new Draft(Configuration.PCS);
   private final PcsResources resources = new PcsResources(draft);
   private final PcsConstraints constraints = new PcsConstraints(draft);
   private boolean pacemakerNodes;
@@ -53,7 +60,15 @@ public final class PcsReader {
         outline.stream()
             .anyMatch(l -> l.label().equals("Pacemaker Nodes") && !l.children().isEmpty());
     for (PcsLine section : outline) {
+      reader.draft.about("");
       reader.section(section);
+    }
+    if (outline.stream().noneMatch(line -> line.label().equals("Resources"))) {
+      reader.draft.about("");
+      reader.draft.unread(
+          0,
+          "nodes, constraints and defaults",
+          "this text lists only resources: import the output of 'pcs cluster cib'");
     }
     return reader.draft.configuration();
   }
@@ -72,6 +87,9 @@ public final class PcsReader {
       }
       case "Pacemaker Nodes" -> nodes(section);
       case "Resources", "Stonith Devices" -> resources.read(section);
+      case "Resource", "Group", "Clone", "Master", "Bundle" ->
+          resources.read(new PcsLine("Resources:", 0, section.line(), List.of(section)));
+      case "Cluster UUID" -> draft.notNeeded(section.line(), "Cluster UUID", "it is Corosync's");
       case "Resources Defaults" -> defaults(section, Section.META);
       case "Operations Defaults" -> defaults(section, Section.OPERATIONS);
       case "Cluster Properties" -> defaults(section, Section.PROPERTIES);
@@ -142,7 +160,7 @@ public final class PcsReader {
   /** {@code name: value}, {@code name=value}, or a named set with such lines below. */
   private void defaults(PcsLine section, Section kind) throws Malformed {
     Map<String, Setting> settings = new LinkedHashMap<>();
-    for (PcsLine child : section.children()) {
+    for (PcsLine child : PcsPairs.byPrecedence(section.children())) {
       int colon = child.text().indexOf(':');
       int equals = child.text().indexOf('=');
       boolean none = child.text().startsWith("No ") && child.children().isEmpty();

@@ -30,6 +30,7 @@ final class PcsResources {
       if (child.text().toLowerCase(java.util.Locale.ROOT).startsWith("no ")) {
         continue;
       }
+      draft.about(child.rest());
       Entry entry = entry(child);
       if (entry != null) {
         draft.resource(entry);
@@ -55,11 +56,12 @@ final class PcsResources {
     if (!matcher.matches()) {
       throw line.misplaced("Resource: name (class=… type=…)");
     }
+    draft.about(matcher.group(1));
     String provider = matcher.group(3) == null ? "" : matcher.group(3);
     Settings parameters = Settings.NONE;
     Settings meta = Settings.NONE;
     List<Operation> operations = new ArrayList<>();
-    for (PcsLine child : line.children()) {
+    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
       switch (child.label()) {
         case "Attributes" -> parameters = parameters.orElse(PcsPairs.settings(child, draft));
         case "Meta Attrs", "Meta Attributes" -> meta = meta.orElse(PcsPairs.settings(child, draft));
@@ -80,7 +82,7 @@ final class PcsResources {
               id + ": " + Texts.shortened(line.text()),
               "nodes are not counted by capacity");
       case "Description" ->
-          draft.unread(line.line(), id + ": its description", "write it as a comment");
+          draft.notNeeded(line.line(), id + ": its description", "write it as a comment");
       case "Attributes" ->
           draft.unread(line.line(), id + ": attributes", "parameters belong to a resource");
       default -> throw line.misplaced("Attributes:, Meta Attrs: or Operations:");
@@ -124,7 +126,7 @@ final class PcsResources {
   private Group group(PcsLine line) throws Malformed {
     Settings meta = Settings.NONE;
     List<Primitive> members = new ArrayList<>();
-    for (PcsLine child : line.children()) {
+    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
       switch (child.label()) {
         case "Resource" -> members.add(primitive(child));
         case "Meta Attrs", "Meta Attributes" -> meta = meta.orElse(PcsPairs.settings(child, draft));
@@ -140,7 +142,7 @@ final class PcsResources {
   private Clone clone(PcsLine line) throws Malformed {
     Settings meta = Settings.NONE;
     Entry of = null;
-    for (PcsLine child : line.children()) {
+    for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
       switch (child.label()) {
         case "Resource" -> of = primitive(child);
         case "Group" -> of = group(child);
@@ -151,10 +153,7 @@ final class PcsResources {
     if (of == null || line.rest().isEmpty()) {
       throw new Malformed(line.line(), line.indent() + 1, "a clone without a name or a resource");
     }
-    Setting promotable = meta.get("promotable");
-    boolean roles =
-        line.label().equals("Master")
-            || (promotable != null && promotable.value().equalsIgnoreCase("true"));
+    boolean roles = line.label().equals("Master") || meta.isTrue("promotable");
     return new Clone(line.rest(), line.line(), meta, roles, of);
   }
 }

@@ -67,12 +67,16 @@ final class PcsRule {
   private static Rule date(RuleTerms terms, List<String> words) throws Malformed, NoCounterpart {
     String operation = words.get(1);
     if (!operation.equals("in_range")) {
-      return terms.date(operation, words.get(2), words.get(2));
+      String date = String.join(" ", words.subList(2, words.size()));
+      return terms.date(operation, date, date);
     }
     int to = words.indexOf("to");
-    if (to < 0 || to + 1 == words.size() || words.get(to + 1).equals("duration")) {
+    if (to + 1 == words.size() || words.contains("duration")) {
       throw new NoCounterpart("a duration");
     }
-    return terms.date("in_range", to == 3 ? words.get(2) : null, words.get(to + 1));
+    // Without a start, pcs prints only the end. A date may contain blanks.
+    String start = to > 2 ? String.join(" ", words.subList(2, to)) : null;
+    return terms.date(
+        "in_range", start, String.join(" ", words.subList(Math.max(2, to + 1), words.size())));
   }
 }

@@ -43,7 +43,9 @@ public final class RuleTerms {
     Rule.Type valueType =
         switch (named) {
           case "string" -> Rule.Type.STRING;
-          case "number", "integer" -> Rule.Type.NUMBER;
+          case "number", "integer" ->
+              // Pacemaker compares as text what does not begin with a number.
+              value.matches("\\s*[+-]?\\.?[0-9].*") ? Rule.Type.NUMBER : Rule.Type.STRING;
           case "version" -> Rule.Type.VERSION;
           default -> throw new Malformed(line, 0, "'" + type + "' is not a type of a rule");
         };

@@ -30,4 +30,15 @@ public record Settings(Map<String, Setting> byName) {
     others.byName.forEach(both::putIfAbsent);
     return new Settings(both);
   }
+
+  /** The value of a setting, or {@code otherwise} if it is not set. */
+  public String value(String name, String otherwise) {
+    Setting setting = byName.get(name);
+    return setting == null ? otherwise : setting.value();
+  }
+
+  /** Whether a setting has one of Pacemaker's spellings of true. */
+  public boolean isTrue(String name) {
+    return value(name, "").matches("(?i)true|on|yes|y|1");
+  }
 }

@@ -6,5 +6,7 @@ package dev.handoff.console.pacemaker;
  * @param line of the text, counted from one
  * @param what as the text calls it
  * @param why it has no place, and what takes its place
+ * @param subject id of the resource that it belongs to; empty if it belongs to the cluster
+ * @param needed false if the cluster behaves the same without it
  */
-public record Unread(int line, String what, String why) {}
+public record Unread(int line, String what, String why, String subject, boolean needed) {}

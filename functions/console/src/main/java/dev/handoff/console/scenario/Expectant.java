@@ -52,6 +52,7 @@ final class Expectant {
       case Expectation.FailCountIs e -> until(e.within(), () -> failCount(e));
       case Expectation.ServiceIs e -> until(e.within(), () -> service(e));
       case Expectation.AttributeIs e -> until(e.within(), () -> attribute(e));
+      case Expectation.TakenOver e -> until(e.within(), () -> takenOver(e));
       case Expectation.NeverTwo e -> neverTwo(e);
       case Expectation.Nowhere e -> until(e.within(), () -> nowhere(e));
       case Expectation.ClusterGone e -> until(e.within(), this::gone);
@@ -110,6 +111,17 @@ final class Expectant {
       time.pause(PACE);
     }
     return Seen.met("nothing changed");
+  }
+
+  private Seen takenOver(Expectation.TakenOver expected) {
+    String owner =
+        stage
+            .record()
+            .map(record -> record.group(expected.group()).owner())
+            .orElse(expected.from());
+    return owner.equals(expected.from())
+        ? Seen.notMet("no other node has " + expected.group())
+        : group(new Expectation.GroupIs(expected.group(), owner, State.ACTIVE, Duration.ZERO));
   }
 
   private long epoch(String group) {

@@ -17,6 +17,9 @@ public sealed interface Expectation {
   record GroupIs(String group, @Nullable String node, State state, Duration within)
       implements Expectation {}
 
+  /** A group is active on any other node than this one. */
+  record TakenOver(String group, String from, Duration within) implements Expectation {}
+
   /** A service's fail-count on a node has a value. */
   record FailCountIs(String resource, String node, int count, Duration within)
       implements Expectation {}
@@ -77,6 +80,7 @@ public sealed interface Expectation {
       case ServiceIs e ->
           e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
       case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
+      case TakenOver e -> e.group + " active on another node than " + e.from + within(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";
       case Nowhere e -> e.resource + " is nowhere" + within(e.within);
       case ClusterGone e -> "the cluster is gone" + within(e.within);

@@ -6,10 +6,14 @@ import dev.handoff.events.yaml.SpecProblem;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.events.yaml.YamlText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a spec that may hold variables, and refuses at once what the controller would refuse: a
@@ -23,7 +27,22 @@ public final class SpecFile {
   public static SpecResult read(Path file, Variables variables) {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("cluster spec", problems);
-    String text = yaml.load(file);
+    return parsed(file, yaml.load(file), variables, problems);
+  }
+
+  /** Reads the spec of standard input. */
+  public static SpecResult read(InputStream in, Variables variables) throws IOException {
+    Path name = Path.of("standard input");
+    // The reader refuses what is too large, long before this limit.
+    return parsed(
+        name,
+        new String(in.readNBytes(8 << 20), StandardCharsets.UTF_8),
+        variables,
+        new Problems(name.toString()));
+  }
+
+  private static SpecResult parsed(
+      Path file, @Nullable String text, Variables variables, Problems problems) {
     String applied = text == null ? "" : variables.applied(text, problems);
     return problems.none()
         ? rehearsed(file, SpecReader.read(file.toString(), applied))

@@ -128,7 +128,7 @@ class CibReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "<clone id=\"c\"/>|<clone id=\"c\">",
+        "<master id=\"c\"/>|<master id=\"c\">",
         "<bundle id=\"b\"/>|<bundle id=\"b\">",
         "<primitive id=\"x\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>|remote node x"
       })
@@ -191,7 +191,7 @@ class CibReaderTest {
 
     assertEquals(Map.of("r", "-"), Differential.ours(document));
     assertEquals(
-        "node n1 would have to be fenced",
+        "node n1 would have to be fenced; node n2 would have to be fenced",
         unsupported(document.replaceAll("<node_state [^>]*/>", "")));
   }
 }

@@ -1,22 +1,22 @@
 package dev.handoff.console.cib;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.handoff.controller.placement.PlacementResult.MemberPlacement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Pacemaker's own scheduler, run on a CIB file, as the judge of ours. */
 final class CrmSimulate {
-
-  private static final Pattern RESOURCE =
-      Pattern.compile(
-          "^\\s+\\* (\\S+)\\s+\\(\\S+\\):\\s+(?:(Stopped)|(?:FAILED|Started) (\\S+)|(.*)).*");
 
   private CrmSimulate() {}
 
@@ -35,25 +35,62 @@ final class CrmSimulate {
     }
   }
 
-  /** Where each resource is after the simulated transition; "-" when it is stopped. */
+  /** Where each resource is after the simulated transition, in the form of {@link #summary}. */
   static Map<String, String> placement(Path file) throws IOException {
     Process process =
-        new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S")
+        new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S", "--output-as=xml")
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    int revised = output.indexOf("Revised Cluster Status");
-    if (revised < 0) {
-      throw new IOException("crm_simulate did not understand " + Files.readString(file));
+    Element revised;
+    try {
+      revised =
+          XmlTree.read(process.getInputStream().readAllBytes())
+              .all()
+              .filter(e -> e.is("revised_cluster_status"))
+              .findFirst()
+              .orElse(null);
+    } catch (InvalidCib e) {
+      throw new IOException("crm_simulate printed no XML for " + file, e);
     }
-    Map<String, String> placement = new TreeMap<>();
-    for (String line : output.substring(revised).lines().toList()) {
-      Matcher matcher = RESOURCE.matcher(line);
-      if (matcher.matches()) {
-        String node = matcher.group(3) != null ? matcher.group(3) : matcher.group(4);
-        placement.put(matcher.group(1), node == null ? "-" : node);
-      }
+    if (revised == null) {
+      throw new IOException("crm_simulate did not understand " + file);
     }
-    return placement;
+    List<MemberPlacement> members = new ArrayList<>();
+    revised
+        .all()
+        .filter(e -> e.is("resource") && !Values.isTrue(e.get("orphaned")))
+        .forEach(resource -> {
+          members.add(new MemberPlacement(resource.get("id", ""), null));
+          resource
+              .children("node")
+              .forEach(node ->
+                  members.add(new MemberPlacement(resource.get("id", ""), node.get("name"))));
+        });
+    return summary(members);
+  }
+
+  /**
+   * The node of each resource, "-" if it is stopped; for a clone the sorted nodes of its instances.
+   */
+  static Map<String, String> summary(List<MemberPlacement> members) {
+    Map<String, String> summary = new TreeMap<>();
+    members.stream()
+        .collect(Collectors.groupingBy(m -> CloneIndex.withoutNumber(m.member())))
+        .forEach((name, instances) -> {
+          String nodes =
+              instances.stream()
+                  .flatMap(m -> Stream.ofNullable(m.node()))
+                  .sorted()
+                  .collect(Collectors.joining(","));
+          summary.put(name, nodes.isEmpty() ? "-" : nodes);
+        });
+    return summary;
+  }
+
+  /** Skips a test unless the version that placement follows is installed. */
+  static void assumeInstalled() {
+    assumeTrue(
+        version().orElse("").startsWith("2.1.5"),
+        "crm_simulate 2.1.5 is not installed (Debian 12: pacemaker-cli-utils)");
   }
 }

@@ -1,6 +1,5 @@
 package dev.handoff.console.cib;
 
-import dev.handoff.controller.placement.Placement;
 import dev.handoff.controller.placement.PlacementResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +62,7 @@ public final class Differential {
   static Map<String, String> ours(String document) {
     Reading reading = CibReader.read(document.getBytes(StandardCharsets.UTF_8), RandomCib.NOW);
     return switch (reading) {
-      case Reading.Understood r -> nodes(Placement.place(r.problem()));
+      case Reading.Understood r -> CrmSimulate.summary(r.place());
       case Reading.Unsupported u -> Map.of("unsupported", u.why());
       case Reading.Invalid i -> Map.of("invalid", i.why());
     };

@@ -68,7 +68,7 @@ class SimulateTest {
   @Test
   void writesOneLineForEachFileAndTellsWhatIsStopped() throws IOException {
     Path good = file("a.xml", primitive("httpd", "Started") + primitive("spare", "Stopped"));
-    Path strange = file("b.xml", "<clone id=\"c\"/>");
+    Path strange = file("b.xml", "<bundle id=\"c\"/>");
     Path broken = Files.writeString(folder.resolve("c.xml"), "<cib");
     Simulate simulate = new Simulate(RandomCib.NOW, true);
 
@@ -77,7 +77,7 @@ class SimulateTest {
     assertEquals(
         List.of(
             "{\"file\":\"%s\",\"placement\":{\"httpd\":\"n1\",\"spare\":null}}".formatted(good),
-            "{\"file\":\"%s\",\"unsupported\":\"<clone id=\\\"c\\\">\"}".formatted(strange)),
+            "{\"file\":\"%s\",\"unsupported\":\"<bundle id=\\\"c\\\">\"}".formatted(strange)),
         lines.subList(0, 2));
     assertEquals(3, lines.size());
     assertEquals(2, simulate.exitCode());

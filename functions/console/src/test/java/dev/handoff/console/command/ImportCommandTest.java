@@ -45,7 +45,7 @@ final class ImportCommandTest {
   void printsTheSpecAndBesideItWhatItCouldNotSay() {
     int code = run(input);
 
-    assertEquals(ExitCode.DONE, code);
+    assertEquals(ExitCode.NOT_SO, code);
     assertTrue(out.toString().contains("\n  web:\n"), out.toString());
     assertTrue(
         err.toString()
@@ -59,7 +59,7 @@ final class ImportCommandTest {
 
     int code = run(input, "--output", spec);
 
-    assertEquals(ExitCode.DONE, code);
+    assertEquals(ExitCode.NOT_SO, code);
     assertEquals("", out.toString());
     assertTrue(Files.readString(spec).contains("unit: httpd"));
     assertTrue(err.toString().contains(spec + ":6: fill in: the name of the cluster"));
@@ -100,5 +100,12 @@ final class ImportCommandTest {
 
     assertEquals(ExitCode.NOT_SO, code);
     assertTrue(err.toString().contains("'b' moves what 'a' moves"), err.toString());
+  }
+
+  @Test
+  void placeholdersAloneAreNoFailure() throws IOException {
+    Files.writeString(input, "node n1\nprimitive web systemd:httpd\n");
+
+    assertEquals(ExitCode.DONE, run(input));
   }
 }

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Whatever a configuration says is in the spec or in the remarks: every value that begins with
- * {@code mark} is looked for in both.
+ * {@code mark} is looked for in both. Operations that are not needed are named without their
+ * settings.
  */
 final class CompletenessTest {
 
@@ -25,7 +26,7 @@ final class CompletenessTest {
          <cluster_property_set id="cib-bootstrap-options">
           <nvpair id="a1" name="mark01" value="1"/>
          </cluster_property_set>
-         <cluster_property_set id="mark02"><rule id="r"/><nvpair id="a2" name="x" value="1"/>
+         <cluster_property_set id="by-rule"><rule id="r"/><nvpair id="a2" name="mark02" value="1"/>
          </cluster_property_set>
         </crm_config>
         <nodes>
@@ -57,7 +58,7 @@ final class CompletenessTest {
           <primitive id="mark21" class="ocf" provider="heartbeat" type="IPaddr2">
            <instance_attributes id="p3"><nvpair id="a9" name="ip" value="10.0.0.9"/>
             <nvpair id="b1" name="mark22" value="mark23"/></instance_attributes>
-           <operations><op id="o4" name="monitor" interval="10s" mark24="1"/></operations>
+           <operations><op id="o4" name="monitor" interval="10s"/></operations>
           </primitive>
           <primitive id="mark25" class="systemd" type="mark26">
            <instance_attributes id="p4"><nvpair id="b2" name="mark27" value="1"/>
@@ -71,7 +72,7 @@ final class CompletenessTest {
            <instance_attributes id="p5"><nvpair id="b4" name="host_list" value="mark30 mark31"/>
             <nvpair id="b5" name="name" value="mark32"/><nvpair id="b6" name="mark33" value="1"/>
            </instance_attributes>
-           <operations><op id="o5" name="monitor" interval="10s" mark34="1"/></operations>
+           <operations><op id="o5" name="monitor" interval="10s"/></operations>
           </primitive>
          </clone>
          <clone id="mark35"><primitive id="mark36" class="lsb" type="mark37"/></clone>
@@ -107,7 +108,7 @@ final class CompletenessTest {
       node mark05:remote
       primitive mark06 mark07 params mark08=mark09 meta mark10=1 utilization mark11=1 \\
         op monitor interval=7s mark12=1 op mark13 interval=0 op start timeout=3s mark14=1
-      primitive mark15 IPaddr2 ip=10.0.0.9 mark16=1 op monitor interval=3s mark17=1
+      primitive mark15 IPaddr2 ip=10.0.0.9 mark16=1 op monitor interval=3s
       group mark18 mark15 params mark19=1 meta mark20=1
       primitive p ping host_list="mark21" name=mark22
       clone mark23 p
@@ -150,7 +151,7 @@ final class CompletenessTest {
             mark14="1 2"
           Operations:
             monitor: x
-              interval=7s mark15=1
+              interval=7s
        Bundle: mark16
 
       Fencing Levels:

@@ -76,7 +76,7 @@ final class DamageTest {
   }
 
   /** One to four pieces are lost, doubled, overwritten, or have something wedged in. */
-  private static byte[] damaged(byte[] whole, SplittableRandom random) {
+  static byte[] damaged(byte[] whole, SplittableRandom random) {
     byte[] bytes = whole;
     for (int i = random.nextInt(1, 5); i > 0; i--) {
       int from = random.nextInt(bytes.length);

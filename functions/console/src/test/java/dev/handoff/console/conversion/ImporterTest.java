@@ -32,7 +32,8 @@ final class ImporterTest {
   @Test
   void tellsWhichTextsItReads() {
     assertEquals(
-        "in:1:1: neither a CIB in XML nor what 'crm configure show' or 'pcs config' prints",
+        "in:1:1: neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs"
+            + " config' prints",
         refusal("cluster: web\nnodes: {}\n"));
   }
 
@@ -56,9 +57,11 @@ final class ImporterTest {
         "location l web rule 5: zone eq | in:4:29: the rule ends where a value is expected",
         "location l web rule 5: zone is a | in:4: 'is' is not an operation of a rule",
         "order o web | in:4:9: 'web' where two resources or more is expected",
-        "property symmetric-cluster=maybe | in:4: symmetric-cluster: 'maybe' is neither true nor false",
+        "property symmetric-cluster=maybe | in:4: symmetric-cluster: 'maybe' is neither true nor"
+            + " false",
         "primitive p | in:4:11: resource 'p' has no agent",
-        "primitive p lsb:x meta failure-timeout=soon | in:4: p: failure-timeout: 'soon' is not an interval",
+        "primitive p lsb:x meta failure-timeout=soon | in:4: p: failure-timeout: 'soon' is not an"
+            + " interval",
         "primitive web lsb:x | in:4: two resources are called 'web'",
         "property a=\"b | in:4:12: a quote that is not closed",
         "rsc_default a=b | in:4:1: 'rsc_default' where a statement of crm is expected",
@@ -108,8 +111,8 @@ final class ImporterTest {
     assertEquals(1, imported.spec().lines().filter(l -> l.contains("10.0.0.9")).count());
     assertRemarked(
         imported,
-        "in:5: not needed: assign (ocf:heartbeat:awsvip): the private-ip vip is assigned by the"
-            + " controller");
+        "in:5: not needed: assign (ocf:heartbeat:awsvip): the address vip covers both the cloud and"
+            + " the interface");
   }
 
   @Test
@@ -232,7 +235,7 @@ final class ImporterTest {
                 + "primitive h apache params statusurl=http://127.0.0.1/s testregex=ok"
                 + " op monitor interval=7s");
 
-    assertSpecHas(imported, "monitor: {interval: 7s}");
+    assertSpecHas(imported, "monitor: {interval: 7s, timeout: 20s}");
   }
 
   @Test

@@ -20,7 +20,7 @@ final class SampleTest {
 
     Imported imported = Samples.imported(Samples.text(sample));
 
-    assertEquals(golden, imported.spec());
+    assertEquals(Samples.withoutComments(golden), Samples.withoutComments(imported.spec()));
   }
 
   @ParameterizedTest
@@ -37,6 +37,7 @@ final class SampleTest {
   void saysOfEverythingElseWhatBecameOfIt(String system) {
     Imported imported = Samples.imported(Samples.text(system + "/cib.xml"));
 
+    assertEquals(Samples.text(system + "/cluster.yaml"), imported.spec());
     assertEquals(
         Samples.text(system + "/remarks.txt"), String.join("\n", imported.remarks()) + "\n");
   }

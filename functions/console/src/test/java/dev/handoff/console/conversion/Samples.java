@@ -1,9 +1,14 @@
 package dev.handoff.console.conversion;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.handoff.console.conversion.ImportResult.Imported;
 import dev.handoff.console.conversion.ImportResult.Refused;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -51,6 +56,11 @@ final class Samples {
     return new String(bytes(name), StandardCharsets.UTF_8);
   }
 
+  /** Comments name the ids of constraints, which differ from tool to tool. */
+  static String withoutComments(String spec) {
+    return spec.replaceAll("(?m)^ *#.*\n", "");
+  }
+
   static ImportResult read(String text) {
     return new Importer("in", "spec", null).read(text.getBytes(StandardCharsets.UTF_8));
   }
@@ -67,5 +77,16 @@ final class Samples {
       case Imported imported -> fail("was read:\n" + imported.spec());
       case Refused refused -> refused.why();
     };
+  }
+
+  static ClusterSpec spec(Imported imported) {
+    assertEquals(List.of(), imported.problems());
+    return ((SpecResult.Valid) SpecReader.read("spec", imported.spec())).spec();
+  }
+
+  /** The spec is valid and has this part, with single blanks in the place of line breaks. */
+  static void assertSpecContains(Imported imported, String part) {
+    assertEquals(List.of(), imported.problems());
+    assertTrue(imported.spec().replaceAll("\\s+", " ").contains(part), imported.spec());
   }
 }

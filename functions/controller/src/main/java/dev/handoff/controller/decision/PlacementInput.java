@@ -90,7 +90,9 @@ final class PlacementInput {
                     settings(group, assignment, resource),
                     observed(group, assignment, resource)))
             .toList();
-    return Unit.group(group.name(), group.meta().priority(), members);
+    // A group with the name of its only resource is a primitive in Pacemaker's rules.
+    boolean lone = members.size() == 1 && members.getFirst().name().equals(group.name());
+    return new Unit(group.name(), group.meta().priority(), members, !lone);
   }
 
   private Member.Settings settings(GroupSpec group, Assignment assignment, Resource resource) {

@@ -62,6 +62,11 @@ public final class PlacementPreview {
     return record;
   }
 
+  /** What placement was asked. */
+  public PlacementProblem problem() {
+    return problem;
+  }
+
   /** Whether anything is known of any node; if not, nothing may be concluded. */
   public boolean isKnown() {
     return !verdicts.values().stream().allMatch(Verdict.Unreadable.class::isInstance);

@@ -4,6 +4,7 @@ import dev.handoff.controller.placement.Recorder.Source;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -28,6 +29,9 @@ final class Allocation {
   /** How many resources this pass has given to each node. */
   private final int[] load;
 
+  /** The node that the clone instance being placed keeps if no other is better, or -1. */
+  private int preferred = -1;
+
   private Allocation(ScoreTable table, Links links) {
     this.table = table;
     this.links = links;
@@ -45,7 +49,7 @@ final class Allocation {
   static int[] of(ScoreTable table, Links links) {
     Allocation allocation = new Allocation(table, links);
     for (int unit : allocation.inOrder()) {
-      allocation.assign(table.unit(unit).group() ? table.memberCount + unit : table.firstOf[unit]);
+      allocation.assign(table.endOf(unit));
     }
     return allocation.node;
   }
@@ -70,6 +74,48 @@ final class Allocation {
   }
 
   private void assign(int end) {
+    int head = table.clones.isHead(end) ? end : table.clones.headOf(end);
+    if (head >= 0) {
+      assignClone(head);
+    } else {
+      assignEnd(end);
+    }
+  }
+
+  private void assignClone(int head) {
+    if (open[head] && !underWay[head]) {
+      underWay[head] = true;
+      List.copyOf(links.thisWith(head)).forEach(link -> assign(link.primary()));
+      new CloneDistribution(table, links, head, this::assignInstance).run();
+      open[head] = false;
+    }
+  }
+
+  /** Places an instance. If it gets another node than a preferred one, it is open again. */
+  private int assignInstance(int instance, int prefer) {
+    int first = table.firstMember(instance);
+    int[] scores = table.row(first);
+    int mark = table.recorder.mark();
+    preferred = prefer;
+    assignEnd(instance);
+    preferred = -1;
+    int chosen = node[first];
+    if (prefer >= 0 && chosen >= 0 && chosen != prefer) {
+      table.setRow(first, scores);
+      table.recorder.forget(mark);
+      open[instance] = true;
+      for (int member = first; member <= table.lastMember(instance); member++) {
+        if (node[member] >= 0) {
+          load[node[member]]--;
+        }
+        node[member] = -1;
+        open[member] = true;
+      }
+    }
+    return chosen;
+  }
+
+  private void assignEnd(int end) {
     if (table.isGroup(end)) {
       assignGroup(end);
     } else {
@@ -114,6 +160,10 @@ final class Allocation {
     if (open[link.primary()]) {
       return;
     }
+    if (table.clones.isHead(link.primary())) {
+      followClone(dependent, link);
+      return;
+    }
     int primary =
         link.mandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
     if (open[primary]) {
@@ -139,6 +189,34 @@ final class Allocation {
     }
   }
 
+  private void followClone(int dependent, Link link) {
+    List<Integer> instances = table.clones.instances(link.primary());
+    List<Integer> usable =
+        instances.stream()
+            .filter(i -> nodeOf(i) >= 0 && !table.blocked[table.firstMember(i)])
+            .toList();
+    if (table.clones.interleaves(link.dependent(), link.primary()) && !usable.isEmpty()) {
+      Comparator<Integer> best =
+          Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, nodeOf(i)))
+              .thenComparingInt(i -> load[nodeOf(i)])
+              .thenComparing(i -> table.nodes.get(nodeOf(i)));
+      follow(dependent, link.to(Collections.min(usable, best)));
+    } else if (link.mandatory()) {
+      List<Integer> nodes = usable.stream().map(this::nodeOf).toList();
+      for (int n = 0; n < table.nodeCount; n++) {
+        if (!nodes.contains(n)) {
+          table.add(dependent, n, -Sum.INFINITY, Source.FOLLOWS, link);
+        }
+      }
+    } else {
+      instances.forEach(instance -> follow(dependent, link.to(instance)));
+    }
+  }
+
+  private int nodeOf(int end) {
+    return node[table.firstMember(end)];
+  }
+
   private static int change(int score, int node, int primaryAt) {
     if (primaryAt < 0) {
       return -score;
@@ -158,7 +236,12 @@ final class Allocation {
     if (!table.managed[member]) {
       give(member, table.current[member]);
     } else if (!table.problem.policy().stopAll()) {
-      give(member, BestNode.of(table, load, member));
+      int best = BestNode.of(table, load, member);
+      boolean keeps =
+          preferred >= 0
+              && best >= 0
+              && table.worth(member, preferred) >= table.worth(member, best);
+      give(member, keeps ? preferred : best);
     }
   }
 

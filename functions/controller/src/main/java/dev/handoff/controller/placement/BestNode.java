@@ -19,8 +19,10 @@ final class BestNode {
       }
     }
     int current = table.current[member];
+    int head = table.clones.headOf(member);
     if (best >= 0
         && table.worth(member, best) > 0
+        && (head < 0 || !table.clones.options(head).unique())
         && current >= 0
         && table.available[current]
         && table.worth(member, current) == table.worth(member, best)) {

@@ -22,4 +22,9 @@ record Link(String id, int dependent, int primary, int score, boolean influence)
   boolean absolute() {
     return Math.abs(score) >= Sum.INFINITY;
   }
+
+  /** The same colocation with one instance of its primary. */
+  Link to(int instance) {
+    return new Link(id, dependent, instance, score, influence);
+  }
 }

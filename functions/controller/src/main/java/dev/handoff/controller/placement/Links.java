@@ -83,7 +83,7 @@ final class Links {
     if (byPriority != 0) {
       return byPriority;
     }
-    int byKind = Boolean.compare(table.isGroup(other), table.isGroup(partner));
+    int byKind = Integer.compare(rank(other), rank(partner));
     return byKind != 0 ? byKind : table.ends.get(partner).compareTo(table.ends.get(other));
   }
 
@@ -138,6 +138,28 @@ final class Links {
     for (Link link : links) {
       if (link.mandatory()) {
         addThisWith(member, link);
+      }
+    }
+  }
+
+  private int rank(int end) {
+    return table.clones.isHead(end) ? 2 : table.isGroup(end) ? 1 : 0;
+  }
+
+  /**
+   * Hands a clone's colocations to an instance.
+   *
+   * @param all false if every node gets an instance anyway, so that mere preferences do not count
+   */
+  void inherit(int head, int instance, boolean all) {
+    for (Link link : thisWith(head)) {
+      if (all || link.score() < 0 || link.mandatory()) {
+        addThisWith(instance, link);
+      }
+    }
+    for (Link link : withThis(head)) {
+      if (all || link.score() < 0) {
+        addWithThis(instance, link);
       }
     }
   }

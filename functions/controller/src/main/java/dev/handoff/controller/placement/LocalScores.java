@@ -41,7 +41,7 @@ final class LocalScores {
       }
       switch (failure.reaction()) {
         case STOP -> table.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
-        case BAN, STUCK -> table.add(member, node, -Sum.INFINITY, Source.FAILURE, failure);
+        case BAN, STUCK -> table.clones.ban(member, node, Source.FAILURE, failure);
         case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> {}
       }
     }
@@ -59,6 +59,7 @@ final class LocalScores {
         case PlacementConstraint.ByRule wish -> byRule(wish);
         case PlacementConstraint.Colocation wish -> {}
         case PlacementConstraint.Order wish -> {}
+        case PlacementConstraint.Clone wish -> {}
       }
     }
   }
@@ -86,6 +87,9 @@ final class LocalScores {
 
   /** A group's location counts once, through its first member; the others only get to know it. */
   private void locate(int end, int node, int score, Source source, PlacementConstraint wish) {
+    if (table.clones.isHead(end)) {
+      table.clones.instances(end).forEach(instance -> locate(instance, node, score, source, wish));
+    }
     int first = table.firstMember(end);
     table.add(first, node, score, source, wish);
     for (int member = first + 1; member <= table.lastMember(end); member++) {
@@ -114,7 +118,7 @@ final class LocalScores {
     for (FailCount failCount : m.observed().failCounts()) {
       int node = table.nodes.indexOf(failCount.node());
       if (node >= 0 && bans(m, failCount, table.problem.now())) {
-        table.add(member, node, -Sum.INFINITY, Source.FAILURES, failCount);
+        table.clones.ban(member, node, Source.FAILURES, failCount);
       }
     }
   }

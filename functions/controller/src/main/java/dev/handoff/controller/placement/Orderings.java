@@ -20,9 +20,9 @@ final class Orderings {
     this.steps = steps;
   }
 
-  static List<Ordering> of(ScoreTable table, Links links, Steps steps) {
+  static List<Ordering> of(ScoreTable table, Links links, Steps steps, int[] chosen) {
     Orderings orderings = new Orderings(table, links, steps);
-    orderings.wishes();
+    orderings.wishes(chosen);
     for (int unit = 0; unit < table.unitCount(); unit++) {
       if (table.unit(unit).group()) {
         orderings.withinGroup(unit);
@@ -33,13 +33,21 @@ final class Orderings {
     return orderings.all;
   }
 
-  private void wishes() {
+  private void wishes(int[] chosen) {
     for (PlacementConstraint wish : table.problem.constraints()) {
       if (wish instanceof PlacementConstraint.Order order) {
         int first = table.ends.indexOf(order.first());
         int then = table.ends.indexOf(order.then());
         if (first >= 0 && then >= 0) {
-          order(first, then, order);
+          for (int instance : table.clones.instances(then)) {
+            if (table.clones.interleaves(then, first)
+                && table.clones.options(first).minimum() == 0
+                && !table.clones.options(first).anyInstanceOrders().contains(order.id())) {
+              onSameNode(first, instance, order, chosen);
+            } else {
+              order(first, instance, order);
+            }
+          }
         }
       }
     }
@@ -61,7 +69,22 @@ final class Orderings {
     }
     add(started(first), start(then), forth);
     if (order.symmetrical()) {
-      add(stopped(then), stop(first), back);
+      for (int instance : table.clones.instances(first)) {
+        add(stopped(then), stop(instance), back);
+      }
+    }
+  }
+
+  /** An instance of an interleaved clone waits for the other clone's instance on its node. */
+  private void onSameNode(int head, int then, PlacementConstraint.Order order, int[] chosen) {
+    for (int first : table.clones.instances(head)) {
+      if (chosen[table.firstMember(first)] == chosen[table.firstMember(then)]) {
+        order(first, then, order);
+        return;
+      }
+    }
+    if (order.mandatory() && order.symmetrical()) {
+      steps.forbid(Steps.start(table.firstMember(then)));
     }
   }
 

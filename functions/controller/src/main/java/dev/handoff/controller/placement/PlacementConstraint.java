@@ -3,6 +3,7 @@ package dev.handoff.controller.placement;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,29 @@ public sealed interface PlacementConstraint {
       this(id, first, then, true, true);
     }
   }
+
+  /**
+   * Makes units the instances of a plain Pacemaker clone. Only a CIB has clones; a spec has
+   * services that run everywhere.
+   *
+   * @param id name of a lone unit that stands for the clone in other constraints. It gets no node
+   * @param instances how many units, directly after that one, are its instances ({@code clone-max})
+   * @param perNode most instances on one node ({@code clone-node-max})
+   * @param minimum instances that must run before what is ordered after the clone starts ({@code
+   *     clone-min}); 0 if not set
+   * @param interleave an instance depends only on another clone's instance on the same node
+   * @param unique the instances differ from each other ({@code globally-unique})
+   * @param anyInstanceOrders ids of the orders with {@code require-all=false}
+   */
+  record Clone(
+      String id,
+      int instances,
+      int perNode,
+      int minimum,
+      boolean interleave,
+      boolean unique,
+      Set<String> anyInstanceOrders)
+      implements PlacementConstraint {}
 
   /** Who wished. */
   enum Origin {

@@ -43,6 +43,7 @@ final class ScoreTable {
   final int[] scores;
 
   final Recorder recorder;
+  final Clones clones;
 
   ScoreTable(PlacementProblem problem, Recorder recorder) {
     this.problem = problem;
@@ -70,6 +71,7 @@ final class ScoreTable {
     }
     judgeNodes();
     judgeMembers();
+    clones = new Clones(this);
   }
 
   private String[] placeMembers(List<Unit> units) {
@@ -154,6 +156,11 @@ final class ScoreTable {
     return firstOf.length - 1;
   }
 
+  /** The end that stands for a whole unit. */
+  int endOf(int unit) {
+    return unit(unit).group() ? memberCount + unit : firstOf[unit];
+  }
+
   boolean isGroup(int end) {
     return end >= memberCount;
   }
@@ -174,6 +181,9 @@ final class ScoreTable {
 
   /** Whether any member of the end runs somewhere. */
   boolean isActive(int end) {
+    if (clones.isHead(end)) {
+      return clones.instances(end).stream().anyMatch(this::isActive);
+    }
     for (int member = firstMember(end); member <= lastMember(end); member++) {
       if (current[member] >= 0) {
         return true;

@@ -169,4 +169,13 @@ final class Steps {
     }
     return Arrays.copyOf(parts, count);
   }
+
+  /** Whether enough instances of a clone can run for what is ordered after it. */
+  boolean canRunClone(int head) {
+    return table.clones.instances(head).stream()
+            .map(instance -> start(table.lastMember(instance)))
+            .filter(step -> exists[step] && runnable[step])
+            .count()
+        >= Math.max(1, table.clones.options(head).minimum());
+  }
 }

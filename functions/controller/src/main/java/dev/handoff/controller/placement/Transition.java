@@ -1,8 +1,5 @@
 package dev.handoff.controller.placement;
 
-import dev.handoff.controller.placement.Candidate.Availability;
-import dev.handoff.controller.placement.Member.Failure;
-import dev.handoff.controller.placement.Member.Reaction;
 import dev.handoff.controller.placement.Policy.Quorum;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,10 +30,12 @@ final class Transition {
     this.links = links;
     this.chosen = chosen;
     this.steps = new Steps(table);
+    InitialSteps initial = new InitialSteps(table, steps);
     for (int member = 0; member < table.memberCount; member++) {
-      plan(member);
+      initial.plan(member, chosen);
     }
-    this.orderings = Orderings.of(table, links, steps);
+    table.clones.heads().forEach(head -> steps.create(Steps.start(head), false, true));
+    this.orderings = Orderings.of(table, links, steps, chosen);
     for (int step = 0; step < steps.count(); step++) {
       touching.add(new ArrayList<>(4));
     }
@@ -100,56 +99,6 @@ final class Transition {
     return step < 0 || steps.isOfGroup(step) ? -1 : steps.member(step);
   }
 
-  private void plan(int member) {
-    int current = table.current[member];
-    boolean active = current >= 0;
-    boolean managed = table.managed[member];
-    boolean runs = managed ? chosen[member] >= 0 : active;
-    boolean anew = active && runs && (chosen[member] != current || isToRecover(member));
-    if (active) {
-      steps.create(Steps.stop(member), managed && (!runs || anew), managed);
-    }
-    if (runs && !(active && table.blocked[member])) {
-      Quorum quorum = table.problem.policy().quorum();
-      boolean runnable =
-          quorum == Quorum.HELD || (quorum == Quorum.LOST_FREEZE && active && !isToRestart(member));
-      steps.create(Steps.start(member), runnable && (!active || anew), runnable);
-    }
-  }
-
-  private boolean isToRecover(int member) {
-    for (Failure failure : table.members[member].observed().failures()) {
-      if (table.nodes.indexOf(failure.node()) == table.current[member]
-          && isRecovered(failure.reaction(), member)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Its configuration has changed, and its node is one where that is looked at. */
-  private boolean isToRestart(int member) {
-    Availability there = table.availability[table.current[member]];
-    if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {
-      return false;
-    }
-    for (Failure failure : table.members[member].observed().failures()) {
-      if (failure.reaction() == Reaction.RESTART) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isRecovered(Reaction reaction, int member) {
-    return switch (reaction) {
-      case RECOVER -> true;
-      case RESTART -> table.managed[member] && isToRestart(member);
-      case STOP, STANDBY, BAN -> table.managed[member];
-      case IGNORE, BLOCK, STUCK -> false;
-    };
-  }
-
   private void settle() {
     for (int member = 0; member < table.memberCount; member++) {
       int start = Steps.start(member);
@@ -160,6 +109,7 @@ final class Transition {
     for (Ordering ordering : orderings) {
       apply(ordering);
     }
+    table.clones.heads().forEach(this::checkClone);
     while (!changed.isEmpty()) {
       for (Ordering ordering : touching.get(changed.poll())) {
         apply(ordering);
@@ -257,6 +207,7 @@ final class Transition {
       note(step);
       if (!steps.isOfGroup(step) && steps.isStart(step)) {
         blockFollowers(steps.member(step));
+        checkClone(table.clones.headOf(steps.member(step)));
       }
     }
   }
@@ -281,18 +232,25 @@ final class Transition {
 
   /** What must run with a lone resource that cannot start, cannot start either. */
   private void blockFollowers(int member) {
-    if (table.unit(table.unitOf[member]).group()) {
+    if (table.unit(table.unitOf[member]).group() || table.clones.headOf(member) >= 0) {
       return;
     }
     for (Link link : links.withThis(member)) {
       if (link.mandatory()) {
-        int end = link.dependent();
-        for (int i = table.firstMember(end); i <= table.lastMember(end); i++) {
-          if (steps.exists[Steps.start(i)]) {
-            forbid(Steps.start(i), Steps.start(member));
+        for (int end : table.clones.instances(link.dependent())) {
+          for (int i = table.firstMember(end); i <= table.lastMember(end); i++) {
+            if (steps.exists[Steps.start(i)]) {
+              forbid(Steps.start(i), Steps.start(member));
+            }
           }
         }
       }
+    }
+  }
+
+  private void checkClone(int head) {
+    if (head >= 0 && !steps.canRunClone(head)) {
+      forbidAlone(Steps.start(head), -1);
     }
   }
 }

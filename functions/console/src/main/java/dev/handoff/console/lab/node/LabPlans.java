@@ -127,7 +127,7 @@ public final class LabPlans {
   }
 
   private Service fitted(Service service, String node) {
-    if (service.kind() instanceof Kind.External) {
+    if (service.kind() instanceof Kind.External && !isPlayed(service)) {
       return service;
     }
     int named = NodePorts.named(service).orElse(0);
@@ -180,7 +180,13 @@ public final class LabPlans {
     return switch (service.kind()) {
       case Kind.Supervised supervised -> !isInstalled(supervised.command().getFirst());
       case Kind.Systemd _, Kind.Ocf _, Kind.Command _ -> true;
-      case Kind.InterfaceAddress _, Kind.External _ -> false;
+      case Kind.InterfaceAddress _ -> false;
+      // Such checks look at a node's own processes and files, which this machine does not have.
+      case Kind.External _ ->
+          service.runs() == Service.Runs.EVERYWHERE
+              && service.monitors().stream()
+                  .noneMatch(
+                      m -> m.check() instanceof Check.Http || m.check() instanceof Check.Tcp);
     };
   }
 

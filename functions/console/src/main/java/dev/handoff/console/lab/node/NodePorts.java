@@ -2,6 +2,7 @@ package dev.handoff.console.lab.node;
 
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Service;
@@ -9,9 +10,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Which port a service listens on at each node. All nodes of the lab share one machine, so the port
@@ -39,10 +45,25 @@ public final class NodePorts {
         : service.monitors().stream().flatMap(m -> loopbackPort(m.check()).stream()).findFirst();
   }
 
-  /** The service that an address leads to: the first of its group that has a port. */
+  /**
+   * The service that an address leads to: the first that has a port, or else the first that the lab
+   * plays. It is of the address's group, or of a group that must run with it.
+   */
   public static Optional<Service> behind(ClusterSpec spec, Address address) {
-    return spec.groupOf(address.name()).map(GroupSpec::services).stream()
-        .flatMap(services -> services.stream().filter(s -> named(s).isPresent()))
+    Set<GroupSpec> groups = new LinkedHashSet<>(spec.groupOf(address.name()).stream().toList());
+    for (Constraint constraint : spec.constraints()) {
+      if (constraint instanceof Constraint.Colocation c && c.score().isInfinity()) {
+        List<GroupSpec> pair =
+            Stream.of(c.group(), c.with()).flatMap(name -> spec.groupOf(name).stream()).toList();
+        if (!Collections.disjoint(groups, pair)) {
+          groups.addAll(pair);
+        }
+      }
+    }
+    List<Service> services = groups.stream().flatMap(group -> group.services().stream()).toList();
+    return Stream.concat(
+            services.stream().filter(s -> named(s).isPresent()),
+            services.stream().filter(LabPlans::isPlayed))
         .findFirst();
   }
 

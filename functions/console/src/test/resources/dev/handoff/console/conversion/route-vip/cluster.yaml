@@ -1,6 +1,6 @@
-# Imported from a Pacemaker configuration; where that says nothing, the defaults of
-# Handoff hold. A line that ends with 'fill in' holds a placeholder, because
-# Pacemaker does not know what belongs there. Afterwards: handoff validate FILE
+# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# 'fill in' marks a placeholder, or something that was not carried over.
+# Afterwards: handoff validate FILE
 # To be told of moves, add: alerts: {topic: …}
 
 cluster: imported                           # fill in: the name of the cluster

@@ -1,8 +1,11 @@
-# Imported from a Pacemaker configuration; where that says nothing, the defaults of
-# Handoff hold. A line that ends with 'fill in' holds a placeholder, because
-# Pacemaker does not know what belongs there. Afterwards: handoff validate FILE
+# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# 'fill in' marks a placeholder, or something that was not carried over.
+# Afterwards: handoff validate FILE
 # To be told of moves, add: alerts: {topic: …}
 
+# fill in: node b.example.com: standby=on: a state, not a setting: after 'handoff apply', handoff standby b.example.com
+# fill in: property: maintenance-mode=true: a state, not a setting: after 'handoff apply', handoff maintenance on
+# fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have an isolated node stop its groups, write isolation: {do: stop, after: …}
 cluster: two-groups
 fence: stop
 symmetric-cluster: false
@@ -27,6 +30,9 @@ groups:
     failure-timeout: 10m
     resources:
       db:
+        # fill in: db: multiple-active=block: two owners cannot be: orders carry an epoch
+        # fill in: location of db (l-gone): no node is called c.example.com
+        # fill in: order of front then db (o-front-db): with the others it goes round in a circle
         type: ocf
         agent: heartbeat:pgsql
         parameters:
@@ -38,6 +44,14 @@ groups:
     target-role: stopped
     resource-stickiness: 100
     resources:
+      cache:
+        type: systemd
+        unit: memcached
+        monitor: {interval: 1m, timeout: 45s}
+        start-timeout: 45s
+        stop-timeout: 45s
+        runs: everywhere
+        resource-stickiness: 0
       route:
         type: route
         destination: 192.168.1.1/32

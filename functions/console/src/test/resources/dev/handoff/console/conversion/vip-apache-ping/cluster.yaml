@@ -1,6 +1,6 @@
-# Imported from a Pacemaker configuration; where that says nothing, the defaults of
-# Handoff hold. A line that ends with 'fill in' holds a placeholder, because
-# Pacemaker does not know what belongs there. Afterwards: handoff validate FILE
+# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# 'fill in' marks a placeholder, or something that was not carried over.
+# Afterwards: handoff validate FILE
 # To be told of moves, add: alerts: {topic: …}
 
 cluster: imported                           # fill in: the name of the cluster
@@ -18,18 +18,21 @@ nodes:
 
 groups:
   web:
+    # fill in: location of web (cli-ban-web-on-node2): leftover of an operator; if it is still meant: handoff ban web node2
+    # fill in: location of web (cli-prefer-web): leftover of an operator; if it is still meant: handoff move web node1
     resources:
       vip:
         type: private-ip
         address: 192.168.0.203
         prefix: 24
       httpd:
+        # fill in: location of httpd (cli-prefer-httpd): leftover of an operator; if it is still meant: handoff move web node2
         type: ocf
         agent: heartbeat:apache
         parameters:
           configfile: /etc/httpd/conf/httpd.conf
           statusurl: http://127.0.0.1/server-status
-        monitor: {http: "http://127.0.0.1/server-status", interval: 10s}
+        monitor: {http: "http://127.0.0.1/server-status", interval: 10s, timeout: 20s}
 
 constraints:
   - {type: location, group: web, rule: "not defined default_ping_set or default_ping_set < 1000", score: -INFINITY}

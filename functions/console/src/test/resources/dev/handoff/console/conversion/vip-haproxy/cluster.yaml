@@ -1,8 +1,9 @@
-# Imported from a Pacemaker configuration; where that says nothing, the defaults of
-# Handoff hold. A line that ends with 'fill in' holds a placeholder, because
-# Pacemaker does not know what belongs there. Afterwards: handoff validate FILE
+# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# 'fill in' marks a placeholder, or something that was not carried over.
+# Afterwards: handoff validate FILE
 # To be told of moves, add: alerts: {topic: …}
 
+# fill in: ckVIP (ocf:heartbeat:VIPcheck): a guard against two owners: the controller alone names the owner
 cluster: imported                           # fill in: the name of the cluster
 defaults:
   resource-stickiness: INFINITY
@@ -20,10 +21,12 @@ groups:
   proxyGroup:
     resources:
       vIP_10:
+        # fill in: vIP_10 depends on ckVIP, which was left out: check that it can run without it
         type: private-ip
         address: 192.168.10.80
         prefix: 24
       haproxyd:
+        # fill in: haproxyd depends on ckVIP, which was left out: check that it can run without it
         type: ocf
         agent: heartbeat:haproxy
-        monitor: {interval: 5s}
+        monitor: {interval: 5s, timeout: 20s}
