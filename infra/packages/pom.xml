@@ -369,6 +369,22 @@
                       <file>${stage}/usr/lib/systemd/system/handoff-beacon.service</file>
                     </entry>
                     <entry>
+                      <name>/usr/lib/systemd/system/handoff-standby.service</name>
+                      <file>${stage}/usr/lib/systemd/system/handoff-standby.service</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/systemd/system/handoff-services.target</name>
+                      <file>${stage}/usr/lib/systemd/system/handoff-services.target</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/systemd/system/session-.scope.d</name>
+                      <directory>true</directory>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/systemd/system/session-.scope.d/handoff-session.conf</name>
+                      <file>${stage}/usr/lib/systemd/system/session-.scope.d/handoff-session.conf</file>
+                    </entry>
+                    <entry>
                       <name>/usr/share/man/man8/handoff-beacon.8.gz</name>
                       <file>${stage}/usr/share/man/man8/handoff-beacon.8.gz</file>
                     </entry>

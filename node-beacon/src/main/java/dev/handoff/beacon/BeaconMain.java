@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>SIGTERM or SIGINT: the node leaves. Its groups are stopped, the last beat is sent, services
  *       that run everywhere are stopped, the process ends with 0. If the state directory holds a
- *       file {@code keep-services}, the beacon ends at once and leaves everything running.
+ *       file {@code keep-services}, or systemd is only restarting the unit, the beacon ends at once
+ *       and leaves everything running.
  *   <li>SIGKILL is a crash of the beacon: services go on running, and the next beacon finds them.
  * </ul>
  *

@@ -3,6 +3,7 @@ package dev.handoff.beacon;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.AddressLifetimes;
 import dev.handoff.beacon.host.Host;
+import dev.handoff.beacon.host.OwnUnit;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.BeaconLoop;
@@ -135,9 +136,9 @@ public final class BeaconProcess {
   public void shutdown() {
     boolean keep = false;
     try {
-      keep = state.takeKeepServices();
-    } catch (IOException e) {
-      log("cannot tell whether services are to be kept, so they are stopped: " + e.getMessage());
+      keep = state.takeKeepServices() || OwnUnit.willRestart();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
     watchdog.stopping();
     if (!keep) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * etc/handoff/beacon.yaml
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
- *                                classes-aws.jsa, classes-oci.jsa
- * usr/lib/systemd/system/handoff-beacon.service
+ *                                classes-aws.jsa, classes-oci.jsa, block-units
+ * usr/lib/systemd/system/        the units, and a drop-in for login sessions
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz
  * usr/share/man/man8/handoff-beacon.8.gz
  * </pre>
@@ -38,6 +38,13 @@ public final class Assembly {
 
   /** Where the beacon lives once it is installed. */
   static final String HOME = "/usr/lib/handoff-beacon";
+
+  private static final List<String> UNITS =
+      List.of(
+          "handoff-beacon.service",
+          "handoff-standby.service",
+          "handoff-services.target",
+          "session-.scope.d/handoff-session.conf");
 
   private static final DateTimeFormatter CHANGELOG_DATE =
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss xx", Locale.ROOT);
@@ -82,8 +89,11 @@ public final class Assembly {
     Files.writeString(home.resolve("class-path"), "-cp " + String.join(":", installed) + "\n");
     copied(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
     copied(sources.resolve("beacon.yaml"), root.resolve("etc/handoff/beacon.yaml"));
-    String unit = "handoff-beacon.service";
-    copied(sources.resolve(unit), root.resolve("usr/lib/systemd/system").resolve(unit));
+    copied(sources.resolve("block-units"), home.resolve("block-units"));
+    for (String unit : UNITS) {
+      Path target = root.resolve("usr/lib/systemd/system").resolve(unit);
+      copied(sources.resolve(target.getFileName()), target);
+    }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
     Runtime25.link(home.resolve("runtime"));

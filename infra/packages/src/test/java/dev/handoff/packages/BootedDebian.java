@@ -15,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A Debian tree that a real systemd has booted, as the first process of its own pid and mount
- * namespaces. It shares this machine's network, so a store on loopback is there too.
+ * namespaces. Unless it is given a network of its own, it shares this machine's.
  */
 final class BootedDebian implements Machine {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long PATIENCE_SECONDS = 120;
+
+  static final String SYSTEMD = "systemd-sysv dbus";
 
   private final DebianTree tree;
   private final Process outside;
@@ -33,24 +35,28 @@ final class BootedDebian implements Machine {
 
   /** Boots one; the test that asks is skipped, with the reason, where there can be none. */
   static BootedDebian boot(String name) throws IOException, InterruptedException {
-    DebianTree tree = DebianTree.clean(name);
-    Result installed =
-        tree.run(
-            "sh",
-            "-c",
-            "apt-get update -qq && DEBIAN_FRONTEND=noninteractive"
-                + " apt-get install -y -qq --no-install-recommends systemd-sysv dbus");
-    assumeTrue(installed.code() == 0, () -> "systemd cannot be installed: " + installed.said());
-    Path console = Built.folder().resolve(name + ".console");
+    BootedDebian machine = powerOn(DebianTree.with(SYSTEMD, name), List.of());
+    machine.awaitBoot();
+    return machine;
+  }
+
+  /**
+   * Begins to boot a tree, also one that has run before.
+   *
+   * @param network a command that runs its arguments in a network namespace
+   */
+  static BootedDebian powerOn(DebianTree tree, List<String> network)
+      throws IOException, InterruptedException {
+    Path console = Path.of(tree.root() + ".console");
+    List<String> command = new ArrayList<>(List.of("sh", "-c", script(), tree.root().toString()));
+    command.addAll(network);
     Process outside =
-        new ProcessBuilder("sh", "-c", script(), tree.root().toString())
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectInput(Path.of("/dev/null").toFile())
             .redirectOutput(console.toFile())
             .start();
-    BootedDebian machine = new BootedDebian(tree, outside, console);
-    machine.awaitBoot();
-    return machine;
+    return new BootedDebian(tree, outside, console);
   }
 
   private static String script() throws IOException {
@@ -60,7 +66,7 @@ final class BootedDebian implements Machine {
     }
   }
 
-  private void awaitBoot() throws IOException, InterruptedException {
+  void awaitBoot() throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (!isUp()) {
       if (!outside.isAlive() || System.nanoTime() > end) {
@@ -83,7 +89,8 @@ final class BootedDebian implements Machine {
   public Result run(String... command) throws IOException, InterruptedException {
     long first = outside.children().findAny().map(ProcessHandle::pid).orElse(0L);
     List<String> all = new ArrayList<>(List.of("nsenter", "--target", Long.toString(first)));
-    all.addAll(List.of("--mount", "--pid", "--ipc", "--uts", "--cgroup", "--root", "--wd=/"));
+    all.addAll(
+        List.of("--mount", "--pid", "--ipc", "--uts", "--cgroup", "--net", "--root", "--wd"));
     all.addAll(List.of("/usr/bin/env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"));
     all.addAll(List.of(command));
     return Programs.run(all);
@@ -92,6 +99,11 @@ final class BootedDebian implements Machine {
   @Override
   public Path file(String path) {
     return tree.file(path);
+  }
+
+  /** A file as the running machine sees it, also below {@code /run} and {@code /sys}. */
+  Path mounted(String path) {
+    return Path.of("/proc/" + outside.pid() + "/root" + path);
   }
 
   DebianTree tree() {
@@ -108,6 +120,10 @@ final class BootedDebian implements Machine {
 
   /** Cuts its power, if it is still on. */
   void close() throws InterruptedException {
-    outside.destroyForcibly().waitFor();
+    // The first process ends after all others of its namespace, and its parent waits for it.
+    outside.children().forEach(ProcessHandle::destroyForcibly);
+    if (!outside.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      outside.destroyForcibly().waitFor();
+    }
   }
 }

@@ -29,6 +29,16 @@ final class DebianTree implements Machine {
   private static final Pattern MIRROR =
       Pattern.compile("(?m)^(?:URIs:|deb)\\s+(https?://\\S+/debian)/?\\s");
 
+  private static final String INSTALL =
+      """
+      printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d
+      chmod +x /usr/sbin/policy-rc.d
+      echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/no-sync
+      apt-get update -qq
+      DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $0
+      rm /usr/sbin/policy-rc.d
+      """;
+
   private final Path root;
 
   private DebianTree(Path root) {
@@ -37,30 +47,64 @@ final class DebianTree implements Machine {
 
   /** A clean one; the test that asks is skipped, with the reason, where there can be none. */
   static DebianTree clean(String name) throws IOException, InterruptedException {
+    return copy(pristine(), name);
+  }
+
+  /**
+   * One with these packages, as their scripts leave them. It is built once for each list, and the
+   * archives stay in apt's cache, so that they can be installed again without a network.
+   */
+  static DebianTree with(String packages, String name) throws IOException, InterruptedException {
+    Path pristine = pristine();
+    String base = "debian-%s-%08x".formatted(suite(), packages.hashCode());
+    once(
+        base,
+        () -> {
+          Result installed = copy(pristine, base).run("sh", "-ec", INSTALL, packages);
+          assumeTrue(installed.code() == 0, () -> "apt failed: " + end(installed.said()));
+        });
+    return copy(Built.folder().resolve(base), name);
+  }
+
+  private static Path pristine() throws IOException, InterruptedException {
     assumeTrue(Programs.isRoot(), "a Debian tree needs root");
     assumeTrue(Programs.has("debootstrap"), "debootstrap is not installed");
     assumeTrue(
         Programs.run("unshare", "--mount", "true").code() == 0, "this root may not mount anything");
-    Path pristine = Built.folder().resolve("debian");
-    make(pristine);
+    String name = "debian-" + suite();
+    Path pristine = Built.folder().resolve(name);
+    once(
+        name,
+        () -> {
+          Programs.run("rm", "-rf", pristine.toString()).orFail();
+          Result made =
+              Programs.run(
+                  "debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror());
+          assumeTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.said()));
+        });
+    return pristine;
+  }
+
+  private static DebianTree copy(Path pristine, String name)
+      throws IOException, InterruptedException {
     Path root = Built.folder().resolve(name);
     Programs.run("rm", "-rf", root.toString()).orFail();
     Programs.run("cp", "-a", pristine.toString(), root.toString()).orFail();
     return new DebianTree(root);
   }
 
+  private interface Build {
+    void run() throws IOException, InterruptedException;
+  }
+
   /** Once for all tests, which run in several virtual machines. */
-  private static void make(Path pristine) throws IOException, InterruptedException {
-    Path ready = Built.folder().resolve("debian.ready");
-    Path alone = Built.folder().resolve("debian.lock");
+  private static void once(String name, Build build) throws IOException, InterruptedException {
+    Path ready = Built.folder().resolve(name + ".ready");
+    Path alone = Built.folder().resolve(name + ".lock");
     try (FileChannel file = FileChannel.open(alone, CREATE, WRITE);
         FileLock _ = file.lock()) {
       if (!Files.exists(ready)) {
-        Programs.run("rm", "-rf", pristine.toString()).orFail();
-        Result made =
-            Programs.run(
-                "debootstrap", "--variant=minbase", suite(), pristine.toString(), mirror());
-        assumeTrue(made.code() == 0, () -> "debootstrap failed: " + end(made.said()));
+        build.run();
         Files.createFile(ready);
       }
     }
@@ -103,7 +147,12 @@ final class DebianTree implements Machine {
     Files.createDirectories(file("/run/systemd/system"));
   }
 
+  /** The property {@code handoff.suite}, else the release of this machine. */
   private static String suite() throws IOException {
+    return System.getProperty("handoff.suite", ownSuite());
+  }
+
+  private static String ownSuite() throws IOException {
     Path release = Path.of("/etc/os-release");
     if (!Files.exists(release)) {
       return "stable";

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.check;
 
 import dev.handoff.beacon.config.BeaconConfig;
+import dev.handoff.beacon.host.Advice;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.loop.Action;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs every monitor and every probe of the plan that this machine last got, all at once as the
- * beacon might, and prints what they found, and which services this machine would not start. It
- * changes nothing, and a beacon may run meanwhile.
+ * beacon might, and prints what they found, and which services this machine would not start or are
+ * set up badly. It changes nothing, and a beacon may run meanwhile.
  */
 public final class Check {
 
@@ -43,6 +44,7 @@ public final class Check {
     final String group;
     final String name;
     final String asked;
+    final Duration timeout;
     final long deadline;
     @Nullable Finding found;
 
@@ -50,6 +52,7 @@ public final class Check {
       this.group = group;
       this.name = name;
       this.asked = asked;
+      this.timeout = timeout;
       this.deadline = System.nanoTime() + timeout.toNanos();
     }
   }
@@ -88,6 +91,9 @@ public final class Check {
     plan.groups().forEach(this::ask);
     plan.probes().forEach(this::ask);
     listen();
+    for (GroupSpec group : plan.groups()) {
+      advise(group);
+    }
     if (questions.isEmpty()) {
       out.println("plan " + plan.version() + " has neither monitors nor probes");
       return 0;
@@ -96,7 +102,7 @@ public final class Check {
     rows.add(List.of("GROUP", "NAME", "CHECK", "OUTCOME", "DETAIL"));
     boolean good = true;
     for (Question question : questions) {
-      Finding found = question.found == null ? Finding.late() : question.found;
+      Finding found = question.found == null ? Finding.late(question.timeout) : question.found;
       good &= found.good();
       rows.add(
           List.of(question.group, question.name, question.asked, found.word(), found.detail()));
@@ -121,6 +127,18 @@ public final class Check {
     }
   }
 
+  /** After the monitors, so that it does not slow them down. */
+  private void advise(GroupSpec group) throws InterruptedException {
+    for (Service service : group.services()) {
+      for (Advice advice : host.advice(service)) {
+        Question setup = new Question(group.name(), service.name(), "setup", Duration.ZERO);
+        setup.found =
+            new Finding(!advice.fatal(), advice.fatal() ? "failed" : "warning", advice.text());
+        questions.add(setup);
+      }
+    }
+  }
+
   /** A host is waited for as long as the probe allows, so its round takes a little longer. */
   private void ask(Probe probe) {
     Duration timeout = probe.timing().timeout();
@@ -137,7 +155,7 @@ public final class Check {
       switch (answer) {
         case null -> {
           host.kill(questions.indexOf(next.get()) + 1);
-          next.get().found = Finding.late();
+          next.get().found = Finding.late(next.get().timeout);
         }
         case Event.Monitored e -> take(e.task(), Finding.of(e.outcome()));
         case Event.Probed e -> take(e.task(), Finding.of(e.measurement()));
@@ -164,8 +182,9 @@ public final class Check {
   /** What came of a question. */
   private record Finding(boolean good, String word, String detail) {
 
-    static Finding late() {
-      return new Finding(false, "failed", "no answer in time");
+    static Finding late(Duration limit) {
+      return new Finding(
+          false, "failed", "no answer in time (timeout: " + limit.toMillis() + " ms)");
     }
 
     static Finding of(Outcome outcome) {

@@ -29,6 +29,9 @@ final class AddressDriver implements ServiceDriver {
   /** How often the metadata service may fail to answer before it is not asked any more. */
   private static final int PATIENCE = 3;
 
+  /** How long a start waits for a DHCP lease; less than the loop allows for putting back. */
+  private static final Duration LEASE_LIMIT = Duration.ofSeconds(6);
+
   private static final String LOOPBACK = "lo";
   private static final Path CONF = Path.of("/proc/sys/net/ipv4/conf");
 
@@ -65,7 +68,7 @@ final class AddressDriver implements ServiceDriver {
   public Outcome start(Service service, Task task) throws InterruptedException {
     Kind.InterfaceAddress kind = kind(service);
     try {
-      Nic nic = kind.loopback() ? null : target(kind);
+      Nic nic = kind.loopback() ? null : awaitTarget(service, task);
       if (nic == null && !kind.loopback()) {
         return new Outcome.Failed(
             "no interface of this machine is in the network of %s: name one as 'interface' in beacon.yaml"
@@ -136,6 +139,19 @@ final class AddressDriver implements ServiceDriver {
   private static Optional<Nic> place(Service service) throws IOException {
     InetAddress address = address(kind(service));
     return Nic.all().stream().filter(nic -> nic.has(address)).findFirst();
+  }
+
+  /** An interface that is being reconfigured has no address and no route for a moment. */
+  private @Nullable Nic awaitTarget(Service service, Task task)
+      throws IOException, InterruptedException {
+    long end =
+        System.nanoTime() + Math.min(LEASE_LIMIT.toNanos(), service.startTimeout().toNanos() / 2);
+    Nic nic = target(kind(service));
+    while (nic == null && System.nanoTime() < end && !task.isKilled()) {
+      Thread.sleep(LOOK_AGAIN);
+      nic = target(kind(service));
+    }
+    return task.isKilled() ? null : nic;
   }
 
   private @Nullable Nic target(Kind.InterfaceAddress kind) throws IOException {

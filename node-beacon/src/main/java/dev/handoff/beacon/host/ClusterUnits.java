@@ -1,5 +1,9 @@
 package dev.handoff.beacon.host;
 
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -7,42 +11,39 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells systemd which of its units the beacon looks after, by a file beside each that says two
- * things, as Pacemaker's does ({@code systemd_create_override} in its {@code
- * lib/services/systemd.c}):
+ * Tells systemd which of its units the beacon manages, by a drop-in for each. Pacemaker's has the
+ * first two of these lines ({@code systemd_create_override} in {@code lib/services/systemd.c}):
  *
  * <ul>
- *   <li>{@code Restart=no}: a unit that systemd restarts by itself, as that of haproxy, would fail
- *       again and again, and nobody would count it;
- *   <li>{@code Before=handoff-beacon.service}: a machine that goes down stops what comes before
- *       after it. So the beacon has the time to stop its services in their order.
+ *   <li>{@code Restart=no}, or nobody would count the crashes of a unit such as haproxy;
+ *   <li>{@code Before=handoff-services.target}: a shutdown stops the unit after the beacon, which
+ *       can so stop its services in order. The target is always active, so a restart of the beacon
+ *       does not wait for a unit that is starting or stopping;
+ *   <li>{@code ConditionPathExists=} and {@code ExecStopPost=}: see {@link UnitFlags}.
  * </ul>
  *
- * <p>The second one also holds up whoever wants to stop the unit while the beacon's own unit is
- * being stopped; so that file has to go before a beacon that leaves stops the unit. All of them are
- * gone after a reboot.
+ * <p>During a shutdown the order also delays the beacon's own stop of the unit, so a beacon that
+ * leaves removes the drop-in first. A reboot removes all of them; {@code handoff-standby.service}
+ * restores the conditions from a list before other units start.
  */
 final class ClusterUnits {
 
-  static final Path FOLDER = Path.of("/run/systemd/system");
+  /** systemd sorts the drop-ins of all folders by name, and the last one wins. */
+  static final String FILE = "zz-handoff-beacon.conf";
 
-  private static final String FILE = "50-handoff-beacon.conf";
+  private static final String FORMER_FILE = "50-handoff-beacon.conf";
 
-  private static final String TEXT =
+  private static final String ORDER =
       """
-      # This unit belongs to a cluster: handoff-beacon starts and stops it, and counts its failures.
+      # Written by handoff-beacon, see handoff-beacon(8).
       [Unit]
-      Before=handoff-beacon.service
-      """;
-
-  private static final String OF_SERVICES =
-      """
-      [Service]
-      Restart=no
+      Before=handoff-services.target
       """;
 
   /** What a unit's name ends with; one that does not is a service. */
@@ -50,20 +51,63 @@ final class ClusterUnits {
       Pattern.compile(
           "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");
 
+  /** What a unit is to the cluster. */
+  enum Use {
+    EXCLUSIVE,
+    EVERYWHERE,
+    /** It is not managed, but an agent needs it to stop its service. */
+    NEEDED
+  }
+
   private final Path folder;
+  private final @Nullable String stateDirectory;
+  private final UnitFlags flags;
   private final boolean listening;
+  private Map<String, Use> marked = Map.of();
   private boolean leaving;
 
   /**
    * Units of one machine. Nothing is ever written where systemd has not booted it, or has not
    * started this beacon: then its own unit may be that of another one.
    *
-   * @param folder where systemd looks for what holds until the next boot
+   * @param run the machine's {@code /run}
    * @param environment of this process
    */
-  ClusterUnits(Path folder, Map<String, String> environment) {
-    this.folder = folder;
+  ClusterUnits(Path run, Map<String, String> environment) {
+    this.folder = run.resolve("systemd/system");
+    this.stateDirectory = environment.get("STATE_DIRECTORY");
     this.listening = environment.containsKey("NOTIFY_SOCKET") && Files.isDirectory(folder);
+    this.flags = new UnitFlags(run.resolve("handoff"), listening);
+  }
+
+  /** The units that a plan manages or needs, by their full names. */
+  static Map<String, Use> of(Plan plan) {
+    Map<String, Use> units = new TreeMap<>();
+    for (GroupSpec group : plan.groups()) {
+      for (Service service : group.services()) {
+        if (!group.options(service.name()).managed()) {
+          continue;
+        }
+        if (service.kind() instanceof Kind.Systemd kind) {
+          boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
+          units.put(fullName(kind.unit()), everywhere ? Use.EVERYWHERE : Use.EXCLUSIVE);
+        } else if (service.kind() instanceof Kind.Ocf kind
+            && OcfAgent.name(kind.agent()).startsWith("heartbeat:docker")) {
+          units.putIfAbsent("docker.service", Use.NEEDED);
+        }
+      }
+    }
+    return units;
+  }
+
+  /** The name with its type. It is a plain file name, whatever a spec calls the unit. */
+  static String fullName(String unit) {
+    String name = unit.replace('/', '-');
+    return KIND.matcher(name).find() ? name : name + ".service";
+  }
+
+  UnitFlags flags() {
+    return flags;
   }
 
   /**
@@ -71,21 +115,44 @@ final class ClusterUnits {
    *
    * @return whether systemd has to read its configuration anew
    */
-  synchronized boolean mark(Set<String> units) throws IOException {
+  synchronized boolean mark(Map<String, Use> units) throws IOException {
     if (leaving || !listening) {
       return false;
     }
-    Set<Path> wanted = units.stream().map(this::file).collect(Collectors.toSet());
-    boolean changed = removeAllBut(wanted);
-    for (Path file : wanted) {
-      changed |= write(file);
+    marked = new TreeMap<>(units);
+    boolean changed =
+        removeAllBut(units.keySet().stream().map(this::file).collect(Collectors.toSet()));
+    for (Map.Entry<String, Use> unit : units.entrySet()) {
+      Files.createDirectories(flags.failed(unit.getKey()).getParent());
+      changed |= write(file(unit.getKey()), text(unit.getKey(), unit.getValue()));
     }
     return changed;
+  }
+
+  /** Writes drop-ins again that {@code systemctl revert} has deleted; the result is as above. */
+  synchronized boolean restore() throws IOException {
+    return !marked.keySet().stream().map(this::file).allMatch(Files::exists) && mark(marked);
+  }
+
+  /** Lists the exclusive units and their flags for {@code handoff-standby.service}. */
+  void keepForNextBoot(Map<String, Use> units) throws IOException {
+    if (listening && stateDirectory != null) {
+      StateDirectory.replace(
+          Path.of(stateDirectory, "exclusive-units"),
+          units.entrySet().stream()
+              .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
+              .map(unit -> fullName(unit.getKey()) + " " + flags.standby(unit.getKey()) + "\n")
+              .collect(Collectors.joining()));
+    }
   }
 
   /** The beacon is about to leave: from now on units are only released. */
   synchronized void leave() {
     leaving = true;
+  }
+
+  synchronized boolean isLeaving() {
+    return leaving;
   }
 
   /** Gives a unit back to systemd if the beacon is about to leave; the result is as above. */
@@ -104,25 +171,38 @@ final class ClusterUnits {
       for (Path own : folders) {
         Path file = own.resolve(FILE);
         changed |= !wanted.contains(file) && Files.deleteIfExists(file);
+        changed |= Files.deleteIfExists(own.resolve(FORMER_FILE));
       }
     }
     return changed;
   }
 
-  /** Whatever a spec calls a unit, its file lies here. */
   private Path file(String unit) {
-    String name = unit.replace('/', '-');
-    return folder.resolve((KIND.matcher(name).find() ? name : name + ".service") + ".d", FILE);
+    return folder.resolve(fullName(unit) + ".d", FILE);
   }
 
-  private static boolean write(Path file) throws IOException {
-    Path own = Objects.requireNonNull(file.getParent());
-    String text = own.toString().endsWith(".service.d") ? TEXT + OF_SERVICES : TEXT;
+  private String text(String unit, Use use) {
+    String ofServices =
+        """
+        [Service]
+        Restart=no
+        ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%s'
+        """
+            .formatted(flags.failed(unit));
+    String service = fullName(unit).endsWith(".service") ? ofServices : "";
+    return switch (use) {
+      case NEEDED -> ORDER;
+      case EVERYWHERE -> ORDER + service;
+      case EXCLUSIVE -> ORDER + "ConditionPathExists=!" + flags.standby(unit) + "\n" + service;
+    };
+  }
+
+  private static boolean write(Path file, String text) throws IOException {
     if (Files.exists(file) && Files.readString(file).equals(text)) {
       return false;
     }
-    Files.createDirectories(own);
-    Files.writeString(file, text);
+    Files.createDirectories(Objects.requireNonNull(file.getParent()));
+    StateDirectory.replace(file, text);
     return true;
   }
 }

@@ -16,14 +16,20 @@ import java.util.Map;
 final class CommandRun {
 
   private static final Duration LAST_WORDS = Duration.ofMillis(100);
+  private static final int TAIL_BYTES = 2048;
+  private static final int QUERY_BYTES = 64 * 1024;
 
   /** What came of it. */
   sealed interface Result {
 
     /** It has ended by itself, or was killed: then the code is 128 and the signal's number. */
-    record Exited(int code, String lastLines) implements Result {
+    record Exited(int code, String output) implements Result {
+      String lastLines() {
+        return Tail.lastLines(output);
+      }
+
       String inWords() {
-        return ExitWords.of(code) + (lastLines.isEmpty() ? "" : ": " + lastLines);
+        return ExitWords.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
       }
     }
 
@@ -41,10 +47,21 @@ final class CommandRun {
   /** The same with variables of its own in its environment. */
   static Result run(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
+    return capture(command, environment, task, new Tail(TAIL_BYTES), LAST_WORDS);
+  }
+
+  /** Runs a command whose whole output is the answer, and that leaves no daemon behind. */
+  static Result query(List<String> command, Map<String, String> environment, Task task)
+      throws InterruptedException {
+    return capture(command, environment, task, new Tail(QUERY_BYTES), Duration.ofSeconds(5));
+  }
+
+  private static Result capture(
+      List<String> command, Map<String, String> environment, Task task, Tail tail, Duration drain)
+      throws InterruptedException {
     if (Programs.find(command.getFirst(), null).isEmpty()) {
       return missing(command);
     }
-    Tail tail = new Tail();
     Process process;
     try {
       process = prepared(command, environment).start();
@@ -55,7 +72,7 @@ final class CommandRun {
     task.onKill(tree::kill);
     Thread reader = Thread.startVirtualThread(() -> drain(process.getInputStream(), tail));
     int code = process.waitFor();
-    reader.join(LAST_WORDS);
+    reader.join(drain);
     return new Result.Exited(code, tail.text());
   }
 
@@ -72,19 +89,17 @@ final class CommandRun {
       return missing(command);
     }
     Process process;
+    ProcessBuilder.Redirect output = ServiceLog.open(log);
+    long before = log.toFile().length();
     try {
-      ServiceLog.trim(log);
-      process =
-          prepared(command, environment)
-              .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-              .start();
+      process = prepared(command, environment).redirectOutput(output).start();
     } catch (IOException e) {
       return new Result.NotRun(String.valueOf(e.getMessage()));
     }
     ProcessTree tree = new ProcessTree(SupervisedPid.of(process.pid()));
     task.onKill(tree::kill);
     int code = process.waitFor();
-    return new Result.Exited(code, code == 0 ? "" : ServiceLog.lastLines(log));
+    return new Result.Exited(code, code == 0 ? "" : ServiceLog.since(log, before));
   }
 
   /** Found out before, because the leader of the process group could only tell by its exit. */

@@ -8,15 +8,13 @@ import dev.handoff.beacon.loop.Measurement;
 import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.beacon.transport.Transports;
 import dev.handoff.events.Plan;
-import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,7 +34,7 @@ public final class Host {
   private final CommandDriver command;
   private final SystemdDriver systemd =
       new SystemdDriver(
-          "systemctl", new ClusterUnits(ClusterUnits.FOLDER, System.getenv()), this::wentDown);
+          "systemctl", new ClusterUnits(Path.of("/run"), System.getenv()), this::wentDown);
   private final ExternalDriver external = new ExternalDriver();
   private final OcfDriver ocf;
   private final AddressDriver addresses;
@@ -69,16 +67,14 @@ public final class Host {
    * @return why it cannot be told; null: it knows
    */
   public @Nullable String lookAfter(Plan plan) throws InterruptedException {
-    Set<String> units = new TreeSet<>();
-    for (GroupSpec group : plan.groups()) {
-      for (Service service : group.services()) {
-        if (service.kind() instanceof Kind.Systemd kind
-            && group.options(service.name()).managed()) {
-          units.add(kind.unit());
-        }
-      }
-    }
-    return systemd.lookAfter(units);
+    return systemd.lookAfter(ClusterUnits.of(plan));
+  }
+
+  /** Examines the setup of a service that this machine allows, for at most its start timeout. */
+  public List<Advice> advice(Service service) throws InterruptedException {
+    return refusal(service) == null
+        ? Task.within(service.startTimeout(), task -> driver(service).advice(service, task))
+        : List.of();
   }
 
   /** The beacon is about to stop its services and to end. */
@@ -104,7 +100,12 @@ public final class Host {
     Service service = action.service();
     begin(
         action.task(),
-        task -> new Event.Inspected(action.task(), driver(service).inspect(service, task)),
+        task ->
+            new Event.Inspected(
+                action.task(),
+                action.recheck()
+                    ? driver(service).recheck(service, task)
+                    : driver(service).inspect(service, task)),
         fault -> new Event.Inspected(action.task(), new Finding.Unclear(fault)));
   }
 
@@ -171,7 +172,11 @@ public final class Host {
         return new Outcome.Unknown("cannot be run: " + refused);
       }
     }
-    return MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);
+    Outcome outcome =
+        MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);
+    return service.kind() instanceof Kind.Systemd
+        ? systemd.review(service, action.monitor(), outcome, task)
+        : outcome;
   }
 
   private Measurement probe(Probe probe, Task task) throws InterruptedException {
@@ -184,20 +189,15 @@ public final class Host {
     return probes.run(probe, task);
   }
 
-  /** Work that ends with an answer. */
-  private interface Work {
-    Event answer(Task task) throws InterruptedException;
-  }
-
-  private void begin(long number, Work work, Function<String, Event> faulty) {
+  private void begin(long number, Task.Work<Event> work, Function<String, Event> faulty) {
     Task task = new Task(number);
     tasks.put(number, task);
     Thread.startVirtualThread(() -> carryOut(task, work, faulty));
   }
 
-  private void carryOut(Task task, Work work, Function<String, Event> faulty) {
+  private void carryOut(Task task, Task.Work<Event> work, Function<String, Event> faulty) {
     try {
-      events.accept(work.answer(task));
+      events.accept(work.run(task));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | LinkageError e) {

@@ -8,7 +8,11 @@ import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,9 @@ final class OcfDriver implements ServiceDriver {
 
   private final StateDirectory state;
   private final Allowed allowed;
+
+  /** Services whose last start found nothing installed, so that there is nothing to stop. */
+  private final Set<String> notInstalled = ConcurrentHashMap.newKeySet();
 
   OcfDriver(StateDirectory state, Allowed allowed) {
     this.state = state;
@@ -31,13 +38,48 @@ final class OcfDriver implements ServiceDriver {
    */
   @Override
   public Finding inspect(Service service, Task task) throws InterruptedException {
-    Answer answer = ask(service, "monitor", Duration.ZERO, service.startTimeout(), task);
+    Answer answer = probe(service, task);
     return switch (answer.exit()) {
       case null -> new Finding.Unclear(answer.words());
       case NOT_RUNNING, NOT_INSTALLED -> new Finding.IsStopped();
       case OcfExit exit when exit.saysNothing() -> new Finding.Unclear(answer.words());
       case OcfExit _ -> new Finding.Runs();
     };
+  }
+
+  /** An error is no sign of a start: {@code heartbeat:docker} reports one while Docker is down. */
+  @Override
+  public Finding recheck(Service service, Task task) throws InterruptedException {
+    Answer answer = probe(service, task);
+    if (answer.works()) {
+      return new Finding.Runs();
+    }
+    return answer.exit() == OcfExit.NOT_RUNNING
+        ? new Finding.IsStopped()
+        : new Finding.Unclear(answer.words());
+  }
+
+  private Answer probe(Service service, Task task) throws InterruptedException {
+    return ask(service, "monitor", Duration.ZERO, service.startTimeout(), task);
+  }
+
+  /** A failed validation is a warning: it may need a file system that only the owner mounts. */
+  @Override
+  public List<Advice> advice(Service service, Task task) throws InterruptedException {
+    OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
+    Map<String, String> environment =
+        agent.environment(service, Duration.ZERO, service.startTimeout());
+    if (!(CommandRun.query(agent.command("meta-data"), environment, task)
+        instanceof Result.Exited metadata)) {
+      return List.of(Advice.failure("there is no agent " + agent.program() + ": install it"));
+    }
+    Set<String> given = ((Kind.Ocf) service.kind()).parameters().keySet();
+    List<Advice> advice = new ArrayList<>(OcfParameters.compare(metadata.output(), given));
+    Answer valid = ask(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
+    if (!valid.works() && valid.exit() != OcfExit.UNIMPLEMENTED) {
+      advice.add(Advice.warning("validate-all: " + valid.words()));
+    }
+    return advice;
   }
 
   @Override
@@ -54,19 +96,25 @@ final class OcfDriver implements ServiceDriver {
             agent,
             CommandRun.runLogged(
                 agent.command("start"), environment, state.log(service.name()), task));
+    if (answer.exit() == OcfExit.NOT_INSTALLED) {
+      notInstalled.add(service.name());
+    }
     return answer.works() ? Outcome.OK : new Outcome.Failed(answer.words());
   }
 
   /** Where the agent cannot stop it, or is killed over it, its monitor has the last word. */
   @Override
   public Outcome stop(Service service, Task task) throws InterruptedException {
+    boolean neverRan = notInstalled.remove(service.name());
     Duration limit = service.stopTimeout();
     Answer answer = ask(service, "stop", Duration.ZERO, limit, task);
     if (answer.works() || answer.exit() == OcfExit.NOT_RUNNING) {
       return Outcome.OK;
     }
     Answer after = ask(service, "monitor", Duration.ZERO, limit, new Task(0));
-    return after.exit() == OcfExit.NOT_RUNNING ? Outcome.OK : new Outcome.Failed(answer.words());
+    boolean gone =
+        after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
+    return gone ? Outcome.OK : new Outcome.Failed(answer.words());
   }
 
   @Override
@@ -127,16 +175,10 @@ final class OcfDriver implements ServiceDriver {
           new Answer(OcfExit.GENERIC, agent.name() + " was " + r.inWords());
       case Result.Exited r -> {
         OcfExit exit = OcfExit.of(r.code());
-        String why = reason(r.lastLines());
+        String why = Reason.of(r.output());
         String words = "%s %s (%d)".formatted(agent.name(), exit.inWords(), r.code());
         yield new Answer(exit, why.isEmpty() ? words : words + ": " + why);
       }
     };
-  }
-
-  /** The agent's own reason, if it has given one; else whatever it said last. */
-  private static String reason(String lastLines) {
-    int at = lastLines.lastIndexOf(OcfAgent.REASON);
-    return at < 0 ? lastLines : lastLines.substring(at + OcfAgent.REASON.length()).strip();
   }
 }

@@ -13,7 +13,7 @@ enum OcfExit {
   BAD_ARGUMENTS(2, "was given parameters that it cannot use"),
   UNIMPLEMENTED(3, "does not know what it was asked for"),
   NO_PERMISSION(4, "lacks a permission"),
-  NOT_INSTALLED(5, "finds no program of the service on this machine"),
+  NOT_INSTALLED(5, "is not set up on this machine"),
   NOT_CONFIGURED(6, "is not configured as it needs to be"),
   NOT_RUNNING(7, "says that the service does not run"),
   RUNNING_PROMOTED(8, "works, and is promoted"),

@@ -9,23 +9,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process with everything that it has started: its descendants, and the members of the process
- * group that it leads. What has left the group and lost its parent cannot be found; only a control
- * group of the kernel could.
+ * group that it leads. What has left the group and lost its parent is found by its {@link
+ * ProcessMark}.
  */
 final class ProcessTree {
 
   private static final Path PROC = Path.of("/proc");
 
   private final SupervisedPid leader;
+  private final @Nullable ProcessMark mark;
 
   /** Members that were seen: they stay ours when their parent is gone. */
   private final Set<ProcessHandle> seen = new HashSet<>();
 
   ProcessTree(SupervisedPid leader) {
+    this(leader, null);
+  }
+
+  ProcessTree(SupervisedPid leader, @Nullable ProcessMark mark) {
     this.leader = leader;
+    this.mark = mark;
   }
 
   /** Asks every member to end (SIGTERM). */
@@ -55,6 +62,9 @@ final class ProcessTree {
     }
     if (!leader.isReused()) {
       groupMembers().forEach(pid -> ProcessHandle.of(pid).ifPresent(seen::add));
+    }
+    if (mark != null) {
+      seen.addAll(mark.processes());
     }
     for (ProcessHandle member : List.copyOf(seen)) {
       member.descendants().forEach(seen::add);

@@ -3,6 +3,7 @@ package dev.handoff.beacon.host;
 import dev.handoff.beacon.loop.Finding;
 import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.events.spec.Service;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,16 @@ interface ServiceDriver {
 
   /** Finds out whether the service runs, without changing anything. */
   Finding inspect(Service service, Task task) throws InterruptedException;
+
+  /** Finds out whether somebody else has started a service that was stopped. */
+  default Finding recheck(Service service, Task task) throws InterruptedException {
+    return inspect(service, task);
+  }
+
+  /** Examines the service's setup, without starting or stopping anything. */
+  default List<Advice> advice(Service service, Task task) throws InterruptedException {
+    return List.of();
+  }
 
   /** Starts the service; whether it then works is for its monitors to say. */
   Outcome start(Service service, Task task) throws InterruptedException;

@@ -16,7 +16,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,27 +29,37 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code plan.json}: the newest plan, so that a beacon that starts while the store is away
  *       goes on with what it knows;
  *   <li>{@code services/NAME.pid}: the running process of a supervised service, as {@code PID
- *       START-TIME}. On Linux the PID is the leader of a process group of its own. A beacon that is
- *       killed leaves its services running; whoever wants them dead as well kills these groups;
+ *       START-TIME BOOT-ID}. On Linux the PID is the leader of a process group of its own. A beacon
+ *       that is killed leaves its services running; whoever wants them dead as well kills these
+ *       groups;
  *   <li>{@code logs/NAME.log}: what services write;
  *   <li>{@code keep-services}: if this file is there when the beacon is asked to end, it leaves all
  *       services running, says no farewell, and removes the file: only the beacon is replaced;
+ *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
  *   <li>{@code metrics.sock}: where a beacon that runs tells what it has counted;
  *   <li>{@code lock}: held while a beacon runs.
  * </ul>
+ *
+ * <p>These files never decide over a service. One that is unreadable, damaged or from another boot
+ * counts as missing, and the pids are also kept in memory.
  */
 public final class StateDirectory implements AutoCloseable {
 
   private final Path root;
+  private final String identity;
 
   /** Null: only for reading. */
   private final @Nullable FileChannel lockFile;
 
+  /** What this beacon knows of its processes; the files are for the next one. */
+  private final Map<String, Optional<SupervisedPid>> pids = new ConcurrentHashMap<>();
+
   /** The failures of one boot. */
   private record Failures(String boot, Map<String, FailureRecord> services) {}
 
-  private StateDirectory(Path root, @Nullable FileChannel lockFile) {
+  private StateDirectory(Path root, @Nullable FileChannel lockFile, String identity) {
     this.root = root;
+    this.identity = identity;
     this.lockFile = lockFile;
   }
 
@@ -57,42 +69,49 @@ public final class StateDirectory implements AutoCloseable {
    * @throws IOException if that cannot be done, or another beacon uses it
    */
   public static StateDirectory open(Path root) throws IOException {
-    Files.createDirectories(root.resolve("services"));
-    Files.createDirectories(root.resolve("logs"));
-    Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+    Path lock = root.resolve("lock");
+    boolean readOnly = Files.exists(lock) && !Files.isWritable(lock);
+    if (!readOnly) {
+      Files.createDirectories(root.resolve("services"));
+      Files.createDirectories(root.resolve("logs"));
+      Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+    }
     FileChannel channel =
-        FileChannel.open(root.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    if (!locked(channel)) {
+        readOnly
+            ? FileChannel.open(lock, StandardOpenOption.READ)
+            : FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (!locked(channel, readOnly)) {
       channel.close();
       throw new IOException(root + " is in use by another beacon");
     }
-    return new StateDirectory(root, channel);
+    return new StateDirectory(
+        root, channel, root.toRealPath() + " " + Files.getAttribute(root, "fileKey"));
   }
 
   /** The same for somebody who only reads, also while a beacon uses it; nothing is created. */
   public static StateDirectory reading(Path root) {
-    return new StateDirectory(root, null);
+    return new StateDirectory(root, null, root.toString());
   }
 
-  private static boolean locked(FileChannel channel) throws IOException {
+  private static boolean locked(FileChannel channel, boolean shared) throws IOException {
     try {
-      return channel.tryLock() != null;
+      return channel.tryLock(0, Long.MAX_VALUE, shared) != null;
     } catch (OverlappingFileLockException _) {
       return false;
     }
   }
 
   /** The failures that were remembered in this boot; none if the file is of another one. */
-  public Map<String, FailureRecord> failures(String boot) throws IOException {
-    String json = read("failures.json");
+  public Map<String, FailureRecord> failures(String boot) {
+    String json = readIfPossible(root.resolve("failures.json"));
     if (json == null) {
       return Map.of();
     }
     try {
       Failures kept = Json.read(json, Failures.class);
       return kept.boot().equals(boot) ? Map.copyOf(kept.services()) : Map.of();
-    } catch (MalformedEvent e) {
-      throw new IOException(root.resolve("failures.json") + " is damaged; remove it", e);
+    } catch (MalformedEvent _) {
+      return Map.of(); // The controller accepts a counter that begins again.
     }
   }
 
@@ -103,7 +122,9 @@ public final class StateDirectory implements AutoCloseable {
 
   /** The newest plan that was kept; empty if there is none that can be read. */
   public Optional<Plan> plan() throws IOException {
-    String json = read("plan.json");
+    Path file = root.resolve("plan.json");
+    // A beacon can fetch the plan again. A person who lacks a permission needs the error.
+    String json = lockFile == null ? read(file) : readIfPossible(file);
     try {
       return json == null ? Optional.empty() : Optional.of(Json.read(json, Plan.class));
     } catch (MalformedEvent e) {
@@ -117,9 +138,9 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /** Whether services are to be left running; asking takes the wish away. */
-  public boolean takeKeepServices() throws IOException {
+  public boolean takeKeepServices() {
     refuseReader();
-    return Files.deleteIfExists(root.resolve("keep-services"));
+    return root.resolve("keep-services").toFile().delete();
   }
 
   Path log(String service) {
@@ -127,18 +148,35 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /** Notes the process that runs a service now. */
-  void running(String service, SupervisedPid pid) throws IOException {
-    write(pidFile(service), pid.text());
+  void running(String service, SupervisedPid pid) {
+    pids.put(service, Optional.of(pid));
+    try {
+      write(pidFile(service), pid.text());
+    } catch (IOException _) {
+      // The next beacon finds the process by its mark.
+    }
   }
 
   /** The process that last ran a service. */
-  Optional<SupervisedPid> running(String service) throws IOException {
-    return Optional.ofNullable(read(pidFile(service))).flatMap(SupervisedPid::parse);
+  Optional<SupervisedPid> running(String service) {
+    return Objects.requireNonNullElseGet(
+        pids.get(service),
+        () -> Optional.ofNullable(readIfPossible(pidFile(service))).flatMap(SupervisedPid::parse));
   }
 
-  void notRunning(String service) throws IOException {
+  void notRunning(String service) {
     refuseReader();
-    Files.deleteIfExists(pidFile(service));
+    pids.put(service, Optional.empty());
+    try {
+      Files.deleteIfExists(pidFile(service));
+    } catch (IOException _) {
+      // The file names a process that has ended, which the next beacon sees.
+    }
+  }
+
+  /** The mark of a service's processes; it differs between beacons that share a machine. */
+  ProcessMark mark(String service) {
+    return ProcessMark.of(identity + "/" + service);
   }
 
   private Path pidFile(String service) {
@@ -158,8 +196,12 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private @Nullable String read(String name) throws IOException {
-    return read(root.resolve(name));
+  private static @Nullable String readIfPossible(Path file) {
+    try {
+      return read(file);
+    } catch (IOException _) {
+      return null;
+    }
   }
 
   private static @Nullable String read(Path file) throws IOException {
@@ -170,9 +212,13 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** Atomic and durable: after a power cut there is the old content or the new, nothing else. */
   private void write(Path target, String content) throws IOException {
     refuseReader();
+    replace(target, content);
+  }
+
+  /** Atomic and durable: after a power cut there is the old content or the new, nothing else. */
+  static void replace(Path target, String content) throws IOException {
     Path next = target.resolveSibling(target.getFileName() + ".next");
     try (FileChannel file =
         FileChannel.open(

@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Processes that the beacon starts and watches itself. They survive it: the next beacon finds them
- * by the pid that was written down.
+ * by the pid that was written down, or else by their {@link ProcessMark}.
  */
 final class SupervisedDriver implements ServiceDriver {
 
@@ -24,6 +27,15 @@ final class SupervisedDriver implements ServiceDriver {
 
   /** How long a process that was killed may take to vanish; then it hangs in the kernel. */
   private static final Duration KILLED_LIMIT = Duration.ofSeconds(5);
+
+  /** A program that puts itself into the background does so within this time. */
+  private static final Duration FORKS_WITHIN = Duration.ofSeconds(5);
+
+  private static final String IN_BACKGROUND =
+      "does not stay in the foreground: add its option for that, or use type systemd or command";
+
+  /** Services whose last run went into the background. Only their next start waits for that. */
+  private final Set<String> forking = ConcurrentHashMap.newKeySet();
 
   private final StateDirectory state;
   private final AllowedCommands commands;
@@ -42,27 +54,28 @@ final class SupervisedDriver implements ServiceDriver {
 
   @Override
   public Finding inspect(Service service, Task task) {
-    try {
-      Optional<SupervisedPid> known = state.running(service.name());
+    ProcessMark mark = state.mark(service.name());
+    Optional<SupervisedPid> known = state.running(service.name());
+    SupervisedPid pid = known.or(mark::leader).orElse(null);
+    if (pid != null && pid.isAlive()) {
       if (known.isEmpty()) {
-        return new Finding.IsStopped();
+        state.running(service.name(), pid);
       }
-      SupervisedPid pid = known.get();
-      if (pid.isAlive()) {
-        Thread.startVirtualThread(() -> watchAdopted(pid, service, task));
-        return new Finding.Runs();
-      }
-      // Its leader is gone, but what it started may still hold its port.
-      new ProcessTree(pid).kill();
-      state.notRunning(service.name());
-      return new Finding.IsStopped();
-    } catch (IOException e) {
-      return new Finding.Unclear("its pid file cannot be read: " + e.getMessage());
+      Thread.startVirtualThread(() -> watchAdopted(pid, service, task));
+      return new Finding.Runs();
     }
+    // Its leader is gone, but what it started may still hold its port.
+    if (pid == null) {
+      mark.processes().forEach(ProcessHandle::destroyForcibly);
+    } else {
+      new ProcessTree(pid, mark).kill();
+      state.notRunning(service.name());
+    }
+    return new Finding.IsStopped();
   }
 
   @Override
-  public Outcome start(Service service, Task task) {
+  public Outcome start(Service service, Task task) throws InterruptedException {
     Kind.Supervised kind = (Kind.Supervised) service.kind();
     // Found out before, because the leader of the process group could only tell by its exit.
     String refused = refusal(service);
@@ -72,18 +85,17 @@ final class SupervisedDriver implements ServiceDriver {
     Path log = state.log(service.name());
     Process process;
     try {
-      ServiceLog.trim(log);
       process =
-          builder(kind).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())).start();
+          builder(kind, state.mark(service.name())).redirectOutput(ServiceLog.open(log)).start();
     } catch (IOException e) {
       return new Outcome.Failed(String.valueOf(e.getMessage()));
     }
-    SupervisedPid pid = SupervisedPid.of(process.pid());
-    try {
-      state.running(service.name(), pid);
-    } catch (IOException e) {
-      new ProcessTree(pid).kill();
-      return new Outcome.Failed("its pid cannot be written down: " + e.getMessage());
+    state.running(service.name(), SupervisedPid.of(process.pid()));
+    long patience = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
+    if (forking.remove(service.name())
+        && process.waitFor(patience, TimeUnit.MILLISECONDS)
+        && wentIntoBackground(process, service)) {
+      return new Outcome.Failed(IN_BACKGROUND);
     }
     Thread.startVirtualThread(() -> watchChild(process, service, task));
     return Outcome.OK;
@@ -91,38 +103,26 @@ final class SupervisedDriver implements ServiceDriver {
 
   @Override
   public Outcome stop(Service service, Task task) throws InterruptedException {
-    Optional<SupervisedPid> known;
-    try {
-      known = state.running(service.name());
-      if (known.isEmpty()) {
-        return Outcome.OK;
-      }
-    } catch (IOException e) {
-      return new Outcome.Failed("its pid file cannot be read: " + e.getMessage());
+    ProcessMark mark = state.mark(service.name());
+    Optional<SupervisedPid> known = state.running(service.name()).or(mark::leader);
+    if (known.isEmpty()) {
+      return Outcome.OK;
     }
-    ProcessTree tree = new ProcessTree(known.get());
+    ProcessTree tree = new ProcessTree(known.get(), mark);
     tree.terminate();
     task.onKill(tree::kill);
     if (!waitUntilGone(tree, task)) {
       return new Outcome.Failed("process " + known.get().pid() + " does not end, even when killed");
     }
-    try {
-      state.notRunning(service.name());
-    } catch (IOException e) {
-      return new Outcome.Failed("its pid file cannot be removed: " + e.getMessage());
-    }
+    state.notRunning(service.name());
     return Outcome.OK;
   }
 
   @Override
   public Outcome check(Service service, Task task) {
-    try {
-      return state.running(service.name()).map(SupervisedPid::isAlive).orElse(false)
-          ? Outcome.OK
-          : new Outcome.Failed("not running");
-    } catch (IOException e) {
-      return new Outcome.Unknown("its pid file cannot be read: " + e.getMessage());
-    }
+    return state.running(service.name()).map(SupervisedPid::isAlive).orElse(false)
+        ? Outcome.OK
+        : new Outcome.Failed("not running");
   }
 
   @Override
@@ -130,8 +130,8 @@ final class SupervisedDriver implements ServiceDriver {
     return commands.refusal(service.name(), (Kind.Supervised) service.kind());
   }
 
-  private static ProcessBuilder builder(Kind.Supervised kind) {
-    ProcessBuilder builder = CleanProcess.leader(kind.command());
+  private static ProcessBuilder builder(Kind.Supervised kind, ProcessMark mark) {
+    ProcessBuilder builder = CleanProcess.leader(mark.apply(kind.command()));
     builder.environment().putAll(kind.environment());
     if (kind.directory() != null) {
       builder.directory(new File(kind.directory()));
@@ -155,10 +155,19 @@ final class SupervisedDriver implements ServiceDriver {
     return true;
   }
 
+  private boolean wentIntoBackground(Process ended, Service service) {
+    boolean forked = ended.exitValue() == 0 && !state.mark(service.name()).processes().isEmpty();
+    if (forked) {
+      forking.add(service.name());
+    }
+    return forked;
+  }
+
   private void watchChild(Process process, Service service, Task task) {
     try {
+      boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
       int code = process.waitFor();
-      exits.exited(task.number(), lastWords(ExitWords.of(code), service));
+      exits.exited(task.number(), forked ? IN_BACKGROUND : lastWords(ExitWords.of(code), service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

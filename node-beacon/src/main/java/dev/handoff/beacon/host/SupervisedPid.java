@@ -1,5 +1,8 @@
 package dev.handoff.beacon.host;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -9,6 +12,17 @@ import java.util.Optional;
  *     must do
  */
 record SupervisedPid(long pid, long started) {
+
+  /** Numbers and start times repeat after a reboot. */
+  private static final String BOOT = boot();
+
+  private static String boot() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    } catch (IOException _) {
+      return "unknown";
+    }
+  }
 
   static SupervisedPid of(long pid) {
     return new SupervisedPid(pid, ProcessStat.of(pid).map(ProcessStat::started).orElse(0L));
@@ -28,13 +42,15 @@ record SupervisedPid(long pid, long started) {
   }
 
   String text() {
-    return pid + " " + started + "\n";
+    return pid + " " + started + " " + BOOT + "\n";
   }
 
   static Optional<SupervisedPid> parse(String text) {
     String[] words = text.strip().split(" ", -1);
     try {
-      return words.length == 2
+      // Earlier versions wrote no boot.
+      boolean thisBoot = words.length == 2 || (words.length == 3 && words[2].equals(BOOT));
+      return thisBoot && Long.parseLong(words[0]) > 1
           ? Optional.of(new SupervisedPid(Long.parseLong(words[0]), Long.parseLong(words[1])))
           : Optional.empty();
     } catch (NumberFormatException e) {

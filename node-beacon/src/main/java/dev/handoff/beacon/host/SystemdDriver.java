@@ -1,15 +1,14 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.host.CommandRun.Result;
 import dev.handoff.beacon.loop.Finding;
 import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** Systemd units, through {@code systemctl}. */
 final class SystemdDriver implements ServiceDriver {
 
-  private final String systemctl;
+  private static final Outcome RESTARTING =
+      new Outcome.Unknown("is being restarted outside the cluster");
+
+  /** What is kept of a unit while it runs. */
+  private record Run(UnitWatch watch, PlannedRestart restart) {}
+
+  private final Systemctl systemctl;
   private final ClusterUnits units;
   private final LongConsumer down;
-  private final Map<String, UnitWatch> watches = new ConcurrentHashMap<>();
+  private final Map<String, Run> runs = new ConcurrentHashMap<>();
 
   /**
    * A driver that watches the units that run.
@@ -30,7 +35,7 @@ final class SystemdDriver implements ServiceDriver {
    * @param down is told of a unit that goes down by itself: by the task that started or found it
    */
   SystemdDriver(String systemctl, ClusterUnits units, LongConsumer down) {
-    this.systemctl = systemctl;
+    this.systemctl = new Systemctl(systemctl);
     this.units = units;
     this.down = down;
   }
@@ -45,8 +50,14 @@ final class SystemdDriver implements ServiceDriver {
    *
    * @return why that cannot be; null: it is so
    */
-  @Nullable String lookAfter(Set<String> names) throws InterruptedException {
-    return tell(() -> units.mark(names));
+  @Nullable String lookAfter(Map<String, ClusterUnits.Use> uses) throws InterruptedException {
+    String failure = tell(() -> units.mark(uses));
+    try {
+      units.keepForNextBoot(uses);
+    } catch (IOException e) {
+      return "the list for the next boot cannot be written: " + e.getMessage();
+    }
+    return failure;
   }
 
   /** The beacon is about to leave: units are given back to systemd, each before it is stopped. */
@@ -67,115 +78,170 @@ final class SystemdDriver implements ServiceDriver {
     } catch (IOException e) {
       return e.toString();
     }
-    return switch (outcome(CommandRun.run(List.of(systemctl, "daemon-reload"), new Task(0)))) {
-      case Outcome.Ok _ -> null;
-      case Outcome.Failed o -> "systemctl daemon-reload " + o.detail();
-      case Outcome.Unknown o -> o.detail();
-    };
+    Outcome reloaded = Systemctl.outcome(systemctl.call(new Task(0), List.of(), "daemon-reload"));
+    return reloaded instanceof Outcome.Ok ? null : "systemctl daemon-reload " + reloaded.detail();
+  }
+
+  /** In the background, because a reload can take longer than a monitor may. */
+  private void restoreDropIns() {
+    Task.after(Duration.ZERO, () -> tell(units::restore));
   }
 
   @Override
   public Finding inspect(Service service, Task task) throws InterruptedException {
-    return switch (check(service, task)) {
-      case Outcome.Ok _ -> {
-        watch(service, task);
-        yield new Finding.Runs();
-      }
-      case Outcome.Failed _ -> new Finding.IsStopped();
-      case Outcome.Unknown o -> new Finding.Unclear(o.detail());
-    };
+    Systemctl.Shown shown = systemctl.show(unit(service), task);
+    if (shown.error() != null) {
+      return new Finding.Unclear(shown.error());
+    }
+    if (shown.unit().isActive()) {
+      units.flags().allow(unit(service));
+      watch(service, task);
+      return new Finding.Runs();
+    }
+    return shown.unit().isDown() ? stopped(service) : new Finding.InTransition();
+  }
+
+  @Override
+  public Finding recheck(Service service, Task task) throws InterruptedException {
+    restoreDropIns();
+    return systemctl.isDown(unit(service), task) ? stopped(service) : inspect(service, task);
+  }
+
+  private Finding stopped(Service service) {
+    units.flags().foundStopped(unit(service));
+    return new Finding.IsStopped();
   }
 
   @Override
   public Outcome start(Service service, Task task) throws InterruptedException {
-    Outcome started = outcome(call(task, service, "start"));
+    String unit = unit(service);
+    units.flags().allow(unit);
+    restoreTriggers(unit, task);
+    Outcome started = systemctl.run(task, unit, "start");
     if (started instanceof Outcome.Ok) {
       watch(service, task);
+      return started;
     }
-    return started;
+    String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
+    return reason.isEmpty() ? started : new Outcome.Failed("did not start: " + reason);
+  }
+
+  /** A socket fails when it cannot start its unit, as on a standby. The owner needs it again. */
+  private void restoreTriggers(String unit, Task task) throws InterruptedException {
+    for (String trigger : systemctl.show(unit, task).unit().triggers()) {
+      if (systemctl.run(task, trigger, "is-failed") instanceof Outcome.Ok) {
+        systemctl.call(task, List.of(unit, trigger), "reset-failed");
+        systemctl.run(task, trigger, "start");
+      }
+    }
   }
 
   @Override
   public Outcome stop(Service service, Task task) throws InterruptedException {
-    endWatch(watches.remove(service.name()));
-    String kept = tell(() -> units.release(unit(service)));
+    String unit = unit(service);
+    endWatch(runs.remove(service.name()));
+    units.flags().block(unit);
+    String kept = tell(() -> units.release(unit));
     if (kept != null) {
       return new Outcome.Failed("cannot be given back to systemd: " + kept);
     }
     // To kill the unit ends the job that systemctl waits for.
-    task.onKill(() -> Thread.startVirtualThread(() -> killUnit(service)));
-    return outcome(call(new Task(0), service, "stop"));
+    Task.Step kill = () -> systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
+    task.onKill(() -> Task.after(Duration.ZERO, kill));
+    Thread timer = Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
+    Outcome stopped = systemctl.run(new Task(0), unit, "stop");
+    timer.interrupt();
+    return stopped instanceof Outcome.Ok || systemctl.isDown(unit, new Task(0))
+        ? Outcome.OK
+        : stopped;
   }
 
-  /** The unit's state, as {@code is-active} prints it; of one that is down, how that came. */
-  @Override
-  public Outcome check(Service service, Task task) throws InterruptedException {
-    return switch (call(task, service, "is-active")) {
-      case Result.NotRun r -> new Outcome.Unknown("systemctl cannot be run: " + r.why());
-      case Result.Exited r ->
-          switch (r.lastLines()) {
-            case "active", "reloading" -> Outcome.OK;
-            case "inactive", "failed", "activating", "deactivating" ->
-                new Outcome.Failed("unit is " + r.lastLines() + lastRun(service, task));
-            default -> new Outcome.Unknown("systemctl is-active " + r.inWords());
-          };
-    };
-  }
-
-  private String lastRun(Service service, Task task) throws InterruptedException {
-    UnitProperties run = show(service, UnitProperties.LAST_RUN, task);
-    return run == null ? "" : run.lastRun();
-  }
-
-  private void watch(Service service, Task task) {
-    UnitWatch watch = new UnitWatch(() -> state(service), () -> down.accept(task.number()));
-    endWatch(watches.put(service.name(), watch));
-    Thread.startVirtualThread(watch);
-  }
-
-  private static void endWatch(@Nullable UnitWatch watch) {
-    if (watch != null) {
-      watch.end();
+  /** In a shutdown, the stop of a mount unit waits for the beacon, which waits for that stop. */
+  private void stopOutOfOrder(String unit) throws InterruptedException {
+    if (units.isLeaving()) {
+      systemctl.run(new Task(0), unit, "stop", "--no-block", "--job-mode=ignore-dependencies");
     }
   }
 
-  private @Nullable UnitProperties state(Service service) {
+  @Override
+  public Outcome check(Service service, Task task) throws InterruptedException {
+    Systemctl.Shown shown = systemctl.show(unit(service), task);
+    if (shown.error() != null) {
+      return new Outcome.Unknown(shown.error());
+    }
+    UnitProperties unit = shown.unit();
+    boolean planned = isPlannedRestart(service, unit);
+    if (!unit.isDown() && unit.restartsByItself() && units.flags().takeFailure(unit(service))) {
+      String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
+      return new Outcome.Failed("unit crashed, and " + by + " starts it again");
+    }
+    if (unit.isActive()) {
+      return new Outcome.Ok(UnitAdvice.withoutProcess(service, unit));
+    }
+    if (planned) {
+      return RESTARTING;
+    }
+    String reason = Systemctl.loggedReason(unit);
+    return new Outcome.Failed(
+        "unit is "
+            + unit.text("ActiveState")
+            + (reason.isEmpty() ? "" : ": " + reason)
+            + unit.lastRun());
+  }
+
+  /** The outcome of any monitor of a unit: a failure during a planned restart is none. */
+  Outcome review(Service service, Monitor monitor, Outcome outcome, Task task)
+      throws InterruptedException {
+    restoreDropIns();
+    boolean expected =
+        outcome instanceof Outcome.Failed
+            && !(monitor.check() instanceof Monitor.Check.Own)
+            && isPlannedRestart(service, systemctl.show(unit(service), task).unit());
+    return expected ? RESTARTING : outcome;
+  }
+
+  @Override
+  public List<Advice> advice(Service service, Task task) throws InterruptedException {
+    return UnitAdvice.of(service, unit(service), systemctl.show(unit(service), task).unit());
+  }
+
+  private boolean isPlannedRestart(Service service, UnitProperties unit) {
+    Run run = runs.get(service.name());
+    return run != null
+        && run.restart().observe(service, unit, System.nanoTime())
+        && !hidesCrash(service, unit);
+  }
+
+  private boolean hidesCrash(Service service, UnitProperties unit) {
+    return unit.restartsByItself() && units.flags().hasFailed(unit(service));
+  }
+
+  private void watch(Service service, Task task) {
+    Runnable alarm = () -> down.accept(task.number());
+    UnitWatch watch = new UnitWatch(() -> watched(service, alarm), alarm);
+    PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
+    endWatch(runs.put(service.name(), new Run(watch, restart)));
+    Thread.startVirtualThread(watch);
+  }
+
+  private static void endWatch(@Nullable Run run) {
+    if (run != null) {
+      run.watch().end();
+    }
+  }
+
+  /** The state for a {@link UnitWatch}; null: it has to ask again. */
+  private @Nullable UnitProperties watched(Service service, Runnable alarm) {
     try {
-      return show(service, UnitProperties.STATE, new Task(0));
+      UnitProperties unit = systemctl.show(unit(service), new Task(0)).unit();
+      if (!unit.isDown() && hidesCrash(service, unit)) {
+        alarm.run();
+      }
+      return isPlannedRestart(service, unit) && unit.isDown() ? null : unit;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return null;
     }
-  }
-
-  /** Null: systemd cannot be asked. */
-  private @Nullable UnitProperties show(Service service, String properties, Task task)
-      throws InterruptedException {
-    return call(task, service, "show", properties) instanceof Result.Exited r && r.code() == 0
-        ? UnitProperties.parse(r.lastLines())
-        : null;
-  }
-
-  private void killUnit(Service service) {
-    try {
-      call(new Task(0), service, "kill", "--signal=SIGKILL");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private Result call(Task task, Service service, String... words) throws InterruptedException {
-    List<String> command = new ArrayList<>(List.of(systemctl));
-    command.addAll(List.of(words));
-    command.addAll(List.of("--", unit(service))); // What follows is a name, whatever it looks like.
-    return CommandRun.run(command, task);
-  }
-
-  private static Outcome outcome(Result result) {
-    return switch (result) {
-      case Result.Exited r -> r.code() == 0 ? Outcome.OK : new Outcome.Failed(r.inWords());
-      case Result.NotRun r -> new Outcome.Failed("systemctl cannot be run: " + r.why());
-    };
   }
 
   private static String unit(Service service) {

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,39 @@ final class Task {
    */
   Task(long number) {
     this.number = number;
+  }
+
+  /** A part of another task that is killed if it still runs after this time. */
+  static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
+    Task task = new Task(0);
+    Thread timer = after(limit, task::kill);
+    try {
+      return work.run(task);
+    } finally {
+      timer.interrupt();
+    }
+  }
+
+  /** Work that ends soon after its task is killed. */
+  interface Work<T> {
+    T run(Task task) throws InterruptedException;
+  }
+
+  /** Work without a result. */
+  interface Step {
+    void run() throws InterruptedException;
+  }
+
+  /** Runs a step in the background after a delay, unless the returned thread is interrupted. */
+  static Thread after(Duration delay, Step step) {
+    return Thread.startVirtualThread(() -> {
+      try {
+        Thread.sleep(delay);
+        step.run();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   long number() {

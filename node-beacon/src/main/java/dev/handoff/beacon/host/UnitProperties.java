@@ -1,21 +1,21 @@
 package dev.handoff.beacon.host;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What {@code systemctl show} tells of a unit. Of a command's output only the last three lines are
- * kept, so no more than three properties are asked for at once.
+ * What {@code systemctl show} tells of a unit.
  *
  * @param values by the names that systemd gives them; those that were not asked for are missing
  */
 record UnitProperties(Map<String, String> values) {
 
-  /** Asks whether it runs, and in which process. */
-  static final String STATE = "--property=ActiveState,MainPID";
-
-  /** Asks how its last run ended. */
-  static final String LAST_RUN = "--property=Result,ExecMainCode,ExecMainStatus";
+  /** Asks for all that is read here and in {@link UnitAdvice}. */
+  static final String ALL =
+      "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
+          + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
+          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -39,7 +39,33 @@ record UnitProperties(Map<String, String> values) {
   }
 
   boolean isActive() {
-    return text("ActiveState").equals("active") || text("ActiveState").equals("reloading");
+    return text("ActiveState").equals("active")
+        || text("ActiveState").equals("reloading")
+        || text("ActiveState").equals("refreshing");
+  }
+
+  /** Whether a start, a stop or a restart is queued or running. */
+  boolean hasJob() {
+    return number("Job") != 0;
+  }
+
+  /** The sockets, timers and paths that start it. */
+  List<String> triggers() {
+    return text("TriggeredBy").isEmpty() ? List.of() : List.of(text("TriggeredBy").split(" ", -1));
+  }
+
+  /** Whether systemd can start it again after a crash, before a monitor has seen that. */
+  boolean restartsByItself() {
+    return !triggers().isEmpty() || hasRestartPolicy();
+  }
+
+  boolean hasRestartPolicy() {
+    return !text("Restart").isEmpty() && !text("Restart").equals("no");
+  }
+
+  /** When it last became active, on the clock of {@link System#nanoTime} (CLOCK_MONOTONIC). */
+  long activeSince() {
+    return number("ActiveEnterTimestampMonotonic") * 1000;
   }
 
   /** The process id of its main process; zero: it has none. */
@@ -60,11 +86,11 @@ record UnitProperties(Map<String, String> values) {
     };
   }
 
-  private String text(String name) {
+  String text(String name) {
     return values.getOrDefault(name, "");
   }
 
   private long number(String name) {
-    return text(name).matches("[0-9]{1,9}") ? Long.parseLong(text(name)) : 0;
+    return text(name).matches("[0-9]{1,15}") ? Long.parseLong(text(name)) : 0;
   }
 }

@@ -9,90 +9,124 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files that tell systemd which units are the cluster's. */
 class ClusterUnitsTest {
 
-  @TempDir Path folder;
+  @TempDir Path run;
+  private Path folder;
+
+  @BeforeEach
+  void bootsSystemd() throws IOException {
+    folder = Files.createDirectories(run.resolve("systemd/system"));
+  }
+
+  private static Map<String, ClusterUnits.Use> exclusive(String... units) {
+    return Stream.of(units)
+        .collect(Collectors.toMap(unit -> unit, _ -> ClusterUnits.Use.EXCLUSIVE));
+  }
+
+  @Test
+  void removesTheDropInOfAnEarlierVersion() throws Exception {
+    Path own = Files.createDirectories(folder.resolve("a.service.d"));
+    Files.createFile(own.resolve("50-handoff-beacon.conf"));
+
+    unitsIn(run).mark(exclusive("a"));
+
+    assertEquals(List.of(own.resolve(ClusterUnits.FILE)), files());
+  }
+
+  @Test
+  void aLateInspectionDoesNotBlockAUnitThatIsBeingStarted() {
+    UnitFlags flags = unitsIn(run).flags();
+    flags.block("a");
+
+    flags.allow("a");
+    flags.foundStopped("a");
+
+    assertFalse(Files.exists(flags.standby("a")));
+  }
 
   @Test
   void keepsSystemdFromRestartingAServiceAndFromStoppingItBeforeTheBeacon() throws Exception {
-    assertTrue(unitsIn(folder).mark(Set.of("haproxy")));
+    assertTrue(unitsIn(run).mark(exclusive("haproxy")));
 
     assertEquals(
         """
-        # This unit belongs to a cluster: handoff-beacon starts and stops it, and counts its failures.
+        # Written by handoff-beacon, see handoff-beacon(8).
         [Unit]
-        Before=handoff-beacon.service
+        Before=handoff-services.target
+        ConditionPathExists=!%1$s/handoff/standby/haproxy.service
         [Service]
         Restart=no
-        """,
-        Files.readString(folder.resolve("haproxy.service.d/50-handoff-beacon.conf")));
+        ExecStopPost=-+/bin/sh -c '[ "$$SERVICE_RESULT" = success ] || : >%1$s/handoff/failed/haproxy.service'
+        """
+            .formatted(run),
+        Files.readString(folder.resolve("haproxy.service.d/zz-handoff-beacon.conf")));
   }
 
   @Test
   void saysNothingOfServicesToAMountPoint() throws Exception {
-    unitsIn(folder).mark(Set.of("srv-data.mount"));
+    unitsIn(run).mark(exclusive("srv-data.mount"));
 
-    String text = Files.readString(folder.resolve("srv-data.mount.d/50-handoff-beacon.conf"));
+    String text = Files.readString(folder.resolve("srv-data.mount.d/zz-handoff-beacon.conf"));
     assertFalse(text.contains("[Service]"), text);
   }
 
   @Test
   void hasNothingToTellTheSecondTime() throws Exception {
-    unitsIn(folder).mark(Set.of("a", "b.service"));
+    unitsIn(run).mark(exclusive("a", "b.service"));
 
-    assertFalse(unitsIn(folder).mark(Set.of("b", "a.service")));
+    assertFalse(unitsIn(run).mark(exclusive("b", "a.service")));
   }
 
   @Test
   void givesBackWhatAPlanNoLongerNamesAndLeavesTheFilesOfOthersAlone() throws Exception {
     Path other = Files.createDirectories(folder.resolve("a.service.d")).resolve("override.conf");
     Files.writeString(other, "");
-    ClusterUnits units = unitsIn(folder);
-    units.mark(Set.of("a", "b"));
+    ClusterUnits units = unitsIn(run);
+    units.mark(exclusive("a", "b"));
 
-    assertTrue(units.mark(Set.of("b")));
+    assertTrue(units.mark(exclusive("b")));
 
-    assertEquals(List.of(other, folder.resolve("b.service.d/50-handoff-beacon.conf")), files());
+    assertEquals(List.of(other, folder.resolve("b.service.d/zz-handoff-beacon.conf")), files());
   }
 
   @Test
   void writesNowhereElseWhateverAUnitIsCalled() throws Exception {
-    Path run = Files.createDirectory(folder.resolve("run"));
+    unitsIn(run).mark(exclusive("../../etc/passwd"));
 
-    unitsIn(run).mark(Set.of("../../etc/passwd"));
-
-    assertTrue(files().stream().allMatch(file -> file.startsWith(run)), files()::toString);
+    assertTrue(files().stream().allMatch(file -> file.startsWith(folder)), files()::toString);
   }
 
   @Test
   void writesNothingWhereSystemdHasNotBootedTheMachine() throws Exception {
-    assertFalse(unitsIn(folder.resolve("missing")).mark(Set.of("a")));
+    assertFalse(unitsIn(folder.resolve("missing")).mark(exclusive("a")));
 
     assertEquals(List.of(), files());
   }
 
   @Test
   void writesNothingForABeaconThatSystemdHasNotStartedAsThatOfALab() throws Exception {
-    ClusterUnits lab = new ClusterUnits(folder, Map.of());
-    unitsIn(folder).mark(Set.of("a"));
+    ClusterUnits lab = new ClusterUnits(run, Map.of());
+    unitsIn(run).mark(exclusive("a"));
 
-    assertFalse(lab.mark(Set.of("b")));
+    assertFalse(lab.mark(exclusive("b")));
     lab.leave();
     assertFalse(lab.release("a") || lab.releaseAll());
 
-    assertEquals(List.of(folder.resolve("a.service.d/50-handoff-beacon.conf")), files());
+    assertEquals(List.of(folder.resolve("a.service.d/zz-handoff-beacon.conf")), files());
   }
 
   @Test
   void releasesAUnitOnlyWhenTheBeaconIsAboutToLeave() throws Exception {
-    ClusterUnits units = unitsIn(folder);
-    units.mark(Set.of("a", "b", "c"));
+    ClusterUnits units = unitsIn(run);
+    units.mark(exclusive("a", "b", "c"));
 
     assertFalse(units.release("a") || units.releaseAll());
     units.leave();
@@ -105,10 +139,10 @@ class ClusterUnitsTest {
 
   @Test
   void marksNoneThatALatePlanNamesOnceTheBeaconIsAboutToLeave() throws Exception {
-    ClusterUnits units = unitsIn(folder);
+    ClusterUnits units = unitsIn(run);
     units.leave();
 
-    assertFalse(units.mark(Set.of("a")));
+    assertFalse(units.mark(exclusive("a")));
     assertEquals(List.of(), files());
   }
 
@@ -117,7 +151,7 @@ class ClusterUnitsTest {
   }
 
   private List<Path> files() throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
+    try (Stream<Path> all = Files.walk(run)) {
       return all.filter(Files::isRegularFile).sorted().toList();
     }
   }

@@ -75,12 +75,17 @@ class StateDirectoryTest {
   }
 
   @Test
-  void saysWhichFileIsDamaged() throws Exception {
+  void takesDamagedFailuresForNone() throws Exception {
     Files.writeString(root.resolve("failures.json"), "{\"boot\"");
 
-    IOException thrown = assertThrows(IOException.class, () -> state.failures("boot-1"));
+    assertEquals(Map.of(), state.failures("boot-1"));
+  }
 
-    assertEquals(root.resolve("failures.json") + " is damaged; remove it", thrown.getMessage());
+  @Test
+  void takesAPidFileOfAnotherBootForNone() throws Exception {
+    Files.writeString(root.resolve("services/web.pid"), "12 34 another-boot\n");
+
+    assertEquals(Optional.empty(), state.running("web"));
   }
 
   @Test

@@ -54,11 +54,11 @@ class SupervisedDriverTest {
     assertTrue(pid.isAlive());
     assertEquals(Outcome.OK, driver.check(sh(""), new Task(2)));
     String file = Files.readString(folder.resolve("state/services/web.pid"));
-    assertEquals(pid.pid() + " " + pid.started() + "\n", file);
+    assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
   }
 
   @Test
-  void saysWhyAProcessCannotBeStarted() {
+  void saysWhyAProcessCannotBeStarted() throws Exception {
     Service missing = Plans.process("web", List.of("/no/such/program"));
 
     assertEquals(new Outcome.Failed("there is no program /no/such/program"), start(missing));
@@ -214,7 +214,7 @@ class SupervisedDriverTest {
     assertInstanceOf(Finding.IsStopped.class, driver.inspect(sh(""), new Task(2)));
   }
 
-  private Outcome start(Service service) {
+  private Outcome start(Service service) throws InterruptedException {
     return driver.start(service, new Task(1));
   }
 
@@ -228,12 +228,8 @@ class SupervisedDriverTest {
 
   /** The shell has got as far as its loop: it has a child. */
   private boolean hasStarted(int children) {
-    try {
-      long pid = state.running("web").orElseThrow().pid();
-      return ProcessHandle.of(pid).orElseThrow().children().count() >= children;
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
+    long pid = state.running("web").orElseThrow().pid();
+    return ProcessHandle.of(pid).orElseThrow().children().count() >= children;
   }
 
   private long childPid() {

@@ -14,9 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
@@ -33,28 +36,30 @@ class SystemdDriverTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @CsvSource({"active,0", "reloading,0"})
-  void takesAnActiveUnitForRunning(String state, int code) throws Exception {
-    SystemdDriver driver = systemctl("echo " + state + "; exit " + code);
+  @CsvSource({"active", "reloading", "refreshing"})
+  void takesAnActiveUnitForRunning(String state) throws Exception {
+    SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
     assertEquals(Outcome.OK, driver.check(HTTPD, new Task(1)));
     assertEquals(new Finding.Runs(), driver.inspect(HTTPD, new Task(2)));
   }
 
   @ParameterizedTest
-  @CsvSource({"inactive,3", "failed,3", "activating,3", "deactivating,3"})
-  void takesAnyOtherStateForAFailure(String state, int code) throws Exception {
-    SystemdDriver driver = systemctl("echo " + state + "; exit " + code);
+  @CsvSource({"inactive,true", "failed,true", "activating,false", "deactivating,false"})
+  void takesAnyOtherStateForAFailure(String state, boolean down) throws Exception {
+    SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
     assertEquals(new Outcome.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
-    assertEquals(new Finding.IsStopped(), driver.inspect(HTTPD, new Task(2)));
+    assertEquals(
+        down ? new Finding.IsStopped() : new Finding.InTransition(),
+        driver.inspect(HTTPD, new Task(2)));
   }
 
   @Test
   void tellsHowTheLastRunEnded() throws Exception {
     SystemdDriver driver =
         systemctl(
-            "case $1 in show) printf 'Result=signal\\nExecMainCode=2\\nExecMainStatus=9\\n';;"
+            "case $1 in show) printf 'ActiveState=failed\\nResult=signal\\nExecMainCode=2\\nExecMainStatus=9\\n';;"
                 + " *) echo failed; exit 3;; esac");
 
     assertEquals(
@@ -63,10 +68,23 @@ class SystemdDriverTest {
   }
 
   @Test
-  void asksForNoMorePropertiesThanAreKept() {
-    for (String asked : List.of(UnitProperties.STATE, UnitProperties.LAST_RUN)) {
-      assertTrue(asked.split(",", -1).length <= 3, asked);
+  void rechecksAtTheSameMomentShareACall() throws Exception {
+    SystemdDriver driver =
+        systemctl("echo >> " + folder + "/calls; shift 2; for u; do echo inactive; done");
+    List<Callable<Finding>> rechecks = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      Service unit = Plans.service("s" + i, new Kind.Systemd("u" + i));
+      rechecks.add(() -> driver.recheck(unit, new Task(1)));
     }
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Finding> found : threads.invokeAll(rechecks)) {
+        assertEquals(new Finding.IsStopped(), found.get());
+      }
+    }
+
+    // One call, unless this test itself is held up.
+    assertTrue(Files.readAllLines(folder.resolve("calls")).size() < 10);
   }
 
   @ParameterizedTest
@@ -120,7 +138,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Failed to connect to bus >&2; exit 1");
 
     assertEquals(
-        new Outcome.Unknown("systemctl is-active exited with 1: Failed to connect to bus"),
+        new Outcome.Unknown("systemctl show exited with 1: Failed to connect to bus"),
         driver.check(HTTPD, new Task(1)));
     assertInstanceOf(Finding.Unclear.class, driver.inspect(HTTPD, new Task(2)));
   }
@@ -170,8 +188,8 @@ class SystemdDriverTest {
   void tellsSystemdOnceWhichUnitsAreOurs() throws Exception {
     SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
 
-    assertNull(driver.lookAfter(Set.of("httpd")));
-    assertNull(driver.lookAfter(Set.of("httpd")));
+    assertNull(driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+    assertNull(driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
 
     assertEquals("daemon-reload\n", Files.readString(folder.resolve("calls")));
   }
@@ -181,13 +199,14 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Access denied >&2; exit 1");
 
     assertEquals(
-        "systemctl daemon-reload exited with 1: Access denied", driver.lookAfter(Set.of("httpd")));
+        "systemctl daemon-reload exited with 1: Access denied",
+        driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
   }
 
   @Test
   void givesAUnitBackBeforeItStopsItForTheLastTime() throws Exception {
     SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
-    driver.lookAfter(Set.of("httpd"));
+    driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
 
     driver.leave();
     driver.stop(HTTPD, new Task(1));
@@ -196,7 +215,8 @@ class SystemdDriverTest {
         "daemon-reload\ndaemon-reload\nstop -- httpd\n", Files.readString(folder.resolve("calls")));
   }
 
-  private ClusterUnits units() {
+  private ClusterUnits units() throws IOException {
+    Files.createDirectories(folder.resolve("systemd/system"));
     return new ClusterUnits(folder, Map.of("NOTIFY_SOCKET", "/run/systemd/notify"));
   }
 

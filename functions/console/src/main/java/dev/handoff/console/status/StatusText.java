@@ -80,6 +80,7 @@ public final class StatusText {
     section("Node attributes", view.nodes().stream().flatMap(this::attributes));
     section("Fail-counts", services().filter(s -> s.failCount() > 0).map(this::failCount));
     section("Failed actions", services().flatMap(service -> failed(service).stream()));
+    section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
     section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
     section("Operators' wishes", view.biases().stream().map(this::wish));
     return rows;
@@ -224,6 +225,17 @@ public final class StatusText {
     return Optional.ofNullable(detail)
         .map(words ->
             named(now ? Mark.BROKEN : Mark.NONE, service.node(), service.name() + ": " + words));
+  }
+
+  /** A node has something to say about a service that has not failed. */
+  private static boolean hasWarning(ServiceView service) {
+    return service.detail() != null
+        && service.failCount() == 0
+        && List.of("running", "stopped").contains(service.state());
+  }
+
+  private Row warning(ServiceView service) {
+    return named(Mark.NONE, service.node(), service.name() + ": " + service.detail());
   }
 
   /** What an operator has said, how long it is in force, and what takes it back. */

@@ -2,8 +2,10 @@ package dev.handoff.console.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.status.ClusterView.GroupView;
+import dev.handoff.console.story.Paint;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Why a service that a spec has added is not started yet. */
@@ -78,7 +81,21 @@ class SurveyTest {
     assertEquals(List.of(), front(Presence.PRESENT, beat(State.STOPPED)).reasons());
   }
 
+  @Test
+  void statusShowsTheWarningOfANode() {
+    Beat beat = beat(List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
+
+    String text =
+        String.join("\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new Paint(false)));
+
+    assertTrue(text.matches("(?s).*Warnings.*node-b +httpd: was started.*"), text);
+  }
+
   private static Beat beat(State... worker) {
+    return beat(Stream.of(worker).map(s -> new ResourceReport("worker", s, 0, null)).toList());
+  }
+
+  private static Beat beat(List<ResourceReport> reports) {
     return new Beat(
         "web",
         "node-b",
@@ -90,7 +107,7 @@ class SurveyTest {
         false,
         "",
         List.of(),
-        List.of(worker).stream().map(s -> new ResourceReport("worker", s, 0, null)).toList(),
+        reports,
         Map.of(),
         List.of());
   }

@@ -42,6 +42,7 @@ final class Control implements AutoCloseable {
   private static final int MANY = 10_000;
 
   private final Database database = Database.inMemory();
+  private final String yaml;
   private final LoopbackServer server;
   private final EmbeddedCloud cloud;
   private final Ports ports;
@@ -51,14 +52,17 @@ final class Control implements AutoCloseable {
   /**
    * Opens the store; no spec is there yet.
    *
+   * @param yaml the spec that {@link #apply} stores
    * @param machines number of each node's machine
    * @param fenced what can be powered off
    */
   Control(
+      String yaml,
       Wires wires,
       Map<String, Integer> machines,
       Function<String, Optional<EmbeddedFence.Machine>> fenced)
       throws IOException {
+    this.yaml = yaml;
     server = LoopbackServer.open(wires.store());
     cloud = new EmbeddedCloud(database, server, alert -> {}, this::urgent, fenced);
     ports =
@@ -98,9 +102,9 @@ final class Control implements AutoCloseable {
     }
   }
 
-  private static ClusterSpec spec(String fence) throws IOException {
-    String yaml = Node.resource("cluster.yaml").replace("fence: none", "fence: " + fence);
-    return switch (SpecReader.read("cluster.yaml", yaml)) {
+  private ClusterSpec spec(String fence) {
+    return switch (SpecReader.read(
+        "cluster.yaml", yaml.replace("fence: none", "fence: " + fence))) {
       case SpecResult.Valid valid -> valid.spec();
       case SpecResult.Invalid invalid -> throw new AssertionError(invalid.toString());
     };

@@ -47,7 +47,7 @@ final class Stage {
   private Stage(Wires wires, Path folder) throws IOException, InterruptedException {
     this.wires = wires;
     Map<String, Integer> machines = Map.of("node-a", 11, "node-b", 12);
-    control = new Control(wires, machines, this::machine);
+    control = new Control(Node.resource("cluster.yaml"), wires, machines, this::machine);
     for (Map.Entry<String, Integer> machine : new TreeMap<>(machines).entrySet()) {
       String name = machine.getKey();
       String namespace = wires.machine(name, machine.getValue());

@@ -1,0 +1,194 @@
+package dev.handoff.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.Role;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The beacon while people and other programs use the same systemd; with small units. */
+class SharedMachineTest extends SingleNodeCase {
+
+  @BeforeAll
+  void boots() throws Exception {
+    install("shared-tree", BootedDebian.SYSTEMD);
+  }
+
+  private Service define(String name, String lines) throws Exception {
+    node.write(
+        "/usr/lib/systemd/system/" + name + ".service",
+        "[Install]\nWantedBy=multi-user.target\n[Service]\nExecStart=sleep infinity\n"
+            + lines
+            + "\n");
+    node.sh("systemctl daemon-reload");
+    return unit(name);
+  }
+
+  private void dropIn(String unit, String name, String text) throws Exception {
+    node.write("/etc/systemd/system/%s.service.d/%s.conf".formatted(unit, name), text + "\n");
+    node.sh("systemctl daemon-reload");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restart", "try-restart", "kill --kill-who=main"})
+  void aRestartOfTheBeaconLeavesServicesRunning(String verb) throws Exception {
+    serve(define("plain", ""));
+    String service = node.show("plain", "MainPID");
+    String beacon = node.show(BEACON, "InvocationID");
+
+    node.sh("systemctl " + verb + " " + BEACON);
+
+    node.await("another beacon", () -> !node.show(BEACON, "InvocationID").equals(beacon));
+    await(Progress.ACTIVE);
+    assertEquals(service, node.show("plain", "MainPID"));
+    assertFalse(hasLeft());
+  }
+
+  @Test
+  void aStopOfTheBeaconStopsAndReleasesItsUnits() throws Exception {
+    serve(define("plain", ""));
+
+    node.sh("systemctl stop " + BEACON);
+
+    assertLeftCleanly(cloud.beats().getLast());
+    assertEquals("", node.show("plain", "DropInPaths"));
+  }
+
+  @Test
+  void aKilledBeaconReturnsWhileAUnitIsStillStarting() throws Exception {
+    standBy(define("slow", "ExecStartPre=sh -c 'until [ -e /run/go ]; do sleep 0.1; done'"));
+    order(Role.ACTIVE);
+    node.await("the start", () -> node.show("slow", "ActiveState").equals("activating"));
+    String run = node.show("slow", "InvocationID");
+
+    node.sh("kill -9 " + node.show(BEACON, "MainPID"));
+
+    await(Progress.STARTING);
+    await(Progress.STARTING);
+    node.sh("touch /run/go");
+    await(Progress.ACTIVE);
+    assertEquals(run, node.show("slow", "InvocationID"));
+  }
+
+  @Test
+  void aStandbyStopsAUnitThatIsStillStarting() throws Exception {
+    Service late = define("late", "ExecStartPre=sleep 60");
+    node.sh("systemctl start --no-block late");
+
+    standBy(late);
+
+    assertFalse(node.isPopulated("late.service"));
+  }
+
+  @Test
+  void aStandbySkipsAStartByHand() throws Exception {
+    standBy(define("manual", ""));
+    node.await("the drop-in", () -> !node.show("manual", "DropInPaths").isEmpty());
+
+    node.sh("systemctl start manual");
+
+    assertEquals("inactive", node.show("manual", "ActiveState"));
+  }
+
+  @Test
+  void aStandbyStopsAndReportsAUnitThatStartsAllTheSame() throws Exception {
+    standBy(define("forced", ""), define("plain", ""));
+    dropIn("forced", "zzz", "[Unit]\nConditionPathExists=");
+
+    node.sh("systemctl start forced");
+
+    awaitDetail("was started outside the cluster");
+    await(Progress.STANDBY);
+    assertEquals("inactive", node.show("forced", "ActiveState"));
+  }
+
+  @Test
+  void theDropInWinsOverSystemctlEdit() throws Exception {
+    serve(define("edited", ""));
+    dropIn("edited", "override", "[Service]\nRestart=always\nRestartSec=0");
+
+    crash("edited");
+
+    assertEquals("no", node.show("edited", "Restart"));
+  }
+
+  @Test
+  void aCrashIsCountedAlthoughAnotherDropInWins() throws Exception {
+    serve(define("eager", ""));
+    dropIn("eager", "zzz", "[Service]\nRestart=always\nRestartSec=0");
+
+    crash("eager");
+
+    assertEquals(1, failures());
+    assertCheckSays("remove it from /etc/systemd/system/eager.service.d/zzz.conf");
+  }
+
+  @Test
+  void theDropInReturnsAfterSystemctlRevert() throws Exception {
+    serve(define("reverted", "Restart=always"));
+
+    node.sh("systemctl revert reverted");
+
+    node.await("Restart=no", () -> node.show("reverted", "Restart").equals("no"));
+  }
+
+  @Test
+  void aRestartOfAUnitByHandIsNoFailure() throws Exception {
+    serve(define("app", "ExecStartPre=sleep 2"));
+
+    node.sh("systemctl restart app");
+
+    await(Progress.ACTIVE);
+    assertEquals(0, failures());
+  }
+
+  @Test
+  void aShutdownKeepsTheOrderWithAMountAndAUnitAfterMultiUser() throws Exception {
+    node.write(
+        "/etc/systemd/system/srv.mount",
+        "[Mount]\nWhat=tmpfs\nWhere=/srv\nType=tmpfs\nOptions=_netdev\n");
+    String stop = "ExecStop=sh -c 'sleep 1; mountpoint /srv >/root/seen'";
+    serve(unit("srv.mount"), define("last", stop + "\n[Unit]\nAfter=multi-user.target"));
+    node.sh("systemctl enable last");
+
+    assertLeftCleanly(reboot());
+
+    assertEquals("/srv is a mountpoint", node.sh("cat /root/seen"));
+    assertEquals("0", node.show("last", "ExecMainPID"));
+  }
+
+  @Test
+  void reportsWhyAStopCommandFailed() throws Exception {
+    List<String> stop = List.of("sh", "-c", "echo the disk is busy; exit 1");
+
+    begin(Role.STANDBY, service("disk", new Kind.Command(List.of("true"), stop, List.of("true"))));
+
+    awaitDetail("the disk is busy");
+  }
+
+  @Test
+  void aProcessRunsOnceAfterACrashOnAReadOnlyDisk() throws Exception {
+    serve(service("web", new Kind.Supervised(List.of("sleep", "777"), Map.of(), null)));
+    String find = "grep -lax 'sleep.777.' /proc/[0-9]*/cmdline 2>/dev/null || :";
+    node.sh("mount --bind -o ro /var/lib/handoff /var/lib/handoff");
+    try {
+      node.sh("kill -9 $(cut -d' ' -f1 /var/lib/handoff/services/web.pid)");
+      cloud.await("a failure", _ -> failures() == 1);
+      await(Progress.ACTIVE);
+      node.sh("systemctl restart " + BEACON);
+      await(Progress.ACTIVE);
+
+      assertEquals(1, node.sh(find).lines().count());
+    } finally {
+      node.sh("umount -l /var/lib/handoff");
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package dev.handoff.beacon.host;
+
+/**
+ * Something about a service's setup on this machine that people should know before a failover.
+ *
+ * @param fatal the service cannot start here; otherwise it is a warning
+ * @param text what is wrong, and what to do
+ */
+public record Advice(boolean fatal, String text) {
+
+  static Advice warning(String text) {
+    return new Advice(false, text);
+  }
+
+  static Advice failure(String text) {
+    return new Advice(true, text);
+  }
+}

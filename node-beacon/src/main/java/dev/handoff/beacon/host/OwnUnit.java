@@ -1,0 +1,42 @@
+package dev.handoff.beacon.host;
+
+import dev.handoff.beacon.host.CommandRun.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The systemd unit that runs this beacon. */
+public final class OwnUnit {
+
+  private static final String NAME = "handoff-beacon.service";
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private OwnUnit() {}
+
+  /**
+   * Whether systemd will start another beacon after this one has ended. The signal is the same for
+   * a restart and a stop, but only {@code systemctl stop} and a shutdown queue a stop job. Without
+   * any job somebody has signalled the process, and {@code Restart=always} applies.
+   *
+   * @return false also outside the packaged unit, and when systemd does not answer
+   */
+  public static boolean willRestart() throws InterruptedException {
+    if (!runsThisProcess()) {
+      return false;
+    }
+    Systemctl systemctl = new Systemctl("systemctl");
+    Result jobs =
+        Task.within(LIMIT, task -> systemctl.call(task, List.of(NAME), "list-jobs", "--no-legend"));
+    return jobs instanceof Result.Exited r && r.code() == 0 && !r.output().contains(" stop ");
+  }
+
+  private static boolean runsThisProcess() {
+    try {
+      return Files.readString(Path.of("/proc/self/cgroup")).contains("/" + NAME + "\n");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.handoff.beacon.host;
+
+import dev.handoff.events.spec.Service;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a restart on purpose, by a person, needrestart or a package script, from a failure of a
+ * running unit. It has the same time limits as a stop and a start by the beacon.
+ */
+final class PlannedRestart {
+
+  private final long watchedSince;
+  private final BooleanSupplier installing;
+  private @Nullable Long downSince;
+
+  /**
+   * Begins with a unit that runs.
+   *
+   * @param now monotonic nanoseconds, as all times here
+   * @param installing whether a package manager runs
+   */
+  PlannedRestart(long now, BooleanSupplier installing) {
+    this.watchedSince = now;
+    this.installing = installing;
+  }
+
+  /** Takes an observation, and returns whether a failed check is to be expected now. */
+  synchronized boolean observe(Service service, UnitProperties unit, long now) {
+    if (unit.isActive()) {
+      downSince = null;
+      return unit.activeSince() > watchedSince
+          && now - unit.activeSince() < service.startTimeout().toNanos();
+    }
+    long since = downSince == null ? now : downSince;
+    downSince = since;
+    return now - since < service.stopTimeout().plus(service.startTimeout()).toNanos()
+        && (unit.hasJob() || (unit.text("Result").equals("success") && installing.getAsBoolean()));
+  }
+}

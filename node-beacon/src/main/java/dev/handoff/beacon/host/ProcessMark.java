@@ -1,0 +1,66 @@
+package dev.handoff.beacon.host;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * A number that all processes of a service inherit, so that they can be found without a pid file
+ * and after they have left their process group.
+ *
+ * <p>It is their soft {@code RLIMIT_LOCKS}, which Linux has not enforced since 2.4.25 (see
+ * getrlimit(2)). A variable would not do, because nginx and Redis overwrite their environment, and
+ * a control group needs privileges. Without {@code prlimit} of util-linux nothing is marked.
+ */
+record ProcessMark(long number) {
+
+  private static final String PRLIMIT = "/usr/bin/prlimit";
+  private static final String LIMIT = "Max file locks";
+
+  static ProcessMark of(String name) {
+    UUID hash = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    return new ProcessMark(hash.getLeastSignificantBits() >>> 2);
+  }
+
+  /** The command that runs this one with the mark, under the same pid. */
+  List<String> apply(List<String> command) {
+    if (!Files.isExecutable(Path.of(PRLIMIT))
+        || !limit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
+      return command;
+    }
+    return Stream.concat(Stream.of(PRLIMIT, "--locks=" + number + ":", "--"), command.stream())
+        .toList();
+  }
+
+  /** The living processes that have the mark. */
+  List<ProcessHandle> processes() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> limit(process.pid()).contains(" " + number + " "))
+        .filter(process -> !ProcessStat.isDead(process.pid()))
+        .toList();
+  }
+
+  /** The oldest of them that leads a process group. */
+  Optional<SupervisedPid> leader() {
+    return processes().stream()
+        .map(ProcessHandle::pid)
+        .filter(pid -> ProcessStat.of(pid).filter(stat -> stat.group() == pid).isPresent())
+        .map(SupervisedPid::of)
+        .min(Comparator.comparingLong(SupervisedPid::started));
+  }
+
+  private static String limit(long pid) {
+    try {
+      String limits = Files.readString(Path.of("/proc/" + pid + "/limits"));
+      return limits.lines().filter(line -> line.startsWith(LIMIT)).findFirst().orElse("");
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package dev.handoff.beacon.host;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the line of a program's output that says why it failed. */
+final class Reason {
+
+  /** The severity labels of resource agents, nginx, HAProxy, MariaDB and PostgreSQL. */
+  private static final Pattern ERROR =
+      Pattern.compile(".*(?:\\b(?:ERROR|FATAL):|\\[(?:ERROR|ALERT|emerg)\\])(?: \\d+#\\d+:)?(.+)");
+
+  private Reason() {}
+
+  /** Of an agent or a command: its exit reason, else its last error, else its last lines. */
+  static String of(String output) {
+    int at = output.lastIndexOf(OcfAgent.REASON);
+    String rest = at < 0 ? "" : output.substring(at + OcfAgent.REASON.length());
+    String stated = rest.lines().findFirst().orElse("");
+    if (!stated.isBlank()) {
+      return Tail.lastLines(stated);
+    }
+    List<String> errors = errors(output);
+    return Tail.lastLines(errors.isEmpty() ? output : errors.getLast());
+  }
+
+  /** Of a server: its first error, because the later ones only say that it gives up. */
+  static String ofServer(String log) {
+    List<String> errors = errors(log);
+    return Tail.lastLines(errors.isEmpty() ? log : errors.getFirst());
+  }
+
+  private static List<String> errors(String output) {
+    return output
+        .lines()
+        .map(ERROR::matcher)
+        .filter(Matcher::matches)
+        .map(m -> m.group(1))
+        .toList();
+  }
+}

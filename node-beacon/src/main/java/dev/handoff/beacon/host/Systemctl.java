@@ -1,0 +1,114 @@
+package dev.handoff.beacon.host;
+
+import dev.handoff.beacon.host.CommandRun.Result;
+import dev.handoff.beacon.loop.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Calls of {@code systemctl} and {@code journalctl}. */
+final class Systemctl {
+
+  /** How long a request for a state waits for others that can share its call. */
+  private static final Duration BATCH_WINDOW = Duration.ofMillis(50);
+
+  private static final Duration JOURNAL_LIMIT = Duration.ofMillis(500);
+
+  private record Batch(List<String> units, CompletableFuture<List<String>> states) {}
+
+  private final String program;
+  private @Nullable Batch open;
+
+  Systemctl(String program) {
+    this.program = program;
+  }
+
+  /** Runs a verb with its options on units, which count as names whatever they look like. */
+  Result call(Task task, List<String> units, String... words) throws InterruptedException {
+    List<String> command = new ArrayList<>(List.of(program));
+    command.addAll(List.of(words));
+    if (!units.isEmpty()) {
+      command.add("--");
+      command.addAll(units);
+    }
+    return CommandRun.query(command, Map.of(), task);
+  }
+
+  /** The same for one unit, where only success matters. */
+  Outcome run(Task task, String unit, String... words) throws InterruptedException {
+    return outcome(call(task, List.of(unit), words));
+  }
+
+  static Outcome outcome(Result result) {
+    return switch (result) {
+      case Result.Exited r -> r.code() == 0 ? Outcome.OK : new Outcome.Failed(r.inWords());
+      case Result.NotRun r -> new Outcome.Failed("systemctl cannot be run: " + r.why());
+    };
+  }
+
+  /**
+   * The answer of {@code systemctl show}.
+   *
+   * @param unit empty after an error
+   * @param error null: systemd has answered
+   */
+  record Shown(UnitProperties unit, @Nullable String error) {}
+
+  Shown show(String unit, Task task) throws InterruptedException {
+    UnitProperties none = UnitProperties.parse("");
+    return switch (call(task, List.of(unit), "show", UnitProperties.ALL)) {
+      case Result.Exited r when r.code() == 0 && r.output().contains("ActiveState=") ->
+          new Shown(UnitProperties.parse(r.output()), null);
+      case Result.Exited r -> new Shown(none, "systemctl show " + r.inWords());
+      case Result.NotRun r -> new Shown(none, "systemctl cannot be run: " + r.why());
+    };
+  }
+
+  /** Whether the unit is known to be down. Callers at the same moment share one process. */
+  boolean isDown(String unit, Task task) throws InterruptedException {
+    Batch batch;
+    int index;
+    synchronized (this) {
+      batch = open == null ? new Batch(new ArrayList<>(), new CompletableFuture<>()) : open;
+      open = batch;
+      index = batch.units().size();
+      batch.units().add(unit);
+    }
+    if (index == 0) {
+      ask(batch, task);
+    }
+    List<String> states = batch.states().join();
+    return states.size() == batch.units().size()
+        && List.of("inactive", "failed").contains(states.get(index));
+  }
+
+  private void ask(Batch batch, Task task) throws InterruptedException {
+    try {
+      LockSupport.parkNanos(BATCH_WINDOW.toNanos());
+      synchronized (this) {
+        open = null;
+      }
+      if (call(task, batch.units(), "is-active") instanceof Result.Exited r) {
+        batch.states().complete(r.output().lines().toList());
+      }
+    } finally {
+      batch.states().complete(List.of());
+    }
+  }
+
+  /** What a unit logged before it exited with an error; empty if that is not known. */
+  static String loggedReason(UnitProperties unit) throws InterruptedException {
+    String run = unit.text("InvocationID");
+    if (run.isEmpty() || !List.of("exit-code", "protocol").contains(unit.text("Result"))) {
+      return "";
+    }
+    List<String> command =
+        List.of("journalctl", "-q", "-b", "-n", "15", "-o", "cat", "_SYSTEMD_INVOCATION_ID=" + run);
+    Result log = Task.within(JOURNAL_LIMIT, task -> CommandRun.query(command, Map.of(), task));
+    return log instanceof Result.Exited r && r.code() == 0 ? Reason.ofServer(r.output()) : "";
+  }
+}
