@@ -38,21 +38,25 @@ record ProcessMark(long number) {
         .toList();
   }
 
+  boolean isOn(long pid) {
+    return limit(pid).contains(" " + number + " ");
+  }
+
   /** The living processes that have the mark. */
   List<ProcessHandle> processes() {
     return ProcessHandle.allProcesses()
-        .filter(process -> limit(process.pid()).contains(" " + number + " "))
+        .filter(process -> isOn(process.pid()))
         .filter(process -> !ProcessStat.isDead(process.pid()))
         .toList();
   }
 
-  /** The oldest of them that leads a process group. */
+  /** The oldest of them, which is the main process as long as that lives. */
   Optional<SupervisedPid> leader() {
     return processes().stream()
         .map(ProcessHandle::pid)
-        .filter(pid -> ProcessStat.of(pid).filter(stat -> stat.group() == pid).isPresent())
         .map(SupervisedPid::of)
-        .min(Comparator.comparingLong(SupervisedPid::started));
+        .min(
+            Comparator.comparingLong(SupervisedPid::started).thenComparingLong(SupervisedPid::pid));
   }
 
   private static String limit(long pid) {

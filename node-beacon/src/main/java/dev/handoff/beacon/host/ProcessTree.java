@@ -60,24 +60,27 @@ final class ProcessTree {
     if (leader.isAlive()) {
       ProcessHandle.of(leader.pid()).ifPresent(seen::add);
     }
-    if (!leader.isReused()) {
-      groupMembers().forEach(pid -> ProcessHandle.of(pid).ifPresent(seen::add));
-    }
-    if (mark != null) {
-      seen.addAll(mark.processes());
-    }
+    members().forEach(pid -> ProcessHandle.of(pid).ifPresent(seen::add));
     for (ProcessHandle member : List.copyOf(seen)) {
       member.descendants().forEach(seen::add);
     }
     seen.removeIf(member -> !member.isAlive() || ProcessStat.isDead(member.pid()));
   }
 
-  private List<Long> groupMembers() {
+  /** Only a process that is not older than the leader can have inherited its mark. */
+  private boolean isMember(long pid, ProcessStat stat) {
+    return (stat.group() == leader.pid() && !leader.isReused())
+        || (mark != null && stat.started() >= leader.started() && mark.isOn(pid));
+  }
+
+  @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
+  private List<Long> members() {
     List<Long> members = new ArrayList<>();
     try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path number : numbers) {
+        Thread.yield(); // Heartbeats share the one carrier thread with this scan.
         long pid = Long.parseLong(number.getFileName().toString());
-        if (ProcessStat.of(pid).filter(stat -> stat.group() == leader.pid()).isPresent()) {
+        if (ProcessStat.of(pid).filter(stat -> isMember(pid, stat)).isPresent()) {
           members.add(pid);
         }
       }

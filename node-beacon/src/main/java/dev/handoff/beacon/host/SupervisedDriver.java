@@ -65,9 +65,7 @@ final class SupervisedDriver implements ServiceDriver {
       return new Finding.Runs();
     }
     // Its leader is gone, but what it started may still hold its port.
-    if (pid == null) {
-      mark.processes().forEach(ProcessHandle::destroyForcibly);
-    } else {
+    if (pid != null) {
       new ProcessTree(pid, mark).kill();
       state.notRunning(service.name());
     }
