@@ -97,12 +97,12 @@ public final class BeaconProcess {
    */
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = state.failures(self.boot());
-    BeaconLoop loop = new BeaconLoop(self, failures, clock.now());
     Meter meter = new Meter(self, failures, clock.soon());
     state.plan().filter(plan -> wrong(plan) == null).ifPresent(this::arrived);
     Path socket = MetricsSocket.of(config.stateDirectory());
     try (MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), this::log)) {
-      run(loop, meter);
+      // Created last: from then on the probes have only a short time until the first heartbeat.
+      run(new BeaconLoop(self, failures, clock.now()), meter);
       tellSystemd(host::giveBack);
     }
   }
