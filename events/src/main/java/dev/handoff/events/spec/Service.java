@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param stopTimeout longest time a stop may take before it is forced
  * @param port where the lab's forwarder leads an address of the same group; null: not a network
  *     service
+ * @param standbyCheck a command that must exit with 0 while the service is stopped, or else the
+ *     node may not take its group; empty: none
  */
 public record Service(
     String name,
@@ -21,11 +23,25 @@ public record Service(
     Duration startTimeout,
     Duration stopTimeout,
     Runs runs,
-    @Nullable Integer port)
+    @Nullable Integer port,
+    List<String> standbyCheck)
     implements Resource {
 
   public Service {
     monitors = List.copyOf(monitors);
+    standbyCheck = List.copyOf(standbyCheck);
+  }
+
+  /** Creates a service without a standby check. */
+  public Service(
+      String name,
+      Kind kind,
+      List<Monitor> monitors,
+      Duration startTimeout,
+      Duration stopTimeout,
+      Runs runs,
+      @Nullable Integer port) {
+    this(name, kind, monitors, startTimeout, stopTimeout, runs, port, List.of());
   }
 
   /** Where a service runs. */

@@ -44,7 +44,10 @@ final class ServiceReader {
         fields.duration("start-timeout", ACTION_TIMEOUT, SHORTEST, LONGEST),
         fields.duration("stop-timeout", ACTION_TIMEOUT, SHORTEST, LONGEST),
         fields.choice("runs", Service.Runs.ACTIVE),
-        fields.optionalWhole("port", 1, 65_535));
+        fields.optionalWhole("port", 1, 65_535),
+        !type.equals("external") && fields.optional("standby-check") != null
+            ? fields.command("standby-check")
+            : List.of());
   }
 
   private Kind kind(String type, Fields fields, MonitorReader.Monitors watched) {

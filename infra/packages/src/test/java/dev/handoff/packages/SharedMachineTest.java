@@ -191,4 +191,27 @@ class SharedMachineTest extends SingleNodeCase {
       node.sh("umount -l /var/lib/handoff");
     }
   }
+
+  @Test
+  void aStandbyReportsAMissingUnitUntilItIsInstalled() throws Exception {
+    standBy(unit("absent"));
+    assertEquals(
+        "unit absent is not installed", cloud.beats().getLast().resources().getFirst().obstacle());
+
+    define("absent", "");
+
+    cloud.await(
+        "no obstacle", _ -> cloud.beats().getLast().resources().getFirst().obstacle() == null);
+  }
+
+  @Test
+  void aUnitThatIsBoundToAFailedOneDoesNotCountAsFailed() throws Exception {
+    serve(
+        define("base", "ExecStopPost=sleep 2"),
+        define("bound", "[Unit]\nBindsTo=base.service\nAfter=base.service"));
+
+    crash("base");
+
+    assertEquals(1, failures());
+  }
 }

@@ -30,6 +30,7 @@ public final class Host {
   private final Consumer<Throwable> faults;
   private final Map<Long, Task> tasks = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
+  private final StandbyChecks standby;
   private final SupervisedDriver supervised;
   private final CommandDriver command;
   private final SystemdDriver systemd =
@@ -53,6 +54,7 @@ public final class Host {
     this.events = events;
     this.faults = faults;
     this.commands = new AllowedCommands(config.allowed());
+    this.standby = new StandbyChecks(commands);
     this.supervised = new SupervisedDriver(state, commands, this::exited);
     this.command = new CommandDriver(state, commands);
     this.ocf = new OcfDriver(state, config.allowed());
@@ -97,16 +99,20 @@ public final class Host {
   }
 
   public void inspect(Action.Inspect action) {
-    Service service = action.service();
     begin(
         action.task(),
-        task ->
-            new Event.Inspected(
-                action.task(),
-                action.recheck()
-                    ? driver(service).recheck(service, task)
-                    : driver(service).inspect(service, task)),
+        task -> new Event.Inspected(action.task(), finding(action, task)),
         fault -> new Event.Inspected(action.task(), new Finding.Unclear(fault)));
+  }
+
+  private Finding finding(Action.Inspect action, Task task) throws InterruptedException {
+    Service service = action.service();
+    ServiceDriver driver = driver(service);
+    Finding finding =
+        action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
+    return finding instanceof Finding.IsStopped
+        ? new Finding.IsStopped(standby.obstacle(service, driver, System.nanoTime()))
+        : finding;
   }
 
   public void start(Action.Start action) {

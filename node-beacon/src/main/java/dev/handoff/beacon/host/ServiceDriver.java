@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.Finding;
 import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.events.spec.Service;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,11 @@ interface ServiceDriver {
   /** Examines the service's setup, without starting or stopping anything. */
   default List<Advice> advice(Service service, Task task) throws InterruptedException {
     return List.of();
+  }
+
+  /** Returns what is certainly not installed for a start. What a group may mount does not count. */
+  default Optional<String> missing(Service service, Task task) throws InterruptedException {
+    return Optional.empty();
   }
 
   /** Starts the service; whether it then works is for its monitors to say. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,7 @@ final class SystemdDriver implements ServiceDriver {
       new Outcome.Unknown("is being restarted outside the cluster");
 
   /** What is kept of a unit while it runs. */
-  private record Run(UnitWatch watch, PlannedRestart restart) {}
+  private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
 
   private final Systemctl systemctl;
   private final ClusterUnits units;
@@ -105,6 +106,16 @@ final class SystemdDriver implements ServiceDriver {
   public Finding recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
     return systemctl.isDown(unit(service), task) ? stopped(service) : inspect(service, task);
+  }
+
+  @Override
+  public Optional<String> missing(Service service, Task task) throws InterruptedException {
+    return switch (systemctl.show(unit(service), task).unit().text("LoadState")) {
+      case "not-found" -> Optional.of("unit " + unit(service) + " is not installed");
+      case "masked" -> Optional.of("unit " + unit(service) + " is masked");
+      case "bad-setting" -> Optional.of("unit " + unit(service) + " has a bad setting");
+      default -> Optional.empty();
+    };
   }
 
   private Finding stopped(Service service) {
@@ -197,7 +208,25 @@ final class SystemdDriver implements ServiceDriver {
         outcome instanceof Outcome.Failed
             && !(monitor.check() instanceof Monitor.Check.Own)
             && isPlannedRestart(service, systemctl.show(unit(service), task).unit());
-    return expected ? RESTARTING : outcome;
+    if (expected) {
+      return RESTARTING;
+    }
+    return outcome instanceof Outcome.Failed && runs.size() > 1
+        ? unlessBoundToAFailure(service, outcome, task)
+        : outcome;
+  }
+
+  /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
+  private Outcome unlessBoundToAFailure(Service service, Outcome failure, Task task)
+      throws InterruptedException {
+    String bindsTo = systemctl.show(unit(service), task).unit().text("BindsTo");
+    for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
+      UnitProperties other = systemctl.show(run.unit(), task).unit();
+      if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.text("Id"))) {
+        return new Outcome.Unknown("was stopped together with " + run.unit());
+      }
+    }
+    return failure;
   }
 
   @Override
@@ -220,7 +249,7 @@ final class SystemdDriver implements ServiceDriver {
     Runnable alarm = () -> down.accept(task.number());
     UnitWatch watch = new UnitWatch(() -> watched(service, alarm), alarm);
     PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
-    endWatch(runs.put(service.name(), new Run(watch, restart)));
+    endWatch(runs.put(service.name(), new Run(unit(service), watch, restart)));
     Thread.startVirtualThread(watch);
   }
 

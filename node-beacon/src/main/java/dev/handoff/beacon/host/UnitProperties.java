@@ -15,7 +15,7 @@ record UnitProperties(Map<String, String> values) {
   static final String ALL =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
-          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths";
+          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,BindsTo,Id,DropInPaths";
 
   UnitProperties {
     values = Map.copyOf(values);

@@ -29,6 +29,7 @@ final class Recheck {
   private long due = Nanos.NEVER;
 
   private Duration beatInterval = Duration.ZERO;
+  private @Nullable String obstacle;
   private int foreignStarts;
   private long reportedUntil;
 
@@ -48,14 +49,16 @@ final class Recheck {
       out.add(new Action.Inspect(task, spec, true));
     } else if (now >= due || due == Nanos.NEVER) {
       cancel(out);
-      due = next(spec.kind(), now);
+      due = next(spec, now);
     }
   }
 
-  private long next(Kind kind, long now) {
-    return switch (kind) {
+  private long next(Service spec, long now) {
+    return switch (spec.kind()) {
       case Kind.Systemd _, Kind.InterfaceAddress _ -> nextMultiple(INTERVAL, now);
       case Kind.Ocf _, Kind.Command _ -> nextMultiple(SCRIPT_INTERVAL, now);
+      case Kind.Supervised _ when obstacle != null || !spec.standbyCheck().isEmpty() ->
+          nextMultiple(SCRIPT_INTERVAL, now);
       // Only the beacon starts the first kind, and it never stops the second.
       case Kind.Supervised _, Kind.External _ -> Nanos.NEVER;
     };
@@ -83,6 +86,16 @@ final class Recheck {
     }
     task = 0;
     due = Nanos.NEVER;
+  }
+
+  /** Takes over what an inspection says about obstacles to a start. */
+  void note(Finding finding) {
+    obstacle = finding instanceof Finding.IsStopped stopped ? stopped.obstacle() : null;
+  }
+
+  /** Returns why the service could not be started at its last inspection; null: it could. */
+  @Nullable String obstacle() {
+    return obstacle;
   }
 
   long nextWake() {

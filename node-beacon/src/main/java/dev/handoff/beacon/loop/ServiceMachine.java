@@ -191,8 +191,10 @@ final class ServiceMachine {
 
   void inspected(long task, Finding finding, long now, Outbox out) {
     if (phase instanceof Phase.Inspecting p && p.task() == task) {
+      recheck.note(finding);
       learn(task, finding, now);
     } else if (recheck.accept(task) && !(finding instanceof Finding.Unclear)) {
+      recheck.note(finding);
       if (!isDown()) {
         learn(task, finding, now);
       } else if (!(finding instanceof Finding.IsStopped)) {

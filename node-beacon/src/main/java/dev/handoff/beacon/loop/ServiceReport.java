@@ -22,7 +22,8 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         state(),
         health.faults().record().failures(),
         brief,
-        health.faults().aftermath());
+        health.faults().aftermath(),
+        phase instanceof Phase.Stopped ? recheck.obstacle() : null);
   }
 
   private State state() {

@@ -174,4 +174,17 @@ class InspectionTest {
     assertEquals(State.RUNNING, world.report("db").state());
     assertEquals("has no process", world.report("db").detail());
   }
+
+  @Test
+  void reportsAnObstacleUntilARecheckFindsNone() {
+    World world = World.standby(PLAN);
+
+    world.service("db").finding = new Finding.IsStopped("unit db is masked");
+    world.run(Recheck.INTERVAL);
+    assertEquals("unit db is masked", world.report("db").obstacle());
+
+    world.service("db").finding = null;
+    world.run(Recheck.INTERVAL);
+    assertNull(world.report("db").obstacle());
+  }
 }

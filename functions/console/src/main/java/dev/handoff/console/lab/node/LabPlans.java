@@ -145,7 +145,8 @@ public final class LabPlans {
         service.startTimeout(),
         service.stopTimeout(),
         service.runs(),
-        own);
+        own,
+        played ? List.of() : service.standbyCheck());
   }
 
   /** What is not itself in the lab, a line each. */

@@ -1,0 +1,65 @@
+package dev.handoff.beacon.host;
+
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out whether a stopped service could be started, before a failover depends on it. */
+final class StandbyChecks {
+
+  /** A good result is kept for so long. A bad one is checked again at every inspection. */
+  private static final Duration VALID_FOR = Duration.ofMinutes(1);
+
+  /** Half of the shortest time that an inspection has. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private record Passed(Service definition, long at) {}
+
+  private final Map<String, Passed> passed = new ConcurrentHashMap<>();
+  private final AllowedCommands commands;
+
+  StandbyChecks(AllowedCommands commands) {
+    this.commands = commands;
+  }
+
+  /**
+   * Returns why the service could not be started; null: no reason is known.
+   *
+   * @param now monotonic nanoseconds
+   */
+  @Nullable String obstacle(Service service, ServiceDriver driver, long now)
+      throws InterruptedException {
+    Passed last = passed.get(service.name());
+    if (last != null
+        && last.definition().equals(service)
+        && now - last.at() < VALID_FOR.toNanos()) {
+      return null;
+    }
+    Optional<String> obstacle =
+        Task.within(
+            TIMEOUT,
+            task -> {
+              Optional<String> missing = driver.missing(service, task);
+              return missing.isPresent() || service.standbyCheck().isEmpty()
+                  ? missing
+                  : run(service, task);
+            });
+    if (obstacle.isEmpty()) {
+      passed.put(service.name(), new Passed(service, now));
+    }
+    return obstacle.orElse(null);
+  }
+
+  private Optional<String> run(Service service, Task task) throws InterruptedException {
+    return switch (commands.run(service.standbyCheck(), task)) {
+      case CommandRun.Result.Exited r when r.code() == 0 -> Optional.empty();
+      case CommandRun.Result.Exited _ when task.isKilled() ->
+          Optional.of("standby-check took longer than " + TIMEOUT.toSeconds() + " s");
+      case CommandRun.Result.Exited r -> Optional.of("standby-check " + r.inWords());
+      case CommandRun.Result.NotRun r -> Optional.of("standby-check cannot be run: " + r.why());
+    };
+  }
+}

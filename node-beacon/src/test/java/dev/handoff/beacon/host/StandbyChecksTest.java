@@ -1,0 +1,58 @@
+package dev.handoff.beacon.host;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.handoff.beacon.config.Allowed;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standby check that tests for a configuration file. */
+class StandbyChecksTest {
+
+  private final StandbyChecks checks = new StandbyChecks(new AllowedCommands(Allowed.EVERYTHING));
+
+  @Test
+  void failureIsReportedUntilItIsFixed(@TempDir Path folder) throws Exception {
+    Path config = folder.resolve("app.conf");
+    assertEquals("standby-check exited with 1", obstacle(config, 0));
+
+    Files.createFile(config);
+
+    assertNull(obstacle(config, 1));
+  }
+
+  @Test
+  void goodResultIsKeptForAMinute(@TempDir Path folder) throws Exception {
+    Path config = Files.createFile(folder.resolve("app.conf"));
+    obstacle(config, 0);
+
+    Files.delete(config);
+
+    assertNull(obstacle(config, 59));
+    assertNotNull(obstacle(config, 60));
+  }
+
+  private @Nullable String obstacle(Path config, int second) throws InterruptedException {
+    Duration limit = Duration.ofSeconds(1);
+    Service service =
+        new Service(
+            "app",
+            new Kind.External(),
+            List.of(),
+            limit,
+            limit,
+            Service.Runs.ACTIVE,
+            null,
+            List.of("test", "-e", config.toString()));
+    return checks.obstacle(service, new ExternalDriver(), Duration.ofSeconds(second).toNanos());
+  }
+}
