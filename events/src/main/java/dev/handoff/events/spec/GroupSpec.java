@@ -66,6 +66,15 @@ public record GroupSpec(
     return false;
   }
 
+  /** Whether a node must be able to start this resource to take the group. */
+  public boolean requires(String resource) {
+    ResourceOptions options = options(resource);
+    return resource(resource).isPresent()
+        && options.managed()
+        && options.critical()
+        && options.targetRole() == TargetRole.STARTED;
+  }
+
   public List<Address> addresses() {
     return resources.stream().filter(Address.class::isInstance).map(Address.class::cast).toList();
   }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Plan;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
@@ -97,6 +99,18 @@ class AddedServiceTest {
     stage.apply(BEFORE);
     stage.node("node-b").cannotStop("web");
     stage.node("node-b").leaveEverythingRunning();
+
+    stage.apply(AFTER);
+
+    assertFalse(namesWorker("node-a"));
+  }
+
+  @Test
+  void serviceFromAnotherGroupWaitsWhileItRunsOnAnotherNode() {
+    Specs specs = Specs.twoNodes();
+    stage.apply(specs.beside(specs.group("jobs", "worker")));
+    stage.node("node-b").reports(new ResourceReport("worker", State.RUNNING, 0, null));
+    stage.play(2);
 
     stage.apply(AFTER);
 

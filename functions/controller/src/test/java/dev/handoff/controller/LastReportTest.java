@@ -2,6 +2,7 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.memory.MemoryAddresses;
@@ -15,6 +16,7 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
@@ -122,6 +124,21 @@ class LastReportTest {
     stage.evaluate();
 
     assertTrue(stage.phase() instanceof Phase.Moving, stage.phase().toString());
+  }
+
+  @Test
+  void machineOfALiveOwnerCannotBeReplaced() {
+    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    NodeSpec before = stage.spec.nodes().getFirst();
+    NodeSpec after =
+        new NodeSpec("node-a", "i-0ffffffffffffffff", before.networkInterface(), Map.of());
+
+    Operator.Reply reply =
+        stage.apply(
+            stage.spec.with(List.of(after, stage.spec.nodes().getLast()), stage.spec.groups()));
+
+    String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
+    assertTrue(why.contains("run 'handoff standby node-a' first"), why);
   }
 
   private static Stage movingAway() {

@@ -219,7 +219,12 @@ final class SystemdDriver implements ServiceDriver {
   /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
   private Outcome unlessBoundToAFailure(Service service, Outcome failure, Task task)
       throws InterruptedException {
-    String bindsTo = systemctl.show(unit(service), task).unit().text("BindsTo");
+    UnitProperties unit = systemctl.show(unit(service), task).unit();
+    // The limit matters where the other unit's failure restarts nothing.
+    boolean justStopped =
+        unit.text("Result").equals("success")
+            && System.nanoTime() - unit.inactiveSince() < service.stopTimeout().toNanos();
+    String bindsTo = justStopped ? unit.text("BindsTo") : "";
     for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
       UnitProperties other = systemctl.show(run.unit(), task).unit();
       if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.text("Id"))) {

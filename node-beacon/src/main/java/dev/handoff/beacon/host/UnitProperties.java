@@ -15,7 +15,8 @@ record UnitProperties(Map<String, String> values) {
   static final String ALL =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
-          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,BindsTo,Id,DropInPaths";
+          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
+          + "BindsTo,Id,ActiveExitTimestampMonotonic";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -66,6 +67,11 @@ record UnitProperties(Map<String, String> values) {
   /** When it last became active, on the clock of {@link System#nanoTime} (CLOCK_MONOTONIC). */
   long activeSince() {
     return number("ActiveEnterTimestampMonotonic") * 1000;
+  }
+
+  /** When it last ceased to be active, on the same clock. */
+  long inactiveSince() {
+    return number("ActiveExitTimestampMonotonic") * 1000;
   }
 
   /** The process id of its main process; zero: it has none. */

@@ -11,10 +11,8 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
@@ -120,7 +118,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
             .flatMap(Verdict::heard)
             .map(Beat::resources)
             .orElse(List.of())) {
-      if (report.obstacle() != null && isToBeStarted(group, report.resource())) {
+      if (report.obstacle() != null && group.requires(report.resource())) {
         String why = report.resource() + " cannot start there: " + report.obstacle();
         return Optional.of(
             new OnNode(why, group.name(), node, Score.MINUS_INFINITY, Origin.CANNOT_START, null));
@@ -153,13 +151,5 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     return state
         .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
         .isPresent();
-  }
-
-  private static boolean isToBeStarted(GroupSpec group, String service) {
-    ResourceOptions options = group.options(service);
-    return group.resource(service).isPresent()
-        && options.managed()
-        && options.critical()
-        && options.targetRole() == TargetRole.STARTED;
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Services that are new to the cluster. They may already run on any node: started by hand, or left
+ * Services that are new to their group. They may already run on any node: started by hand, or left
  * there by an earlier spec. Like Pacemaker, the controller has every node probe a service before
  * its first start. The owner's plan omits it until each other node has reported it down.
  */
@@ -35,10 +35,11 @@ public final class PendingProbes {
     if (now.epoch() == 0) {
       return now; // FirstStart waits for the probes of a new group.
     }
-    Predicate<String> added = service -> before.spec().groupOf(service).isEmpty();
+    Predicate<String> added =
+        service -> before.spec().group(group.name()).flatMap(g -> g.resource(service)).isEmpty();
     Map<String, Holder> holders = new TreeMap<>(now.holders());
     if (!controlled.containsAll(names(group, added.negate()))) {
-      // A service that was unmanaged, or in another group, may run on any node.
+      // A service that was unmanaged may run on any node.
       before
           .nodes()
           .forEach((name, node) -> {

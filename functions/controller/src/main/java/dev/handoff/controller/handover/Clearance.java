@@ -5,7 +5,7 @@ import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.GroupReport;
+import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Order;
 import dev.handoff.events.ResourceReport.State;
@@ -55,7 +55,9 @@ public enum Clearance {
         assignment.phase() instanceof Phase.Releasing releasing
             ? !c.now().isBefore(releasing.deadline())
             : assignment.phase().handoverUnderWay() != null;
-    if (state == STOPPING && !overdue) {
+    boolean unreadable = c.verdict(node) instanceof Verdict.Unreadable;
+    // Without a beat or a known start order, nothing justifies powering a node off.
+    if (state == STOPPING && (!overdue || (unreadable && holder.boot() == null))) {
       return STOPPING;
     }
     boolean mayRunTwice =
@@ -67,7 +69,7 @@ public enum Clearance {
     Order order = c.orders().get(node);
     boolean revoked =
         order == null
-            ? !(c.verdict(node) instanceof Verdict.Unreadable)
+            ? !unreadable
             : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
     return revoked ? CLEAR : STOPPED;
   }
@@ -97,7 +99,11 @@ public enum Clearance {
 
   private static Clearance byReport(HandoverContext c, ReportedState report, Holder holder) {
     boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
-    if (rebooted || report.epoch() > holder.epoch()) {
+    // A node that refuses the only plan with this group can neither acknowledge nor start it.
+    boolean refuses =
+        report.beat().attributes().containsKey(Beat.REFUSED_PLAN)
+            && report.beat().group(c.group().name()).isEmpty();
+    if (refuses || rebooted || report.epoch() > holder.epoch()) {
       if (report.progress() == Progress.STOP_FAILED) {
         return UNCLEAN;
       }
@@ -114,8 +120,11 @@ public enum Clearance {
    * down stops nothing more, and isolation stops only what the node manages.
    */
   public static boolean keepsRunning(ClusterSpec cluster, GroupSpec group, Verdict offline) {
-    Optional<GroupReport> last = offline.lastBeat().flatMap(beat -> beat.group(group.name()));
-    boolean managed = last.filter(report -> report.progress() != Progress.UNMANAGED).isPresent();
+    // If the group has been renamed since, any group of the beat may be meant.
+    boolean managed =
+        offline.lastBeat().stream()
+            .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
+            .noneMatch(report -> report.progress() == Progress.UNMANAGED);
     return offline instanceof Verdict.Left
         || (!managed && cluster.isolation().action() != Isolation.Action.IGNORE);
   }

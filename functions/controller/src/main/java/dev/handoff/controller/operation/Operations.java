@@ -95,14 +95,14 @@ public final class Operations {
     }
     for (Map.Entry<String, Assignment> group : record.groups().entrySet()) {
       String owner = group.getValue().owner();
-      if (owner != null && spec.node(owner).isEmpty()) {
+      if (owner != null && drops(spec, owner)) {
         return new Refused(
             "%s still has %s; run 'handoff standby %s' first and apply again when it has left"
                 .formatted(owner, group.getKey(), owner));
       }
       for (String holder : group.getValue().otherHolders()) {
         // An operator who removes an offline holder confirms that it runs nothing.
-        if (spec.node(holder).isEmpty() && record.node(holder).presence() == Presence.PRESENT) {
+        if (drops(spec, holder) && record.node(holder).presence() == Presence.PRESENT) {
           return new Refused(
               "%s has still to stop %s; apply again when it has".formatted(holder, group.getKey()));
         }
@@ -132,6 +132,15 @@ public final class Operations {
     return new Granted(
         next.withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by())),
         "applied: " + String.join(", ", changes));
+  }
+
+  /** Whether a spec removes a node, or replaces its machine while that one still follows orders. */
+  private boolean drops(ClusterSpec spec, String node) {
+    Optional<String> before = record.spec().node(node).map(NodeSpec::instance);
+    Optional<String> after = spec.node(node).map(NodeSpec::instance);
+    boolean alive = record.hold() == null && record.node(node).presence() == Presence.PRESENT;
+    return spec.node(node).isEmpty()
+        || (alive && before.isPresent() && after.isPresent() && !before.equals(after));
   }
 
   private static <V> Map<String, V> kept(Map<String, V> all, Set<String> names) {

@@ -17,6 +17,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import java.time.Instant;
@@ -91,16 +92,20 @@ public final class Conditions {
                   .map(service -> service + " may still run on another node")
                   .toList();
         };
-    if (!reasons.isEmpty() && isWanted(group)) {
+    if (!reasons.isEmpty() && lacksAWantedResource(group, now)) {
       found.add(new Warning(Kind.GROUP_DOWN, group.name(), null, null, String.join("; ", reasons)));
     }
   }
 
-  private boolean isWanted(GroupSpec group) {
+  /** A resource that the spec stops also stops those after it. */
+  private boolean lacksAWantedResource(GroupSpec group, Assignment now) {
     return group.managed()
         && !record.spec().stopsAll()
         && group.resources().stream()
-            .allMatch(r -> group.options(r.name()).targetRole() == TargetRole.STARTED);
+            .map(Resource::name)
+            .takeWhile(name -> group.options(name).targetRole() == TargetRole.STARTED)
+            .anyMatch(name ->
+                !(now.phase() instanceof Phase.PartiallyActive) || now.inactive().contains(name));
   }
 
   private void ofNode(Beat beat) {
@@ -121,7 +126,7 @@ public final class Conditions {
     if (report.state() == State.UNKNOWN) {
       found.add(new Warning(Kind.CHECK_UNAVAILABLE, group.name(), service, node, detail));
     } else if (!node.equals(now.owner())) {
-      if (report.obstacle() != null && !isForbidden(group, node)) {
+      if (report.obstacle() != null && group.requires(service) && !isForbidden(group, node)) {
         found.add(new Warning(Kind.CANNOT_START, group.name(), service, node, report.obstacle()));
       }
     } else if (down

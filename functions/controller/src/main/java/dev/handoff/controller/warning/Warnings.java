@@ -30,7 +30,7 @@ public final class Warnings {
    */
   private static final int CONTESTED_AFTER = 3;
 
-  /** The record has to stay small. Further conditions are tracked when earlier ones end. */
+  /** The record has to stay small. Beyond this, only groups that are down are added. */
   private static final int MAX_ACTIVE = 30;
 
   private Warnings() {}
@@ -49,7 +49,12 @@ public final class Warnings {
         tracked.putIfAbsent(key, new ActiveWarning(warning, now, null, List.of())));
     ClusterRecord next = record;
     List<ActiveWarning> kept = new ArrayList<>();
-    for (ActiveWarning active : tracked.values().stream().limit(MAX_ACTIVE).toList()) {
+    for (ActiveWarning active : tracked.values()) {
+      if (kept.size() >= MAX_ACTIVE
+          && active.raised() == null
+          && active.warning().kind() != Kind.GROUP_DOWN) {
+        continue;
+      }
       boolean recent =
           active.occurrences().stream().anyMatch(at -> now.isBefore(at.plus(Incident.QUIET)));
       Warning warning = recent ? active.warning() : current.get(active.warning().key());

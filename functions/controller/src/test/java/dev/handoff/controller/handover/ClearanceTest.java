@@ -9,8 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.liveness.Verdict;
 import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -198,6 +201,29 @@ class ClearanceTest {
   void unmanagedServiceIsNotWaitedFor() {
     scene.says("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
     scene.own = Map.of("httpd", new ResourceOptions(Meta.DEFAULT, TargetRole.STARTED, false, true));
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void unreadableNodeWithoutAKnownOrderIsNotFenced() {
+    scene.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
+    scene.verdicts.put("node-a", new Verdict.Unreadable("throttled"));
+
+    assertEquals(Clearance.STOPPING, clearance());
+  }
+
+  @Test
+  void nodeThatRefusesItsFirstPlanNeedNotAcknowledge() {
+    Beat beat = Samples.beat("c", "node-a", "boot-1", Map.of(Beat.REFUSED_PLAN, "no"), List.of());
+    scene.verdicts.put("node-a", new Verdict.Alive(beat));
+
+    assertEquals(Clearance.CLEAR, clearance());
+  }
+
+  @Test
+  void silentNodeIsClearOfAGroupThatWasRenamedSince() {
+    scene.saidLast("node-a", new GroupReport("old", 4, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
