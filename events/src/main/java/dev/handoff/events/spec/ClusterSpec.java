@@ -102,6 +102,23 @@ public record ClusterSpec(
         otherTopic);
   }
 
+  /** Returns the same cluster with another limit on moves. */
+  public ClusterSpec withLimits(Limits other) {
+    return new ClusterSpec(
+        cluster,
+        beat,
+        isolation,
+        fence,
+        other,
+        symmetric,
+        nodes,
+        groups,
+        constraints,
+        probes,
+        options,
+        topic);
+  }
+
   /** Whether a failed start bans the node at once. */
   public boolean startFailureIsFatal() {
     return !options.contains(ClusterOption.START_FAILURES_COUNT_ONE);

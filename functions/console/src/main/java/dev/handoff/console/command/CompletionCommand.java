@@ -1,10 +1,16 @@
 package dev.handoff.console.command;
 
 import dev.handoff.console.ExitCode;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Prints what a shell needs to complete commands and options. */
@@ -19,11 +25,29 @@ final class CompletionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec command = CommandSpec.create();
 
+  @Option(names = "--names", hidden = true, description = "complete the line of the words after --")
+  private boolean names;
+
+  @Parameters(hidden = true)
+  private List<String> typed = new ArrayList<>();
+
+  private final Map<String, String> environment;
+
+  CompletionCommand(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
   @Override
   public Integer call() {
     CommandSpec root = command.root();
-    command.commandLine().getOut().print(AutoComplete.bash(root.name(), root.commandLine()));
-    command.commandLine().getOut().flush();
+    PrintWriter out = command.commandLine().getOut();
+    if (names) {
+      NameCompletion.after(typed, root, environment).forEach(out::println);
+    } else {
+      out.print(AutoComplete.bash(root.name(), root.commandLine()));
+      out.print(NameCompletion.script(root));
+    }
+    out.flush();
     return ExitCode.DONE;
   }
 }

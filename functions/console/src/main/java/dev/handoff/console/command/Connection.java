@@ -75,7 +75,8 @@ final class Connection {
       paramLabel = "URL",
       description = {
         "the running lab to talk to; default, where no",
-        "installation is named: the one started last.",
+        "installation is named: the only one, or for",
+        "commands that only read, the one started last.",
         "Its token comes from " + TOKEN + ",",
         "or from the lab's own file."
       })
@@ -103,9 +104,18 @@ final class Connection {
    * @throws NoController if there is none, or if it cannot be found out
    */
   Contact open() throws NoController, BadInput {
+    return connect(false);
+  }
+
+  /** Like {@link #open}, for a command that changes something: it does not guess among labs. */
+  Contact openToChange() throws NoController, BadInput {
+    return connect(true);
+  }
+
+  private Contact connect(boolean changes) throws NoController, BadInput {
     Site site = site();
     if (site == null) {
-      return lab();
+      return lab(changes);
     }
     if (site instanceof Site.OnAws) {
       check();
@@ -249,7 +259,7 @@ final class Connection {
   /** Who plays in a lab and has a variable left over must not destroy what is in production. */
   private static void refuseIfALabRuns(String variable, String value, String option)
       throws NoController, BadInput {
-    List<LabFile.Reach> running = running();
+    List<LabFile.Reach> running = RunningLabs.all();
     if (!running.isEmpty()) {
       throw new BadInput(
           "%s=%s names an installation, and a lab of cluster %s is running; say which: %s, or %s"
@@ -300,12 +310,12 @@ final class Connection {
     }
   }
 
-  private Contact lab() throws NoController, BadInput {
+  private Contact lab(boolean changes) throws NoController, BadInput {
     String token = environment.get(TOKEN);
     if (endpoint != null && token != null) {
       return new LabClient(new LabFile.Reach("", 0, endpoint, token));
     }
-    List<LabFile.Reach> running = running();
+    List<LabFile.Reach> running = RunningLabs.all();
     if (endpoint != null) {
       return running.stream()
           .filter(lab -> lab.url().equals(endpoint))
@@ -320,22 +330,6 @@ final class Connection {
                   .formatted(STACK, DEPLOYMENT)
               + "; 'handoff lab' in another terminal starts one");
     }
-    return running.stream()
-        .filter(lab -> cluster == null || lab.cluster().equals(cluster))
-        .findFirst()
-        .map(LabClient::new)
-        .orElseThrow(() ->
-            new BadInput(
-                "no lab of cluster '%s' is running, but of %s"
-                    .formatted(cluster, running.stream().map(LabFile.Reach::cluster).toList())));
-  }
-
-  private static List<LabFile.Reach> running() throws NoController {
-    try {
-      return LabFile.running(LabFile.directory());
-    } catch (IOException e) {
-      throw new NoController(
-          "what labs are running cannot be read from " + LabFile.directory() + ": " + e);
-    }
+    return new LabClient(RunningLabs.choose(running, cluster, changes));
   }
 }

@@ -108,7 +108,7 @@ final class DrillCommand implements Callable<Integer> {
     if (output != null && !isWritable(output.toAbsolutePath())) {
       throw new BadInput(output + ": it cannot be written; no drill, and nothing was changed");
     }
-    try (Contact contact = connection.open()) {
+    try (Contact contact = connection.openToChange()) {
       Drill drill = new Drill(contact, time);
       Exercise exercise = drill.check(group, node);
       tell(

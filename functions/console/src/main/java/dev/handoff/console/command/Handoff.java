@@ -7,6 +7,7 @@ import dev.handoff.console.operator.OperatorVerb.BadInput;
 import dev.handoff.console.operator.OperatorVerbs;
 import dev.handoff.console.remote.Contact;
 import dev.handoff.console.remote.Failure;
+import dev.handoff.console.remote.LabClient;
 import dev.handoff.events.OperatorCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,7 +76,7 @@ public final class Handoff {
     line.addSubcommand(new ReplayCommand(new Looks(environment)));
     line.addSubcommand(new ChaosCommand());
     line.addSubcommand(new BeaconCommand());
-    line.addSubcommand(new CompletionCommand());
+    line.addSubcommand(new CompletionCommand(environment));
     line.addSubcommand(new ManCommand());
     line.getSubcommands().values().forEach(Handoff::addHelp);
     line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -109,6 +110,10 @@ public final class Handoff {
 
   /** An operator's verb says what it wants, and is sent; all others do their work themselves. */
   private static int execute(ParseResult parsed) {
+    if (!parsed.unmatched().isEmpty()) {
+      // Picocli does not report an unknown command when help is requested.
+      throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
+    }
     Integer helped = CommandLine.executeHelpRequest(parsed);
     if (helped != null) {
       return helped;
@@ -131,7 +136,10 @@ public final class Handoff {
     try {
       OperatorCommand wanted = verb.command(Path.of(""));
       verb.warnings().forEach(leaf.commandLine().getErr()::println);
-      try (Contact controller = connection.open()) {
+      try (Contact controller = connection.openToChange()) {
+        if (!(controller instanceof LabClient) && !verb.placeholders().isEmpty()) {
+          throw new BadInput(String.join("\n", verb.placeholders()) + "\nnothing was changed");
+        }
         leaf.commandLine().getOut().println(controller.operate(wanted));
       }
       return ExitCode.DONE;

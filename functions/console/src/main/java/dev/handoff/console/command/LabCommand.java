@@ -19,6 +19,7 @@ import dev.handoff.console.story.Story;
 import dev.handoff.console.story.Telling;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Limits;
 import dev.handoff.events.yaml.SpecResult;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Run a cluster on this machine: real beacons, real services, and a cloud of its own.",
       "With --scenario it plays a story and checks what is expected; without one you break",
-      "things yourself and watch."
+      "things yourself and watch; the default limit on moves is then 60 a minute."
     })
 final class LabCommand implements Callable<Integer> {
 
@@ -190,13 +191,20 @@ final class LabCommand implements Callable<Integer> {
               stage -> FailoverScenario.await(valid.spec(), stage, new SystemTime()));
       case SpecResult.Valid valid -> {
         if (!json && Paint.isTerminal()) {
-          onScreen(valid.spec());
+          onScreen(forPlay(valid.spec()));
         } else {
-          byLines(valid.spec());
+          byLines(forPlay(valid.spec()));
         }
         yield ExitCode.DONE;
       }
     };
+  }
+
+  /** A person causes more moves in minutes than the default limit allows in an hour. */
+  static ClusterSpec forPlay(ClusterSpec spec) {
+    return spec.limits().equals(Limits.DEFAULT)
+        ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))
+        : spec;
   }
 
   private void onScreen(ClusterSpec spec) throws IOException {

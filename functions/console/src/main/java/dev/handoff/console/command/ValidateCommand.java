@@ -1,6 +1,7 @@
 package dev.handoff.console.command;
 
 import dev.handoff.console.ExitCode;
+import dev.handoff.console.operator.Placeholders;
 import dev.handoff.console.scenario.ScenarioReader;
 import dev.handoff.console.scenario.ScenarioResult;
 import dev.handoff.console.scenario.SpecFile;
@@ -10,6 +11,7 @@ import dev.handoff.events.yaml.SpecResult;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -67,7 +69,9 @@ final class ValidateCommand implements Callable<Integer> {
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
         out().println(file + ": " + summary(valid.spec()));
-        yield ExitCode.DONE;
+        List<String> placeholders = Placeholders.in(file, valid.spec());
+        placeholders.forEach(command.commandLine().getErr()::println);
+        yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.NOT_SO;
       }
     };
   }

@@ -23,6 +23,11 @@ public interface OperatorVerb {
     return List.of();
   }
 
+  /** Returns a message for each placeholder in the files that {@link #command} has read. */
+  default List<String> placeholders() {
+    return List.of();
+  }
+
   /** The input cannot be used; the message says where and why, a line for each problem. */
   final class BadInput extends Exception {
     public BadInput(String message) {

@@ -41,12 +41,14 @@ public final class OperatorVerbs {
     private Path file = Path.of("");
 
     private List<String> warnings = List.of();
+    private List<String> placeholders = List.of();
 
     @Override
     public OperatorCommand command(Path directory) throws BadInput {
       return switch (SpecReader.read(directory.resolve(file))) {
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
+          placeholders = Placeholders.in(directory.resolve(file), valid.spec());
           yield new OperatorCommand.Apply(valid.spec());
         }
         case SpecResult.Invalid invalid -> throw new BadInput(invalid.toString());
@@ -56,6 +58,11 @@ public final class OperatorVerbs {
     @Override
     public List<String> warnings() {
       return warnings;
+    }
+
+    @Override
+    public List<String> placeholders() {
+      return placeholders;
     }
   }
 

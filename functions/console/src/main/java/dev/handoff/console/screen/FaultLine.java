@@ -9,7 +9,9 @@ import dev.handoff.events.yaml.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads what a person wants to break or mend, such as {@code kill httpd} or {@code kill node-a}.
@@ -20,6 +22,9 @@ final class FaultLine {
   static final List<String> VERBS =
       List.of(
           "kill",
+          "stop",
+          "shut",
+          "let",
           "shutdown",
           "start",
           "hang",
@@ -32,6 +37,8 @@ final class FaultLine {
           "join");
 
   private static final int WRONG_STATUS = 503;
+  private static final Set<String> FILLERS =
+      Set.of("on", "from", "with", "the", "its", "again", "down", "answer");
 
   private final ClusterSpec spec;
   private final Function<String, Optional<String>> owner;
@@ -54,10 +61,25 @@ final class FaultLine {
   }
 
   /**
-   * The deed.
+   * Returns the steps that a line asks for. It accepts what {@link Step#inWords} prints. {@code
+   * join NODE} undoes every cut of the node.
    *
-   * @param words the first is one of {@link #VERBS}
+   * @param typed the first is one of {@link #VERBS}
    */
+  List<Step.Deed> readAll(List<String> typed) throws NotUnderstood {
+    List<String> words = new ArrayList<>();
+    for (String word : String.join(" ", typed).replaceFirst(":.*", "").split(" ", -1)) {
+      if (!FILLERS.contains(word) || nodes().contains(word) || services().contains(word)) {
+        words.add(word);
+      }
+    }
+    Step.Deed deed = read(words);
+    return deed instanceof Step.Join join && words.size() == 2
+        ? Stream.of(From.values()).<Step.Deed>map(from -> new Step.Join(join.node(), from)).toList()
+        : List.of(deed);
+  }
+
+  /** Reads a verb and its arguments, without filler words. */
   Step.Deed read(List<String> words) throws NotUnderstood {
     String verb = words.getFirst();
     if (words.size() < 2) {
@@ -66,9 +88,9 @@ final class FaultLine {
     String target = words.get(1);
     boolean isNode = spec.node(target).isPresent();
     return switch (verb) {
-      case "kill" ->
+      case "kill", "stop" ->
           isNode ? new Step.StopNode(target) : new Step.Kill(node(words), service(target));
-      case "shutdown" -> new Step.ShutDownNode(nodeOnly(verb, target));
+      case "shutdown", "shut" -> new Step.ShutDownNode(nodeOnly(verb, target));
       case "start" -> new Step.StartNode(nodeOnly(verb, target));
       case "freeze" -> new Step.FreezeNode(nodeOnly(verb, target));
       case "thaw" -> new Step.ThawNode(nodeOnly(verb, target));
@@ -76,10 +98,18 @@ final class FaultLine {
       case "join" -> new Step.Join(nodeOnly(verb, target), from(words));
       case "hang" -> new Step.Hang(node(words), service(target));
       case "resume" -> new Step.Resume(node(words), service(target));
-      case "fail" -> new Step.Fail(node(words), service(target), WRONG_STATUS);
+      case "fail", "let" -> fail(words);
       case "mend" -> new Step.Mend(node(words), service(target));
       default -> throw new NotUnderstood(verb + " is not known");
     };
+  }
+
+  private Step.Fail fail(List<String> words) throws NotUnderstood {
+    boolean hasStatus = words.size() > 2 && words.getLast().matches("[2-5][0-9][0-9]");
+    return new Step.Fail(
+        node(hasStatus ? words.subList(0, words.size() - 1) : words),
+        service(words.get(1)),
+        hasStatus ? Integer.parseInt(words.getLast()) : WRONG_STATUS);
   }
 
   private String nodeOnly(String verb, String target) throws NotUnderstood {
@@ -128,8 +158,9 @@ final class FaultLine {
 
   private String targets(String verb) {
     return switch (verb) {
-      case "kill" -> "a service (" + words(services()) + ") or a node (" + words(nodes()) + ")";
-      case "hang", "resume", "fail", "mend" -> "a service: " + words(services());
+      case "kill", "stop" ->
+          "a service (" + words(services()) + ") or a node (" + words(nodes()) + ")";
+      case "hang", "resume", "fail", "let", "mend" -> "a service: " + words(services());
       default -> "a node: " + words(nodes());
     };
   }

@@ -52,7 +52,9 @@ final class Prompt {
   }
 
   /** Does what a line says; false: the person wants to leave. */
-  boolean perform(String line) {
+  boolean perform(String typed) {
+    // Messages print commands with the name of the program.
+    String line = typed.strip().replaceFirst("^(handoff|operator:)\\s+", "");
     List<String> words = List.of(line.strip().split("\\s+"));
     switch (words.getFirst()) {
       case "" -> {}
@@ -102,12 +104,18 @@ final class Prompt {
 
   private void breakOrMend(List<String> words) {
     try {
-      Step.Deed deed = faults().read(words);
-      if (deed.breaks()) {
-        watchClients();
+      List<Step.Deed> deeds = faults().readAll(words);
+      for (Step.Deed deed : deeds) {
+        if (deed.breaks()) {
+          watchClients();
+        }
+        lab.stage().perform(deed);
       }
-      lab.stage().perform(deed);
-      out.accept("done: " + deed.inWords());
+      out.accept(
+          "done: "
+              + (deeds.size() == 1
+                  ? deeds.getFirst().inWords()
+                  : "join " + words.get(1) + ": every cut is undone"));
     } catch (NotUnderstood | DeedFailed e) {
       out.accept(String.valueOf(e.getMessage()));
     }

@@ -2,22 +2,23 @@ package dev.handoff.console.screen;
 
 import dev.handoff.console.lab.Lab;
 import dev.handoff.console.story.Paint;
+import dev.handoff.console.story.Wrapping;
+import dev.handoff.events.spec.GroupSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jline.reader.Completer;
 import org.jline.reader.EndOfFileException;
-import org.jline.reader.LineReader;
-import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.completer.StringsCompleter;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
-import org.jline.utils.Status;
-import org.jspecify.annotations.Nullable;
+import org.jline.utils.AttributedStringBuilder;
 
 /**
  * The lab on a terminal: the story scrolls by, below it a prompt, and at the bottom a panel that
@@ -28,20 +29,15 @@ public final class TerminalScreen implements AutoCloseable {
   private static final long PACE_NANOS = 200_000_000;
 
   private final Terminal terminal;
-  private final LineReader reader;
+  private final PanelReader reader;
   private final Paint paint;
   private volatile boolean closed;
-  private int highest;
 
-  private TerminalScreen(Terminal terminal, Paint paint) {
+  TerminalScreen(Terminal terminal, Paint paint) {
     this.terminal = terminal;
     this.paint = paint;
-    reader =
-        LineReaderBuilder.builder()
-            .terminal(terminal)
-            .appName("handoff")
-            .completer(completer(List.of()))
-            .build();
+    reader = new PanelReader(terminal);
+    reader.setCompleter(completer(List.of()));
   }
 
   /** Takes over the terminal of this process. */
@@ -51,11 +47,47 @@ public final class TerminalScreen implements AutoCloseable {
 
   /** Shows a line above the prompt, from any thread. */
   public Consumer<String> lines() {
-    return line -> reader.printAbove(AttributedString.fromAnsi(line));
+    return line -> wrapped(AttributedString.fromAnsi(line)).forEach(reader::printAbove);
+  }
+
+  /** Breaks a line between words, and keeps its colours and its indentation. */
+  private List<AttributedString> wrapped(AttributedString line) {
+    String plain = line.toString();
+    if (plain.length() <= columns()) {
+      return List.of(line);
+    }
+    String margin = " ".repeat(plain.length() - plain.stripLeading().length());
+    List<AttributedString> parts = new ArrayList<>();
+    int end = 0;
+    for (String part : Wrapping.lines(margin, margin + "    ", plain.strip(), columns())) {
+      String words = part.stripLeading();
+      int start = plain.indexOf(words, end);
+      end = start + words.length();
+      parts.add(
+          new AttributedStringBuilder()
+              .append(" ".repeat(part.length() - words.length()))
+              .append(line.subSequence(start, end))
+              .toAttributedString());
+    }
+    return parts;
+  }
+
+  private int columns() {
+    int columns = terminal.getSize().getColumns();
+    return columns < 20 ? 80 : columns;
   }
 
   /** Runs until the person leaves: by {@code quit}, Ctrl-C or Ctrl-D. */
   public void run(Lab lab) {
+    FaultLine names = new FaultLine(lab.spec(), _ -> Optional.empty());
+    reader.setCompleter(
+        completer(
+            Stream.of(
+                    names.nodes(),
+                    names.services(),
+                    lab.spec().groups().stream().map(GroupSpec::name).toList())
+                .flatMap(List::stream)
+                .toList()));
     Explanation.welcome(lab).forEach(lines());
     Thread.ofVirtual().name("panel").start(() -> keepPanel(lab));
     Prompt prompt = new Prompt(lab, lines());
@@ -70,34 +102,24 @@ public final class TerminalScreen implements AutoCloseable {
   }
 
   private void keepPanel(Lab lab) {
-    Status panel = Status.getStatus(terminal);
-    List<String> shown = List.of();
-    while (!closed && panel != null) {
-      List<String> lines = panelLines(lab);
-      if (!lines.equals(shown)) {
-        shown = lines;
-        panel.update(lines.stream().map(AttributedString::fromAnsi).toList());
-      }
+    while (!closed) {
+      showPanel(lab.view().map(PanelText::lines).orElse(List.of("no cluster")));
       LockSupport.parkNanos(PACE_NANOS);
     }
   }
 
-  private List<String> panelLines(Lab lab) {
-    List<String> lines = new ArrayList<>();
-    lines.add("");
-    lab.view().map(PanelText::lines).orElse(List.of("no cluster")).forEach(lines::add);
-    int width = Math.max(20, terminal.getSize().getColumns());
-    int most = Math.max(3, terminal.getSize().getRows() / 2);
-    // A panel that changed its height would leave pieces of itself on the screen.
-    highest = Math.min(most, Math.max(highest, lines.size()));
-    while (lines.size() < highest) {
-      lines.add("");
-    }
-    return lines.stream()
-        .limit(most)
-        .map(line -> line.length() > width ? line.substring(0, width - 1) + "…" : line)
-        .map(this::coloured)
-        .toList();
+  /** Replaces the panel. It takes at most half of the screen, and long lines end after a word. */
+  void showPanel(List<String> lines) {
+    int width = columns();
+    reader.showPanel(
+        Stream.concat(Stream.of("-".repeat(width - 1)), lines.stream())
+            .limit(Math.max(3, terminal.getSize().getRows() / 2))
+            .map(line ->
+                line.length() < width
+                    ? line
+                    : Wrapping.lines("", "", line, width - 3).getFirst() + " …")
+            .map(line -> AttributedString.fromAnsi(coloured(line)))
+            .toList());
   }
 
   private String coloured(String line) {
@@ -106,10 +128,9 @@ public final class TerminalScreen implements AutoCloseable {
     }
     return line.replace("SILENT", paint.red("SILENT"))
         .replace("ON HOLD", paint.red("ON HOLD"))
-        .replace(" active", " " + paint.green("active"))
-        .replace(" running ", " " + paint.green("running") + " ")
-        .replace(" moving", " " + paint.yellow("moving"))
-        .replace(" failed ", " " + paint.red("failed") + " ");
+        .replace("NOT SERVED", paint.red("NOT SERVED"))
+        .replace("NOT KNOWN", paint.yellow("NOT KNOWN"))
+        .replace(" served by", " " + paint.green("served") + " by");
   }
 
   private static Completer completer(List<String> names) {
@@ -124,10 +145,7 @@ public final class TerminalScreen implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    @Nullable Status panel = Status.getExistingStatus(terminal).orElse(null);
-    if (panel != null) {
-      panel.close();
-    }
+    reader.closePanel();
     try {
       terminal.close();
     } catch (IOException e) {

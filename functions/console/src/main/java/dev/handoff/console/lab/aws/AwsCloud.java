@@ -241,6 +241,9 @@ public final class AwsCloud implements Cloud {
   @Override
   public void connected(String node, From from, boolean connected) {
     if (from == From.PEERS) {
+      if (connected) {
+        return; // Such a cut cannot exist here.
+      }
       throw new UnsupportedOperationException(
           "on DynamoDB a node reads its peers' beats where it writes its own: cut it from the"
               + " store, or use the embedded cloud");

@@ -136,7 +136,7 @@ public final class LabPlans {
     boolean played = !kind.getClass().equals(service.kind().getClass());
     List<Monitor> monitors =
         service.monitors().stream()
-            .map(m -> m.asking(check(m.check(), named, own, played)))
+            .map(m -> m.asking(check(m.check(), named, own, played, isPlayed(service))))
             .toList();
     return new Service(
         service.name(),
@@ -207,13 +207,14 @@ public final class LabPlans {
     return new Kind.Supervised(demoServer, environment, null);
   }
 
-  private static Check check(Check check, int named, int own, boolean played) {
+  private static Check check(Check check, int named, int own, boolean played, boolean demo) {
+    // The demo server answers for every loopback port that its monitors ask.
+    boolean redirected = NodePorts.loopbackPort(check).filter(p -> demo || p == named).isPresent();
     return switch (check) {
-      case Check.Http http when NodePorts.loopbackPort(check).filter(p -> p == named).isPresent() ->
+      case Check.Http http when redirected ->
           // What only the real service would answer is not asked of its stand-in.
           played ? new Check.Http(withPort(http.url(), own)) : http.at(withPort(http.url(), own));
-      case Check.Tcp tcp when NodePorts.loopbackPort(check).filter(p -> p == named).isPresent() ->
-          new Check.Tcp(tcp.host(), own);
+      case Check.Tcp tcp when redirected -> new Check.Tcp(tcp.host(), own);
       case Check.Command command when !played ->
           new Check.Command(
               command.command().stream().map(word -> replaced(word, named, own)).toList());
