@@ -806,7 +806,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-groups-down"
-      AlarmDescription: A group that should run has no node that may run it. "handoff explain GROUP" says why, and what helps.
+      AlarmDescription: A group that should be served is not. "handoff explain GROUP" says why, and what helps.
       Namespace: !Sub "Handoff/${Name}"
       MetricName: GroupsDown
       Statistic: Maximum

@@ -61,7 +61,7 @@ locals {
       below      = false, threshold = var.writes_per_minute, minutes = 5, of = 5
     }
     groups-down = {
-      what      = "A group that should run has no node that may run it."
+      what      = "A group that should be served is not."
       then      = "`handoff explain GROUP` says why, and what helps."
       namespace = local.namespace, metric = "GroupsDown", dimensions = {}, statistic = "Maximum"
       below     = false, threshold = 1, minutes = 2, of = 2

@@ -41,8 +41,17 @@ public sealed interface Cause {
     }
   }
 
-  /** Scores changed so that another node is strictly better: failback, or a changed spec. */
-  record BetterNode(String node) implements Cause {}
+  /**
+   * Scores changed so that another node is strictly better.
+   *
+   * @param fact the probe or constraint that decides, and what changed; null: not recorded
+   * @param probe the probe by which the former owner may no longer run the group; null: none
+   */
+  record BetterNode(String node, @Nullable String fact, @Nullable String probe) implements Cause {
+    public BetterNode(String node) {
+      this(node, null, null);
+    }
+  }
 
   /** A node may run the group again, after none could. */
   record NodeEligible(String node) implements Cause {}
@@ -78,10 +87,10 @@ public sealed interface Cause {
           NoEligibleNode _,
           Drift _ ->
           true;
+      case BetterNode better -> better.probe != null;
       case FirstStart _,
           NodeStandby _,
           Operator _,
-          BetterNode _,
           NodeEligible _,
           TargetRoleStopped _,
           StopAll _ ->
@@ -105,7 +114,7 @@ public sealed interface Cause {
           c.resource + " failed on " + c.node + ", on-fail " + Kebab.of(c.onFail);
       case StartFailed c -> "start failed on " + c.node;
       case Operator c -> "operator: " + c.command;
-      case BetterNode c -> c.node + " is better placed";
+      case BetterNode c -> c.fact == null ? c.node + " is better placed" : c.fact;
       case NodeEligible c -> c.node + " can run it again";
       case NoEligibleNode c -> "no eligible node";
       case TargetRoleStopped c -> "target-role is stopped";

@@ -55,6 +55,20 @@ public sealed interface ClusterEvent {
   /** A node's beats stopped and the controller has confirmed it. */
   record NodeSilent(String node, Duration silentFor) implements ClusterEvent {}
 
+  /**
+   * A probe's value changed so that a test in a location rule has another result.
+   *
+   * @param before the value of the previous such entry; null: none
+   * @param value null: the node no longer reports one
+   */
+  record ProbeChanged(String node, String probe, @Nullable String before, @Nullable String value)
+      implements ClusterEvent {
+    /** Returns the new fact, such as {@code gateway is 0 on lb1}. */
+    public String inWords() {
+      return probe + " is " + (value == null ? "not defined" : value) + " on " + node;
+    }
+  }
+
   /** A node said that it shuts down. */
   record NodeLeft(String node) implements ClusterEvent {}
 

@@ -24,12 +24,26 @@ public sealed interface Hold {
   /** The cluster's record does not fit into its store, so nothing can be decided on. */
   record RecordTooLarge(String detail) implements Hold {}
 
+  /** Describes the hold of a group, with the time left and the command that ends it. */
+  default String inWords(String group, Instant now) {
+    return this instanceof MoveLimitReached limit
+        ? "parked after %d %s: it still fails over, but does not move to a better node; that %s"
+            .formatted(
+                limit.moves,
+                limit.moves == 1 ? "move" : "moves",
+                TimeText.ends(now, limit.until, "handoff cleanup " + group))
+        : inWords();
+  }
+
   /** What the person who reads this has to know. */
   default String inWords() {
     return switch (this) {
       case AllSilent h -> "every node is silent, so nothing is moved until one is heard again";
       case SelfPreservation h ->
-          h.losing + " of " + h.clusters + " clusters lost a node at once, so nothing is moved";
+          h.losing
+              + " of "
+              + h.clusters
+              + " clusters lost a node at once, so nothing is moved until fewer do";
       case MoveLimitReached h ->
           "moved "
               + (h.moves == 1 ? "once" : h.moves + " times")
@@ -39,14 +53,16 @@ public sealed interface Hold {
       case StopFailed h ->
           h.node
               + " could not stop the group, so it must not start elsewhere; stop it there, or if the"
-              + " node is off for good, take it out of the spec";
+              + " node is off for good, take it out of the spec ('handoff apply FILE')";
       case FenceRefused h ->
           h.node
               + " could not be powered off ("
               + h.detail
-              + "), so its group must not start elsewhere";
+              + "), so its group must not start elsewhere until it is off ('handoff doctor' checks the permission)";
       case RecordTooLarge h ->
-          "nothing can be written down (" + h.detail + "), so nothing is moved";
+          "nothing can be written down ("
+              + h.detail
+              + "), so nothing is moved until the record fits ('handoff apply' with a smaller spec)";
     };
   }
 }

@@ -121,6 +121,7 @@ final class EvaluationRun {
         cloud.snapshot(
             new Evidence(
                 record, readings, firstLook, sinceFirstLook(lookedAt), ports.time().now()));
+    relay.observe(snapshot);
     Decision decision = Controller.decide(snapshot);
     if (!decision.losesNodes(record)) {
       return decision;

@@ -73,19 +73,19 @@ final class OutboxFlush {
         case Commit.Committed committed -> {
           return isOver(struck)
               ? forget(struck, committed.version(), decision)
-              : new Outcome.Evaluated(struck, decision, troubles);
+              : evaluated(struck, decision);
         }
         case Commit.TooLarge tooLarge -> {
           troubles.add("outbox not struck: " + tooLarge.detail());
-          return new Outcome.Evaluated(present, decision, troubles);
+          return evaluated(present, decision);
         }
         case Commit.Unknown unknown -> {
           troubles.add("outbox not struck: " + unknown.detail());
-          return new Outcome.Evaluated(present, decision, troubles);
+          return evaluated(present, decision);
         }
         case Commit.Conflict _ -> {
           if (!(ports.store().read(cluster) instanceof Reading.Found found)) {
-            return new Outcome.Evaluated(present, decision, troubles);
+            return evaluated(present, decision);
           }
           // Another evaluation has gone on from here; what was delivered stays delivered.
           present = found.record();
@@ -93,7 +93,7 @@ final class OutboxFlush {
         }
       }
     }
-    return new Outcome.Evaluated(present, decision, troubles);
+    return evaluated(present, decision);
   }
 
   /** An operator may have taken it back while people were told of it. */
@@ -125,6 +125,10 @@ final class OutboxFlush {
         case Commit.Unknown unknown -> troubles.add("record not removed: " + unknown.detail());
       }
     }
-    return new Outcome.Evaluated(record, decision, troubles);
+    return evaluated(record, decision);
+  }
+
+  private Outcome evaluated(ClusterRecord record, Decision decision) {
+    return new Outcome.Evaluated(record, decision, troubles, relay.service(record));
   }
 }

@@ -1,15 +1,20 @@
 package dev.handoff.controller;
 
 import dev.handoff.controller.alert.Alerts;
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings the outbox to the journal and to people. At least once: an entry leaves the record only
@@ -39,6 +44,8 @@ final class OutboxRelay {
   /** Calls of this evaluation that the topic did not answer. */
   private int fruitless;
 
+  private @Nullable Snapshot seen;
+
   OutboxRelay(Ports ports, List<String> troubles) {
     this.ports = ports;
     this.troubles = troubles;
@@ -50,6 +57,19 @@ final class OutboxRelay {
    */
   Set<String> delivered() {
     return delivered;
+  }
+
+  /** Notes what the evaluation has read last. */
+  void observe(Snapshot snapshot) {
+    seen = snapshot;
+  }
+
+  /** Returns whether each group is served, by what the evaluation has read last. */
+  Map<String, ServiceStatus> service(ClusterRecord record) {
+    return seen == null
+        ? Map.of()
+        : new Serving(record, seen.evidence().readings(), seen.places(), seen.evidence().now())
+            .all();
   }
 
   void deliver(ClusterRecord record) {
@@ -76,7 +96,9 @@ final class OutboxRelay {
   private boolean notified(ClusterRecord record, JournalEntry entry, int waiting) {
     String topic = record.spec().topic();
     Optional<Alert> alert =
-        Alerts.isOvertaken(entry, record.outbox()) ? Optional.empty() : Alerts.of(entry, record);
+        !Alerts.isTold(entry) || Alerts.isOvertaken(entry, record.outbox())
+            ? Optional.empty()
+            : Alerts.of(entry, record, service(record));
     if (topic == null || alert.isEmpty()) {
       return true;
     }

@@ -2,8 +2,11 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.DeletionPolicy;
+import dev.handoff.events.SortedCopy;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What an evaluation came to. */
@@ -15,11 +18,17 @@ public sealed interface Outcome {
    * @param record as it is now
    * @param decision the last one
    * @param troubles what did not work and will be repeated by the next evaluation, for the log
+   * @param service whether each group is served, by name
    */
-  record Evaluated(ClusterRecord record, @Nullable Decision decision, List<String> troubles)
+  record Evaluated(
+      ClusterRecord record,
+      @Nullable Decision decision,
+      List<String> troubles,
+      Map<String, ServiceStatus> service)
       implements Outcome {
     public Evaluated {
       troubles = List.copyOf(troubles);
+      service = SortedCopy.of(service);
     }
   }
 

@@ -291,6 +291,12 @@ final class Actor {
     changed = true;
   }
 
+  /** Whether a client would reach the service. {@link #cannotStop} counts from the next beat. */
+  boolean answers(String group, String service) {
+    return runs(group, service)
+        || (alive && !changed && progress.get(group) == Progress.STOP_FAILED);
+  }
+
   boolean isAlive() {
     return alive;
   }

@@ -14,6 +14,7 @@ import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -120,6 +121,41 @@ enum Mailed {
       Specs.twoNodes(),
       stage -> failTwice(stage, "node-a"),
       stage -> failTwice(stage, "node-b")),
+  PARTIAL_START(
+      "the address fails over to a node that may not run the service",
+      Specs.twoNodes(),
+      stage -> failTwice(stage, "node-a"),
+      stage -> lost(stage, "node-b")),
+  PROBE_AS_CAUSE(
+      "the owner loses its gateway, and later has it again",
+      Specs.twoNodes()
+          .ruled(
+              new Rule.Compare("gateway", Rule.Operator.LT, "1", Rule.Type.NUMBER),
+              Score.MINUS_INFINITY),
+      stage -> {
+        for (String value : List.of("0", "1000", "2000")) {
+          stage.node("node-a").measures("gateway", value);
+          stage.schedule();
+          stage.play(4);
+        }
+      }),
+  STORE_OUTAGE(
+      "after a failover no node reaches the store, with isolation: stop",
+      Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP)),
+      stage -> failTwice(stage, "node-a"),
+      stage -> {
+        stage.actors.values().forEach(Actor::die);
+        stage.schedule();
+        stage.schedule();
+      }),
+  STAYS_PARKED(
+      "a parked group is served, and stays parked",
+      Specs.twoNodes().preferring("node-a", 5000).limits(new Limits(1, Duration.ofHours(1))),
+      stage -> failTwice(stage, "node-a"),
+      stage -> {
+        stage.node("node-a").reboot();
+        stage.play(2);
+      }),
   STOPPED_AS_ASKED(
       "an operator stops the group",
       Specs.twoNodes(),
@@ -278,6 +314,14 @@ enum Mailed {
 
   String file() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-') + ".txt";
+  }
+
+  /** Plays the scene, and returns the cluster as it is afterwards. */
+  Stage stage() {
+    Stage stage = Stage.serving(specs.spec());
+    setting.accept(stage);
+    scene.accept(stage);
+    return stage;
   }
 
   /** Plays the scene. */

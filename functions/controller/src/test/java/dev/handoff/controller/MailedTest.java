@@ -32,7 +32,8 @@ class MailedTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/handoff/controller/mails");
 
   /** What people ask for, or do themselves, is in the journal only. */
-  private static final Set<String> NO_NEWS = Set.of("spec-applied", "operator-acted", "node-left");
+  private static final Set<String> NO_NEWS =
+      Set.of("spec-applied", "operator-acted", "node-left", "probe-changed");
 
   @ParameterizedTest
   @EnumSource

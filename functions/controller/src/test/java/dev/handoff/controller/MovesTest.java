@@ -157,7 +157,7 @@ class MovesTest {
     Cause.Operator cause = assertInstanceOf(Cause.Operator.class, moved.cause());
     assertEquals("handoff clear web node-b", cause.lift());
     String text = stage.notifier.delivered().getLast().alert().text();
-    assertTrue(text.contains("in force: until " + cause.until()), text);
+    assertTrue(text.contains("in force: until 2026-01-01 12:05:10 UTC"), text);
   }
 
   @Test

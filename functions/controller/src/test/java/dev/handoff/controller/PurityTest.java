@@ -84,7 +84,8 @@ class PurityTest {
   static final ArchRule THE_CORE_CALLS_NO_PORT =
       noClasses()
           .that()
-          .resideInAnyPackage("..decision..", "..handover..", "..liveness..", "..placement..")
+          .resideInAnyPackage(
+              "..decision..", "..handover..", "..liveness..", "..placement..", "..serving..")
           .should()
           .accessTargetWhere(
               new DescribedPredicate<JavaAccess<?>>("a port is called") {

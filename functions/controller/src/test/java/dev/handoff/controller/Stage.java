@@ -73,7 +73,9 @@ final class Stage {
   Answer explain(String groupOrResource) {
     Evidence evidence =
         new Evidence(record(), channel.read(spec), Map.of(), Duration.ZERO, time.now());
-    return Explain.about(evidence, groupOrResource).orElseThrow();
+    return Explain.about(
+            evidence, addresses.locate(spec, spec.addresses().toList()), groupOrResource)
+        .orElseThrow();
   }
 
   Actor node(String name) {

@@ -2,12 +2,11 @@ package dev.handoff.dispatch;
 
 import dev.handoff.controller.Outcome;
 import dev.handoff.controller.record.Assignment;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
-import java.util.List;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a look at several clusters came to.
@@ -17,26 +16,28 @@ import java.util.Map;
  */
 public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, String> failures) {
 
-  /** Groups that should run, and run nowhere. An alarm of the templates watches this number. */
+  /** Groups that should be served, and are not. An alarm of the templates watches this number. */
   public long groupsDown() {
-    return records().stream()
-        .filter(record -> !record.maintenance() && record.deletion() == null)
-        .filter(record -> !record.spec().stopsAll())
-        .mapToLong(record ->
-            record.spec().groups().stream()
-                .filter(group -> group.isManaged() && group.targetRole() == TargetRole.STARTED)
-                .filter(group -> isDown(record, group))
+    return evaluated()
+        .filter(each -> !each.record().maintenance() && each.record().deletion() == null)
+        .mapToLong(each ->
+            each.record().spec().groups().stream()
+                .filter(group -> group.isManaged() && isDown(each, group.name()))
                 .count())
         .sum();
   }
 
-  private static boolean isDown(ClusterRecord record, GroupSpec group) {
-    return record.group(group.name()).phase() instanceof Phase.Stopped;
+  /** A group without an owner also counts while it waits for its first start. */
+  private static boolean isDown(Outcome.Evaluated cluster, String group) {
+    ServiceStatus status = cluster.service().get(group);
+    boolean stopped = cluster.record().group(group).phase() instanceof Phase.Stopped;
+    return status != null && (status.isDown() || (stopped && status.outage() != Outage.INTENDED));
   }
 
   /** Clusters in which something is not touched until a person, or better evidence, has come. */
   public long clustersHeld() {
-    return records().stream()
+    return evaluated()
+        .map(Outcome.Evaluated::record)
         .filter(record ->
             record.hold() != null
                 || record.groups().values().stream()
@@ -45,10 +46,9 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
         .count();
   }
 
-  private List<ClusterRecord> records() {
+  private Stream<Outcome.Evaluated> evaluated() {
     return outcomes.values().stream()
         .filter(Outcome.Evaluated.class::isInstance)
-        .map(outcome -> ((Outcome.Evaluated) outcome).record())
-        .toList();
+        .map(Outcome.Evaluated.class::cast);
   }
 }

@@ -179,7 +179,8 @@ final class MonitorSet {
     return wake;
   }
 
-  private @Nullable Verdict conclude(Round round, Outcome outcome, long now) {
+  private @Nullable Verdict conclude(Round round, Outcome result, long now) {
+    Outcome outcome = round.withTarget(result);
     if (outcome instanceof Outcome.Failed && round.disturbed && !round.repeated) {
       round.repeated = true;
       round.nextRun = now;
@@ -265,6 +266,23 @@ final class MonitorSet {
         task = 0;
         again = false;
       }
+    }
+
+    /** Adds the URL or port to a failure. Credentials and the query stay out of beats and mails. */
+    Outcome withTarget(Outcome outcome) {
+      if (!(outcome instanceof Outcome.Failed failed) || failed.removed()) {
+        return outcome;
+      }
+      return switch (monitor.check()) {
+        case Monitor.Check.Http http ->
+            new Outcome.Failed(
+                failed.detail()
+                    + " at "
+                    + http.url().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//"));
+        case Monitor.Check.Tcp tcp ->
+            new Outcome.Failed(failed.detail() + " at " + tcp.host() + ":" + tcp.port());
+        default -> outcome;
+      };
     }
 
     Outcome tooLate() {

@@ -55,7 +55,7 @@ class GroupTest {
     world.run(Duration.ofSeconds(4));
     assertEquals("start db", world.steps());
     assertEquals(State.STARTING, world.report("db").state());
-    assertEquals("warming up", world.report("db").detail());
+    assertEquals("warming up at http://127.0.0.1/", world.report("db").detail());
 
     world.service("db").health = Outcome.OK;
     world.run(Duration.ofSeconds(2));

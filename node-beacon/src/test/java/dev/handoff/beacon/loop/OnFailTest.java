@@ -32,7 +32,9 @@ class OnFailTest {
 
     assertEquals("start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
-    assertEquals(new ResourceReport("web", State.FAILED, 0, "status 500"), world.report("web"));
+    assertEquals(
+        new ResourceReport("web", State.FAILED, 0, "status 500 at http://127.0.0.1/"),
+        world.report("web"));
   }
 
   @Test

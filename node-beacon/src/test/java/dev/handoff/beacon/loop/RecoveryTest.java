@@ -85,7 +85,7 @@ class RecoveryTest {
     world.run(Duration.ofSeconds(8));
 
     assertEquals(1, world.report("web").failures());
-    assertEquals("no answer within 2s", world.remembered("web").last());
+    assertEquals("no answer within 2s at http://127.0.0.1/", world.remembered("web").last());
   }
 
   @Test
@@ -113,7 +113,7 @@ class RecoveryTest {
 
     assertEquals("FAILED 1", world.progress());
     assertEquals(
-        "not up within 10s (still starting? raise start-timeout): status 500",
+        "not up within 10s (still starting? raise start-timeout): status 500 at http://127.0.0.1/",
         world.report("web").detail());
   }
 
@@ -233,7 +233,7 @@ class RecoveryTest {
 
     assertEquals(1, world.report("web").failures());
     assertEquals(
-        "not up within 10s (still starting? raise start-timeout): status 500",
+        "not up within 10s (still starting? raise start-timeout): status 500 at http://127.0.0.1/",
         world.remembered("web").last());
   }
 

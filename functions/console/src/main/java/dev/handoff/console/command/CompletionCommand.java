@@ -25,10 +25,10 @@ final class CompletionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec command = CommandSpec.create();
 
-  @Option(names = "--names", hidden = true, description = "complete the line of the words after --")
+  @Option(names = "--names", description = "print the names that may follow the words")
   private boolean names;
 
-  @Parameters(hidden = true)
+  @Parameters(paramLabel = "WORD", description = "with --names: a command line so far, after --")
   private List<String> typed = new ArrayList<>();
 
   private final Map<String, String> environment;

@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Show whether a cluster is well, where its addresses are and who could take over,",
       "fail-counts, bans and what else is in force. Of several clusters: a line each.",
-      "Marks: + well, ~ on the move, ! look at it, x broken."
+      "Marks: + well, ~ on the move, ! look at it, x broken.",
+      "Exit code 1: a cluster is DOWN or UNKNOWN."
     })
 final class StatusCommand implements Callable<Integer> {
 
@@ -70,25 +71,35 @@ final class StatusCommand implements Callable<Integer> {
         return ExitCode.DONE;
       }
       int columns = looks.columns();
-      print(controller, columns);
+      int code = print(controller, columns);
       while (watch) {
         Thread.sleep(PACE_MILLIS);
         print(controller, columns);
       }
+      return code;
     }
-    return ExitCode.DONE;
   }
 
-  private void print(Contact controller, int columns) throws Failure {
+  private int print(Contact controller, int columns) throws Failure {
     PrintWriter out = command.commandLine().getOut();
+    boolean several = all || controller.isAboutSeveral();
+    List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
     if (json) {
-      boolean several = all || controller.isAboutSeveral();
-      List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
       views.forEach(view -> out.println(line(view)));
+    } else if (several) {
+      FleetText.lines(views, columns, looks.paint()).forEach(out::println);
     } else {
-      lines(controller, columns).forEach(out::println);
+      StatusText.lines(views.getFirst(), columns, looks.paint()).forEach(out::println);
     }
     out.flush();
+    return exitCode(views);
+  }
+
+  static int exitCode(List<ClusterView> views) {
+    return views.stream()
+            .anyMatch(view -> Health.of(view).level().compareTo(Health.Level.UNKNOWN) >= 0)
+        ? ExitCode.NOT_SO
+        : ExitCode.DONE;
   }
 
   private List<String> lines(Contact controller, int columns) throws Failure {

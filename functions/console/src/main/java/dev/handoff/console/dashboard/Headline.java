@@ -8,6 +8,7 @@ import dev.handoff.console.status.ClusterView.ServiceView;
 import dev.handoff.console.status.Health;
 import dev.handoff.console.status.Health.Level;
 import dev.handoff.console.status.Health.Trouble;
+import dev.handoff.events.ResourceReport;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,11 +48,12 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static String served(ClusterView view) {
-    List<GroupView> active = view.groups().stream().filter(group -> group.owner() != null).toList();
+    List<GroupView> active =
+        view.groups().stream().filter(group -> group.service().isServed()).toList();
     return active.isEmpty()
         ? "There is nothing to serve."
         : active.stream()
-            .map(group -> group.name() + " is served by " + group.owner())
+            .map(group -> group.service().sentence(group.name()))
             .collect(Collectors.joining(", ", "", "."));
   }
 
@@ -85,6 +87,10 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static String failed(ServiceView service) {
+    if (service.failCount() >= ResourceReport.FATAL) {
+      return "%1$s did not start on %2$s; 'handoff cleanup %1$s %2$s' forgives it."
+          .formatted(service.name(), service.node());
+    }
     return "%s has failed on %s, %d of %s; 'handoff cleanup %s %s' forgives it."
         .formatted(
             service.name(),

@@ -28,7 +28,10 @@ final class LaneDraft {
 
   /** From that moment on it is so; what was before is over. */
   void becomes(Instant at, String what, @Nullable String node, String text, @Nullable Long epoch) {
-    interrupted = what.equals("held") && !spans.isEmpty() ? spans.getLast() : null;
+    interrupted =
+        (what.equals("held") || what.equals("unknown")) && !spans.isEmpty()
+            ? spans.getLast()
+            : null;
     spans.add(new Span(close(at), null, what, node, text, epoch));
   }
 

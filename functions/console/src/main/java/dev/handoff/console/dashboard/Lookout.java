@@ -29,7 +29,10 @@ final class Lookout {
   /** While nothing can be read, nobody gains by asking more often. */
   private static final Duration PATIENT = Duration.ofSeconds(5);
 
-  /** So often the cloud is asked where the addresses are, though nothing has changed. */
+  /**
+   * At least so often, and once per beat timeout, the cloud is asked where the addresses are,
+   * though nothing has changed.
+   */
   private static final Duration FRESH = Duration.ofSeconds(10);
 
   /** The journal may be a moment behind the record. */
@@ -107,6 +110,7 @@ final class Lookout {
     }
     Duration age = Duration.ofNanos(time.nanos() - readAt);
     return age.compareTo(FRESH) >= 0
+        || age.compareTo(pulse.beat().timeout()) >= 0
         || (newestRead() < pulse.newestEntry() && age.compareTo(CATCHING_UP) >= 0);
   }
 
@@ -117,6 +121,7 @@ final class Lookout {
     }
     read = pulse;
     readAt = time.nanos();
+
     moving = view.groups().stream().anyMatch(group -> group.state().equals("moving"));
     return Scene.of(contact.where(), view, pulse.beat(), journal);
   }

@@ -4,7 +4,10 @@ import dev.handoff.console.status.ClusterView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.story.News;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import java.time.Instant;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +50,8 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
    * A time during which something was as it was.
    *
    * @param to null: it still is
-   * @param what of a group: on, moving, stopped, partial, held; of a node: present, silent, left;
-   *     of the cluster: held, maintenance
+   * @param what of a group: on, moving, stopped, partial, down, unknown, held; of a node: present,
+   *     silent, left; of the cluster: held, maintenance
    * @param node where the group was, or where it went
    * @param text in words
    * @param epoch of the handover that it is, or that it came of; null: it is not known
@@ -102,12 +106,25 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         if (group.owner() != null && group.state().equals("active")) {
           draft.wasAllAlong(from, "on", group.owner(), "on " + group.owner());
         }
+        ServiceStatus service = group.service();
+        if (service.outage() == Outage.LASTING) {
+          draft.becomes(
+              Objects.requireNonNullElse(service.since(), view.at()),
+              service.isDown() ? "down" : "unknown",
+              null,
+              service.sentence(group.name()),
+              null);
+        }
         lanes.add(draft.since(from));
       }
       for (NodeView node : view.nodes()) {
         LaneDraft draft = draft(nodes, "node", node.name());
         if (!node.presence().equals("unseen")) {
-          draft.wasAllAlong(from, node.presence(), null, node.presence());
+          String presence = node.presence().equals("overdue") ? "present" : node.presence();
+          draft.wasAllAlong(from, presence, null, presence);
+        }
+        if (node.lastHeard() != null) {
+          draft.becomes(node.lastHeard(), "silent", null, "no recent beat", null);
         }
         lanes.add(draft.since(from));
       }
@@ -134,7 +151,9 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.GroupStopped h ->
             group(h.group()).becomes(at, "stopped", null, text, h.epoch());
         case ClusterEvent.GroupPartiallyActive h ->
-            group(h.group()).becomes(at, "partial", h.node(), text, h.epoch());
+            group(h.group())
+                .becomes(
+                    at, h.cause().isWantedStop() ? "partial" : "down", h.node(), text, h.epoch());
         case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
         case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
         case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
@@ -153,12 +172,13 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
           lane.before(since, "present", null, "present");
           lane.becomes(since, "silent", null, text, null);
         }
+        case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
         case ClusterEvent.NodeLeft h -> {
           node(h.node()).before(at, "present", null, "present");
           node(h.node()).becomes(at, "left", null, text, null);
         }
-        case ClusterEvent.Held h -> lane(h.group()).becomes(at, "held", null, text, null);
-        case ClusterEvent.HoldEnded h -> lane(h.group()).goesOn(at);
+        case ClusterEvent.Held h -> held(entry, h, text);
+        case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
         case ClusterEvent.OperatorActed h -> {
           if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
             if (maintenance.on()) {
@@ -171,6 +191,29 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         }
         case ClusterEvent.SpecApplied _, ClusterEvent.ClusterDestroyed _ ->
             cluster.mark(entry, text);
+      }
+    }
+
+    /** A parked group is still served. While every node is silent, no group is known to be. */
+    private void held(JournalEntry entry, ClusterEvent.Held held, String text) {
+      if (held.hold() instanceof Hold.MoveLimitReached) {
+        lane(held.group()).mark(entry, text);
+        return;
+      }
+      lane(held.group()).becomes(entry.at(), "held", null, text, null);
+      if (held.hold() instanceof Hold.AllSilent) {
+        groups.values().forEach(lane -> lane.becomes(entry.at(), "unknown", null, text, null));
+      }
+    }
+
+    private void holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended, String text) {
+      if (ended.hold() instanceof Hold.MoveLimitReached) {
+        lane(ended.group()).mark(entry, text);
+        return;
+      }
+      lane(ended.group()).goesOn(entry.at());
+      if (ended.hold() instanceof Hold.AllSilent) {
+        groups.values().forEach(lane -> lane.goesOn(entry.at()));
       }
     }
 

@@ -10,6 +10,7 @@ import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -125,10 +126,12 @@ public final class DeployedContact implements Contact {
   @Override
   public ClusterView status() throws Failure {
     ClusterRecord record = record(cluster());
+    // The cloud may be slow. Beats are read after it, so that they do not look older than they are.
+    List<Located> located = locate(record);
     return ClusterView.of(
         record,
         installation.channel().read(record.spec()),
-        installation.addresses().locate(record.spec(), record.spec().addresses().toList()),
+        located,
         Map.of(),
         installation.time().now());
   }
@@ -166,6 +169,7 @@ public final class DeployedContact implements Contact {
   @Override
   public Answer explain(String group) throws Failure {
     ClusterRecord record = record(cluster());
+    List<Located> located = locate(record);
     Evidence evidence =
         new Evidence(
             record,
@@ -173,7 +177,7 @@ public final class DeployedContact implements Contact {
             Map.of(),
             Duration.ZERO,
             installation.time().now());
-    return Explain.about(evidence, group)
+    return Explain.about(evidence, located, group)
         .orElseThrow(() -> new Failure("there is no group or resource '" + group + "'", true));
   }
 
@@ -192,6 +196,10 @@ public final class DeployedContact implements Contact {
   @Override
   public String where() {
     return installation.where();
+  }
+
+  private List<Located> locate(ClusterRecord record) {
+    return installation.addresses().locate(record.spec(), record.spec().addresses().toList());
   }
 
   /** The cluster that is meant. */

@@ -142,6 +142,8 @@ public final class Drill {
     }
     if (!group.state().equals("active") || group.owner() == null) {
       troubles.add(group.name() + " is " + group.state() + ", not active");
+    } else if (!group.service().isServed()) {
+      troubles.add(group.service().sentence(group.name()));
     }
     view.nodes().stream()
         .filter(node -> node.presence().equals("silent"))

@@ -251,7 +251,12 @@ public final class Lab implements AutoCloseable {
 
   /** Why a group, or the group of a resource, is where it is; empty if there is none. */
   public Optional<Answer> explain(String groupOrResource) {
-    return record().flatMap(found -> Explain.about(evidence(found), groupOrResource));
+    return record()
+        .flatMap(found ->
+            Explain.about(
+                evidence(found),
+                network.locate(found.spec(), found.spec().addresses().toList()),
+                groupOrResource));
   }
 
   private Evidence evidence(ClusterRecord found) {

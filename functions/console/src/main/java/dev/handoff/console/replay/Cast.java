@@ -84,6 +84,7 @@ final class Cast {
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.WarningRaised _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _,
           ClusterEvent.AddressMoveRefused _,

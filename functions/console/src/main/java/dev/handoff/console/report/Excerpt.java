@@ -98,6 +98,7 @@ record Excerpt(List<JournalEntry> entries) {
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.NodeReturned _,
           ClusterEvent.NodeSilent _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.NodeLeft _ ->
           null;
     };
@@ -116,6 +117,7 @@ record Excerpt(List<JournalEntry> entries) {
       case ClusterEvent.ResourceRecovered h -> Optional.of(h.node());
       case ClusterEvent.NodeReturned h -> Optional.of(h.node());
       case ClusterEvent.NodeSilent h -> Optional.of(h.node());
+      case ClusterEvent.ProbeChanged h -> Optional.of(h.node());
       case ClusterEvent.NodeLeft h -> Optional.of(h.node());
       case ClusterEvent.StartFailed h -> Optional.of(h.node());
       case ClusterEvent.GroupPartiallyActive h -> Optional.of(h.node());

@@ -75,7 +75,7 @@ public record Handover(
           case MOVED -> from == null ? "started on " + to : "moved " + from + " → " + to;
           case UNDER_WAY -> to == null ? "stops" : "goes to " + to;
           case STOPPED -> "stopped";
-          case INCOMPLETE -> "runs in part";
+          case INCOMPLETE -> "started only in part on " + to + ", not served";
           case START_FAILED -> "did not start on " + to;
           case OVERTAKEN -> "was to go to " + to;
         };

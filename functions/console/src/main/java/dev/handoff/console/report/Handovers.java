@@ -80,6 +80,7 @@ public final class Handovers {
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.NodeReturned _,
           ClusterEvent.NodeSilent _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.NodeLeft _,
           ClusterEvent.ResourceFailed _,
           ClusterEvent.ResourceRecovered _,

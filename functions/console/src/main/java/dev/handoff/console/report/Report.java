@@ -54,13 +54,16 @@ public record Report(
         Handovers.find(Handovers.of(all), named, epoch)
             .orElseThrow(() -> new Failure(nothing(named, epoch, all), true));
     Excerpt excerpt = Excerpt.of(handover, all, spec);
+    ClusterView view = contact.status();
     return new Report(
         contact.where(),
         handover,
-        contact.status(),
+        view,
         contact.explain(handover.group()),
         excerpt,
-        excerpt.entries().stream().flatMap(entry -> Alerts.of(entry, record).stream()).toList());
+        excerpt.entries().stream()
+            .flatMap(entry -> Alerts.of(entry, record, view.service()).stream())
+            .toList());
   }
 
   private static String group(ClusterSpec spec, String named) throws Failure {

@@ -5,6 +5,7 @@ import dev.handoff.console.status.ExplanationText;
 import dev.handoff.console.status.StatusText;
 import dev.handoff.console.story.Moments;
 import dev.handoff.console.story.News;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +63,12 @@ public final class ReportPage {
             List.of("From, to", name(handover.from()) + " → " + name(handover.to())),
             List.of("Outcome", Kebab.of(handover.outcome()).replace('-', ' ')),
             List.of("Decided at", Moments.iso(handover.begun())),
-            List.of("Written at", Moments.iso(report.view().at()))));
+            List.of("Written at", Moments.iso(report.view().at())),
+            List.of(
+                "Service then",
+                Optional.ofNullable(report.view().service().get(handover.group()))
+                    .map(ServiceStatus::inWords)
+                    .orElse("the group was removed"))));
   }
 
   private static String name(@Nullable String node) {
@@ -77,6 +84,9 @@ public final class ReportPage {
                 handover.group(),
                 goal(),
                 handover.cause().inWords());
+    if (handover.outcome() == Handover.Outcome.INCOMPLETE) {
+      return decided + " Only a part of it started, so it was not served there.";
+    }
     return decided + (handover.course() == null ? "" : course(handover.course()));
   }
 

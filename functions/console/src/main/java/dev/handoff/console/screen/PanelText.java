@@ -5,27 +5,40 @@ import dev.handoff.console.status.ClusterView.AddressView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
+import dev.handoff.console.status.Health;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.TimeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** A cluster in so few lines that they fit under a conversation. */
+/** One line for each node, group and address, in the order of the spec. The height is constant. */
 final class PanelText {
 
   private PanelText() {}
 
   static List<String> lines(ClusterView view) {
     List<String> lines = new ArrayList<>();
-    lines.add("cluster " + view.cluster() + (view.maintenance() ? "  (maintenance is on)" : ""));
-    if (view.hold() != null) {
-      lines.add("  ON HOLD: " + view.hold());
-    }
+    lines.add(
+        "cluster "
+            + view.cluster()
+            + ": "
+            + Health.of(view).level()
+            + (view.maintenance()
+                ? "  maintenance "
+                    + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")
+                : "")
+            + (view.hold() == null ? "" : "  ON HOLD: " + view.hold()));
     for (NodeView node : view.nodes()) {
-      lines.add("  node %-14s %s".formatted(node.name(), words(node)));
+      lines.add("  node %-14s %s".formatted(node.name(), words(node) + services(view, node)));
     }
     for (GroupView group : view.groups()) {
-      lines.add("  group %-13s %s".formatted(group.name(), words(group)));
-      group.services().forEach(service -> add(lines, service));
+      lines.add(
+          "  group %-13s %s"
+              .formatted(
+                  group.name(),
+                  group.service().inWords()
+                      + (group.detail() == null ? "" : "; " + group.detail())));
     }
     for (AddressView address : view.addresses()) {
       String served = address.url() == null ? "" : "  " + address.url();
@@ -38,6 +51,7 @@ final class PanelText {
     String presence =
         switch (node.presence()) {
           case "present" -> "up";
+          case "overdue" -> "no recent beat";
           case "silent" -> "SILENT";
           case "left" -> "shut down";
           default -> "not heard yet";
@@ -45,27 +59,21 @@ final class PanelText {
     return node.standby() ? presence + ", standby" : presence;
   }
 
-  private static String words(GroupView group) {
-    String where = group.owner() == null ? "" : " on " + group.owner();
-    String why = group.detail() == null ? "" : ": " + group.detail();
-    return group.state() + where + why;
+  private static String services(ClusterView view, NodeView node) {
+    return view.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> service.node().equals(node.name()))
+        .filter(service -> !service.state().equals("stopped") || service.failCount() > 0)
+        .map(service -> "; " + service.name() + " " + service.state() + failures(service))
+        .collect(Collectors.joining());
   }
 
-  private static void add(List<String> lines, ServiceView service) {
-    boolean worthALine = !service.state().equals("stopped") || service.failCount() > 0;
-    if (worthALine) {
-      String failures =
-          service.failCount() == 0
-              ? ""
-              : "  failed %s of %s"
-                  .formatted(
-                      service.failCount() >= ResourceReport.FATAL
-                          ? "to start"
-                          : Integer.toString(service.failCount()),
-                      service.threshold());
-      lines.add(
-          "    %-17s %-12s on %s%s"
-              .formatted(service.name(), service.state(), service.node(), failures));
+  private static String failures(ServiceView service) {
+    if (service.failCount() >= ResourceReport.FATAL) {
+      return " (did not start)";
     }
+    return service.failCount() == 0
+        ? ""
+        : " (failed %d of %s)".formatted(service.failCount(), service.threshold());
   }
 }

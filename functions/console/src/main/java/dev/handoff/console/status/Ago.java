@@ -1,6 +1,7 @@
 package dev.handoff.console.status;
 
 import dev.handoff.console.scenario.Times;
+import dev.handoff.events.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -36,12 +37,6 @@ public final class Ago {
     if (passed.isNegative()) {
       return "just now"; // Another clock than ours wrote it.
     }
-    if (passed.toSeconds() < 100) {
-      return passed.toSeconds() + " s ago";
-    }
-    if (passed.toMinutes() < 100) {
-      return passed.toMinutes() + " min ago";
-    }
-    return passed.toHours() < 48 ? passed.toHours() + " h ago" : passed.toDays() + " d ago";
+    return TimeText.span(passed) + " ago";
   }
 }

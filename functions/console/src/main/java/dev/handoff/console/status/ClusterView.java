@@ -6,11 +6,14 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.SortedCopy;
 import dev.handoff.events.Warning;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,11 +57,21 @@ public record ClusterView(
   /**
    * A node.
    *
-   * @param presence unseen, present, silent or left
+   * @param presence unseen, present, silent or left; overdue: its beat is too old or cannot be
+   *     read, and the controller has not declared it silent
    * @param attributes what location rules can ask for: of the spec, and of probes
+   * @param lastHeard when an overdue node sent its last beat; otherwise null
    */
   public record NodeView(
-      String name, String presence, boolean standby, Map<String, String> attributes) {
+      String name,
+      String presence,
+      boolean standby,
+      Map<String, String> attributes,
+      @Nullable Instant lastHeard) {
+    public NodeView(String name, String presence, boolean standby, Map<String, String> attributes) {
+      this(name, presence, standby, attributes, null);
+    }
+
     public NodeView {
       attributes = SortedCopy.of(attributes);
     }
@@ -76,6 +89,7 @@ public record ClusterView(
    * @param managed whether the controller moves it
    * @param reserve the other nodes that could take the whole of it at once
    * @param barred the other nodes that could not, and why
+   * @param service whether it is served
    */
   public record GroupView(
       String name,
@@ -88,13 +102,31 @@ public record ClusterView(
       List<ServiceView> services,
       boolean managed,
       List<String> reserve,
-      List<BarView> barred) {
+      List<BarView> barred,
+      ServiceStatus service) {
     public GroupView {
       reasons = List.copyOf(reasons);
       members = List.copyOf(members);
       services = List.copyOf(services);
       reserve = List.copyOf(reserve);
       barred = List.copyOf(barred);
+    }
+
+    /** Returns the group without the texts that count seconds. */
+    GroupView timeless() {
+      return new GroupView(
+          name,
+          state,
+          owner,
+          epoch,
+          state.equals("held") ? null : detail,
+          reasons,
+          members,
+          services,
+          managed,
+          reserve,
+          barred,
+          new ServiceStatus(service.state(), service.node(), null, null, service.outage()));
     }
   }
 
@@ -176,7 +208,7 @@ public record ClusterView(
       List<Located> located,
       Map<String, String> urls,
       Instant now) {
-    return new Survey(record, readings, now).view(located, urls);
+    return new Survey(record, readings, Serving.places(located), now).view(located, urls);
   }
 
   /** The same, as if there were no clock: two of them are equal if nothing has changed. */
@@ -188,13 +220,18 @@ public record ClusterView(
         hold,
         closing,
         nodes,
-        groups,
+        groups.stream().map(GroupView::timeless).toList(),
         addresses,
         constraints,
         biases,
         incidents,
         warnings,
         maintenanceUntil);
+  }
+
+  /** Returns whether each group is served, by name. */
+  public Map<String, ServiceStatus> service() {
+    return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
   }
 
   /** What a group is: active, partial, stopped, moving or held. */

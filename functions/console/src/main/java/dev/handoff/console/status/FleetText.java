@@ -70,7 +70,7 @@ public final class FleetText {
   private static Mark mark(Level level) {
     return switch (level) {
       case OK -> Mark.WELL;
-      case DEGRADED -> Mark.LOOK;
+      case DEGRADED, UNKNOWN -> Mark.LOOK;
       case MOVING -> Mark.MOVING;
       case DOWN -> Mark.BROKEN;
     };

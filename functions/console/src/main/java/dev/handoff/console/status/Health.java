@@ -1,13 +1,13 @@
 package dev.handoff.console.status;
 
-import dev.handoff.console.status.ClusterView.AddressView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
-import dev.handoff.console.status.ClusterView.ServiceView;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.events.TimeText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whether a cluster is well, in one word and in as many lines as there are troubles; the worst
@@ -27,6 +27,8 @@ public record Health(Level level, List<Trouble> troubles) {
     DEGRADED,
     /** Something is on its way, and will be served by itself. */
     MOVING,
+    /** It is not known whether something is served. */
+    UNKNOWN,
     /** Something is not served, and that does not end by itself. */
     DOWN
   }
@@ -41,7 +43,11 @@ public record Health(Level level, List<Trouble> troubles) {
       troubles.add(new Trouble(Level.DEGRADED, "on hold: " + view.hold()));
     }
     if (view.maintenance()) {
-      troubles.add(new Trouble(Level.DEGRADED, "maintenance is on: nothing fails over"));
+      troubles.add(
+          new Trouble(
+              Level.DEGRADED,
+              "maintenance is on: nothing fails over; it "
+                  + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
     if (view.closing() != null) {
       troubles.add(new Trouble(Level.DEGRADED, "being destroyed"));
@@ -50,7 +56,9 @@ public record Health(Level level, List<Trouble> troubles) {
         .forEach(warning -> troubles.add(new Trouble(Level.DEGRADED, warning.inWords())));
     for (GroupView group : view.groups()) {
       of(group).ifPresent(troubles::add);
-      strayed(view, group).forEach(troubles::add);
+      if (group.state().equals("held")) {
+        troubles.add(new Trouble(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
+      }
     }
     for (NodeView node : view.nodes()) {
       of(node).ifPresent(troubles::add);
@@ -64,32 +72,43 @@ public record Health(Level level, List<Trouble> troubles) {
   private static Optional<Trouble> of(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();
-    return switch (group.state()) {
-      case "moving" -> Optional.of(new Trouble(Level.MOVING, name + " moves" + why));
-      case "partial" -> Optional.of(new Trouble(Level.DOWN, name + " is served in part" + why));
-      case "stopped" -> stopped(group, why);
-      case "held" -> Optional.of(new Trouble(Level.DOWN, name + " is on hold" + why));
-      default -> served(group);
+    ServiceStatus service = group.service();
+    Level level = level(service);
+    if (level.compareTo(Level.MOVING) > 0) {
+      return Optional.of(new Trouble(level, service.sentence(name)));
+    }
+    if (group.state().equals("moving")) {
+      return Optional.of(new Trouble(Level.MOVING, name + " moves" + why));
+    }
+    if (level == Level.MOVING) {
+      return Optional.of(
+          new Trouble(
+              level,
+              group.epoch() == 0
+                  ? name + " has not started yet" + why
+                  : name + ": " + service.reason()));
+    }
+    return service.isServed() ? served(group) : Optional.empty();
+  }
+
+  /** Returns the level that a judgement of service means by itself. */
+  static Level level(ServiceStatus service) {
+    return switch (service.outage()) {
+      case null -> Level.OK;
+      case INTENDED -> Level.OK;
+      case TRANSIENT -> Level.MOVING;
+      case LASTING -> service.isDown() ? Level.DOWN : Level.UNKNOWN;
     };
   }
 
-  private static Optional<Trouble> stopped(GroupView group, String why) {
-    if (group.epoch() == 0) {
-      return Optional.of(new Trouble(Level.MOVING, group.name() + " has not started yet" + why));
-    }
-    return group.detail() == null
-        ? Optional.empty() // as the spec wants it
-        : Optional.of(new Trouble(Level.DOWN, group.name() + " is not served" + why));
-  }
-
   private static Optional<Trouble> served(GroupView group) {
-    Optional<ServiceView> broken =
-        group.services().stream()
-            .filter(s -> s.node().equals(group.owner()) && s.state().equals("failed"))
-            .findFirst();
-    if (broken.isPresent()) {
-      String what = broken.get().name() + " FAILED on " + group.owner();
-      return Optional.of(new Trouble(Level.DOWN, group.name() + ": " + what));
+    if (group.managed() && !Objects.equals(group.owner(), group.service().node())) {
+      return Optional.of(
+          new Trouble(
+              Level.DEGRADED, group.service().sentence(group.name()) + ", which does not own it"));
+    }
+    if (group.state().equals("partial")) {
+      return Optional.empty(); // The spec stops the rest.
     }
     if (!group.reasons().isEmpty()) {
       String waits = group.reasons().getFirst();
@@ -103,32 +122,17 @@ public record Health(Level level, List<Trouble> troubles) {
         : Optional.empty();
   }
 
-  /** Addresses that lead elsewhere than to the owner of a group that is not on the move. */
-  private static List<Trouble> strayed(ClusterView view, GroupView group) {
-    if (!group.state().equals("active") || !group.managed()) {
-      return List.of();
-    }
-    return view.addresses().stream()
-        .filter(address -> group.members().contains(address.name()))
-        .filter(
-            address -> !isAt(address, group.owner()) && !address.place().startsWith("not known"))
-        .map(address ->
-            new Trouble(
-                Level.DOWN,
-                "%s is %s, not at %s".formatted(address.name(), address.place(), group.owner())))
-        .toList();
-  }
-
-  private static boolean isAt(AddressView address, @Nullable String node) {
-    return node != null && node.equals(address.node());
-  }
-
   private static Optional<Trouble> of(NodeView node) {
     return switch (node.presence()) {
       case "present" ->
           node.standby()
-              ? Optional.of(new Trouble(Level.DEGRADED, node.name() + " is on standby"))
+              ? Optional.of(
+                  new Trouble(
+                      Level.DEGRADED,
+                      node.name() + " is on standby until 'handoff online " + node.name() + "'"))
               : Optional.empty();
+      case "overdue" ->
+          Optional.of(new Trouble(Level.DEGRADED, node.name() + " has no recent beat"));
       case "silent" -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " is SILENT"));
       case "left" -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " is shut down"));
       default -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " was never heard of"));

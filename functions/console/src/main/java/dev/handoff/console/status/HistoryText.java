@@ -63,6 +63,7 @@ public final class HistoryText {
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.NodeLeft _ ->
           Mark.NONE;
     };

@@ -104,6 +104,8 @@ final class MemberText {
   boolean isUnknown(ServiceView service) {
     return service.state().equals("unknown")
         && view.nodes().stream()
-            .anyMatch(n -> n.name().equals(service.node()) && n.presence().equals("present"));
+            .anyMatch(n ->
+                n.name().equals(service.node())
+                    && Set.of("present", "overdue").contains(n.presence()));
   }
 }

@@ -3,6 +3,7 @@ package dev.handoff.console.status;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.BeatSpec;
@@ -65,7 +66,9 @@ public record Pulse(
     return new Pulse(
         record.spec().cluster(),
         now,
-        found.version() + "-" + Integer.toHexString(said(record, readings)),
+        found.version()
+            + "-"
+            + Integer.toHexString(31 * said(record, readings) + judged(record, readings, now)),
         record.nextEntry() - 1,
         record.spec().beat(),
         record.spec().nodes().stream()
@@ -79,6 +82,14 @@ public record Pulse(
         ? new NodePulse(
             node.name(), presence, beat.boot(), beat.sequence(), beat.uptime(), beat.urgent())
         : new NodePulse(node.name(), presence, null, 0, Duration.ZERO, false);
+  }
+
+  /** A number for what changes when beats only grow old. */
+  private static int judged(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
+    Serving serving = new Serving(record, readings, Map.of(), now);
+    return Objects.hash(
+        serving.all().values().stream().map(status -> status.state().name()).toList(),
+        record.spec().nodes().stream().map(node -> serving.isOverdue(node.name())).toList());
   }
 
   /** A number for all that nodes say of themselves, but that they are alive. */

@@ -12,6 +12,8 @@ import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
 import dev.handoff.console.status.Row.Mark;
 import dev.handoff.console.story.Paint;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ResourceReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,9 +68,7 @@ public final class StatusText {
                 .formatted(
                     view.cluster(),
                     health.level(),
-                    health.troubles().isEmpty()
-                        ? ", everything is served and has a reserve"
-                        : "")));
+                    health.troubles().isEmpty() ? allClear() : "")));
     health.troubles().forEach(t -> rows.add(row(mark(t.level()), 0, t.words())));
     if (view.closing() != null) {
       rows.add(
@@ -86,6 +86,19 @@ public final class StatusText {
     return rows;
   }
 
+  private String allClear() {
+    List<String> stopped =
+        view.groups().stream()
+            .filter(group -> !group.service().isServed())
+            .map(GroupView::name)
+            .toList();
+    if (!stopped.isEmpty()) {
+      return ", stopped by the spec: " + String.join(", ", stopped);
+    }
+    boolean reserves = view.groups().stream().noneMatch(group -> group.reserve().isEmpty());
+    return ", everything is served" + (reserves ? " and has a reserve" : "");
+  }
+
   private void section(String title, Stream<Row> content) {
     List<Row> all = content.toList();
     if (!all.isEmpty()) {
@@ -97,7 +110,7 @@ public final class StatusText {
   private static Mark mark(Health.Level level) {
     return switch (level) {
       case OK -> Mark.WELL;
-      case DEGRADED -> Mark.LOOK;
+      case DEGRADED, UNKNOWN -> Mark.LOOK;
       case MOVING -> Mark.MOVING;
       case DOWN -> Mark.BROKEN;
     };
@@ -115,6 +128,7 @@ public final class StatusText {
     String presence =
         switch (node.presence()) {
           case "present" -> "online";
+          case "overdue" -> "NO RECENT BEAT";
           case "silent" -> "SILENT: no sign of life";
           case "left" -> "offline: it was shut down";
           default -> "never heard of yet";
@@ -131,17 +145,20 @@ public final class StatusText {
   private Stream<Row> group(GroupView group) {
     String where = group.owner() == null ? "" : " on " + group.owner();
     String why = group.detail() == null ? "" : ": " + group.detail();
-    Mark mark =
-        switch (group.state()) {
-          case "active" -> Mark.WELL;
-          case "moving" -> Mark.MOVING;
-          case "stopped" ->
-              group.epoch() == 0 ? Mark.MOVING : group.detail() == null ? Mark.NONE : Mark.BROKEN;
-          default -> Mark.BROKEN;
-        };
+    ServiceStatus service = group.service();
+    Mark mark = service.outage() == Outage.INTENDED ? Mark.NONE : mark(Health.level(service));
+    String state = group.state().equals("active") && !service.isServed() ? "placed" : group.state();
     List<Row> all = new ArrayList<>();
     String managed = group.managed() ? "" : " (not managed)";
-    all.add(named(mark, group.name(), group.state() + where + managed + why));
+    all.add(named(mark, group.name(), state + where + managed + why));
+    if (!service.isServed() || !state.equals("active")) {
+      Instant start = service.isServed() ? null : service.since();
+      all.add(
+          named(
+              mark,
+              "",
+              service.inWords() + (start == null ? "" : " (since " + moment(start) + ")")));
+    }
     group.reasons().forEach(reason -> all.add(row(Mark.NONE, 2, "- " + reason)));
     for (String member : group.members()) {
       all.add(named(members.mark(group, member), "  " + member, members.words(group, member)));

@@ -17,21 +17,18 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.RequiredResources;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.json.Kebab;
-import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Address;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
-import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +48,7 @@ final class Survey {
   private final Map<String, NodeReading> readings;
   private final Instant now;
   private final PlacementPreview preview;
+  private final Serving serving;
 
   /**
    * Looks at a cluster.
@@ -58,7 +56,12 @@ final class Survey {
    * @param readings of each node, by name
    * @param now the controller's clock
    */
-  Survey(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
+  Survey(
+      ClusterRecord record,
+      Map<String, NodeReading> readings,
+      Map<String, Place> places,
+      Instant now) {
+    this.serving = new Serving(record, readings, places, now);
     this.record = record;
     this.readings = Map.copyOf(readings);
     this.now = now;
@@ -83,7 +86,7 @@ final class Survey {
         record.spec().nodes().stream().map(this::node).toList(),
         record.spec().groups().stream().map(this::group).toList(),
         located.stream().map(each -> address(each, urls)).toList(),
-        record.spec().constraints().stream().map(Survey::words).toList(),
+        record.spec().constraints().stream().map(SpecText::words).toList(),
         record.constraints().stream()
             .filter(constraint -> !constraint.isOver(now))
             .map(constraint ->
@@ -117,11 +120,19 @@ final class Survey {
     if (isPresent(node.name())) {
       beat(node.name()).ifPresent(beat -> attributes.putAll(beat.measured()));
     }
+    if (serving.isOverdue(node.name())) {
+      return new NodeView(
+          node.name(),
+          "overdue",
+          known.standby(),
+          attributes,
+          beat(node.name()).map(Beat::sent).orElse(null));
+    }
     return new NodeView(node.name(), Kebab.of(known.presence()), known.standby(), attributes);
   }
 
   private boolean isPresent(String node) {
-    return record.node(node).presence() == NodeRecord.Presence.PRESENT;
+    return record.node(node).presence() == NodeRecord.Presence.PRESENT && !serving.isOverdue(node);
   }
 
   private Optional<Beat> beat(String node) {
@@ -148,11 +159,12 @@ final class Survey {
         group.resources().stream().map(Resource::name).toList(),
         services,
         group.managed(),
-        others(assignment).filter(node -> preview.couldTake(group.name(), node)).toList(),
+        others(assignment).filter(node -> couldTake(group.name(), node)).toList(),
         others(assignment)
-            .filter(node -> !preview.couldTake(group.name(), node))
+            .filter(node -> !couldTake(group.name(), node))
             .map(node -> bar(group.name(), node))
-            .toList());
+            .toList(),
+        serving.of(group));
   }
 
   private Stream<String> others(Assignment assignment) {
@@ -161,14 +173,21 @@ final class Survey {
         .filter(node -> !node.equals(assignment.owner()));
   }
 
+  private boolean couldTake(String group, String node) {
+    return !serving.isOverdue(node) && preview.couldTake(group, node);
+  }
+
   private BarView bar(String group, String node) {
+    if (serving.isOverdue(node)) {
+      return new BarView(node, "no recent beat", List.of());
+    }
     return new BarView(
         node, String.join("; ", preview.obstacles(group, node)), preview.remedies(group, node));
   }
 
-  private static @Nullable String detail(GroupSpec group, Assignment assignment) {
+  private @Nullable String detail(GroupSpec group, Assignment assignment) {
     if (assignment.hold() != null) {
-      return assignment.hold().inWords();
+      return assignment.hold().inWords(group.name(), now);
     }
     return switch (assignment.phase()) {
       case Phase.Stopped stopped when stopped.reasons().isEmpty() -> null;
@@ -195,8 +214,7 @@ final class Survey {
             .map(Resource::name)
             .filter(resource -> !stopped.contains(resource))
             .collect(Collectors.joining(", "));
-    boolean wanted =
-        stopped.stream().anyMatch(r -> group.options(r).targetRole() == TargetRole.STOPPED);
+    boolean wanted = RequiredResources.areStoppedBySpec(group, stopped);
     return "%s there, %s stopped: %s"
         .formatted(
             rest, String.join(", ", stopped), wanted ? "target-role" : "no node may run all of it");
@@ -236,7 +254,7 @@ final class Survey {
     boolean heard = isPresent(node.name());
     return new ServiceView(
         service.name(),
-        kind(service),
+        SpecText.kind(service),
         node.name(),
         report == null || !heard ? "unknown" : Kebab.of(report.state()),
         failures.count(),
@@ -245,17 +263,6 @@ final class Survey {
         failures.count() == 0 ? null : failures.detail(),
         failures.count() == 0 ? null : failures.expiry(meta.failureTimeout()),
         report == null ? null : report.detail());
-  }
-
-  private static String kind(Service service) {
-    return switch (service.kind()) {
-      case Kind.Supervised supervised -> "process " + supervised.command().getFirst();
-      case Kind.Systemd systemd -> "systemd " + systemd.unit();
-      case Kind.Ocf ocf -> "ocf " + ocf.agent();
-      case Kind.Command _ -> "command";
-      case Kind.InterfaceAddress on -> "interface " + on.address() + "/" + on.prefix();
-      case Kind.External _ -> "external";
-    };
   }
 
   private static AddressView address(Located located, Map<String, String> urls) {
@@ -267,21 +274,5 @@ final class Survey {
         node,
         ClusterView.words(located.place()),
         urls.get(address.name()));
-  }
-
-  /** A constraint of the spec, as people say it. */
-  private static String words(Constraint constraint) {
-    return switch (constraint) {
-      case Constraint.OnNode c -> c.group() + " on " + c.node() + ": " + signed(c.score());
-      case Constraint.ByRule c ->
-          c.group() + " where " + RuleText.write(c.rule()) + ": " + signed(c.score());
-      case Constraint.Colocation c -> c.group() + " with " + c.with() + ": " + signed(c.score());
-      case Constraint.Order c ->
-          c.first() + " before " + c.then() + (c.mandatory() ? "" : " (optional)");
-    };
-  }
-
-  private static String signed(Score score) {
-    return score.value() >= 0 ? "+" + score : score.toString();
   }
 }

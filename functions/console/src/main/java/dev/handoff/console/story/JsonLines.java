@@ -97,6 +97,7 @@ public final class JsonLines implements Telling {
       }
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.NodeLeft _,
           ClusterEvent.HandoverBegun _,
           ClusterEvent.GroupStopped _,

@@ -2,6 +2,7 @@ package dev.handoff.console.story;
 
 import dev.handoff.console.scenario.Times;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ public final class News {
       case ClusterEvent.NodeReturned h -> h.node() + " is heard";
       case ClusterEvent.NodeSilent h ->
           h.node() + " is lost: no sign of life for " + Times.inWords(h.silentFor());
+      case ClusterEvent.ProbeChanged h ->
+          h.inWords() + (h.before() == null ? "" : " (was " + h.before() + ")");
       case ClusterEvent.NodeLeft h -> h.node() + " says goodbye: it shuts down on purpose";
       case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
@@ -39,7 +42,7 @@ public final class News {
       case ClusterEvent.GroupPartiallyActive h ->
           "%s: %s on %s, %s stopped (%s): %s"
               .formatted(
-                  h.group(),
+                  h.group() + (h.cause().isWantedStop() ? "" : " is not served"),
                   String.join(", ", h.running()),
                   h.node(),
                   String.join(", ", h.stopped()),
@@ -54,7 +57,13 @@ public final class News {
               + " was found "
               + (h.foundAt() == null ? "nowhere" : h.foundAt())
               + " and is brought back";
-      case ClusterEvent.Held h -> about(h.group()) + "on hold: " + h.hold().inWords();
+      case ClusterEvent.Held h ->
+          about(h.group())
+              + "on hold: "
+              + h.hold().inWords()
+              + (h.hold() instanceof Hold.MoveLimitReached
+                  ? " ('handoff cleanup " + h.group() + "' ends that)"
+                  : "");
       case ClusterEvent.HoldEnded h ->
           about(h.group()) + "no longer on hold: " + h.hold().inWords();
     };

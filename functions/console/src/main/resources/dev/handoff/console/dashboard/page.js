@@ -7,10 +7,10 @@ import * as picture from "./picture.js";
 import {Strips, shown} from "./pulse.js";
 import * as timeline from "./timeline.js";
 
-const SIGNS = {ok: "✓", degraded: "!", moving: "→", down: "✕"};
+const SIGNS = {ok: "✓", degraded: "!", moving: "→", unknown: "?", down: "✕"};
 const RANGES = [600, 3600, 21_600, 86_400];
-const LOUD = new Set(["owner-changed", "held", "group-stopped"]);
-const BAD = new Set(["node-silent", "resource-failed", "group-stopped", "start-failed", "address-move-refused", "held"]);
+const LOUD = new Set(["owner-changed", "held", "group-stopped", "group-partially-active"]);
+const BAD = new Set(["node-silent", "resource-failed", "group-stopped", "group-partially-active", "start-failed", "address-move-refused", "held"]);
 const GOOD = new Set(["owner-changed", "node-returned", "hold-ended", "resource-recovered"]);
 
 const strips = new Strips(byId("strips"));
@@ -33,7 +33,7 @@ connect({
 });
 
 function begin() {
-  const worst = (scene.view.groups ?? []).find((g) => g.state !== "active") ?? scene.view.groups?.[0];
+  const worst = (scene.view.groups ?? []).find((g) => g.service.state !== "served") ?? scene.view.groups?.[0];
   if (worst) choose({kind: "group", name: worst.name}, false);
 }
 
@@ -50,7 +50,8 @@ function showAll() {
 
 function showHeadline() {
   const {level, title, notes} = scene.headline;
-  if (byId("title").textContent !== title) {
+  const timeless = (words) => words.replace(/for \d+ \w+/, ""); // A growing age is not announced again.
+  if (timeless(byId("title").textContent) !== timeless(title)) {
     text(byId("announcer"), title);
   }
   set(byId("headline"), {class: `headline ${level}`});
@@ -69,11 +70,11 @@ function draw() {
   }
   timeline.draw(byId("timeline"), scene, strips.now(), reach, chosen,
     (handover) => choose({kind: "handover", entry: handover.entry}));
-  keyed(byId("legend"), ["failover", "planned", "silent", "failed"], (k) => k, legend, () => {});
+  keyed(byId("legend"), ["failover", "planned", "silent", "unknown", "failed"], (k) => k, legend, () => {});
 }
 
 function legend(kind) {
-  const words = {failover: "failover", planned: "start or move on purpose", silent: "silent", failed: "a service failed"};
+  const words = {failover: "failover", planned: "start or move on purpose", silent: "silent, or not served", unknown: "not known", failed: "a service failed"};
   return html("li", {}, html("i", {class: kind}, kind === "failed" ? "×" : ""), words[kind]);
 }
 
@@ -81,7 +82,7 @@ function showTables() {
   const {view} = scene;
   const inGroup = (name) => (view.groups ?? []).find((g) => (g.members ?? []).includes(name))?.name ?? "";
   rows(byId("resources"), [
-    ...(view.groups ?? []).map((g) => [g.name, "group", "", g.state + (g.owner ? ` on ${g.owner}` : "")]),
+    ...(view.groups ?? []).map((g) => [g.name, "group", "", `${picture.SERVICE[g.service.state]}; ` + g.state + (g.owner ? ` on ${g.owner}` : "")]),
     ...(view.addresses ?? []).map((a) => [a.name, a.kind, inGroup(a.name), a.place]),
     ...(view.groups ?? []).flatMap((g) => (g.services ?? []).map((s) =>
       [s.name, s.kind, g.name, `${s.state} on ${s.node}` + (s.failCount ? `, failed ${picture.count(s)}` : "")])),

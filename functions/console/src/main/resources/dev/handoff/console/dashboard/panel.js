@@ -60,7 +60,7 @@ export function node(name, scene, now) {
 
 const OUTCOME = {
   "under-way": "under way", moved: "served again", stopped: "the group is stopped",
-  incomplete: "runs in part", "start-failed": "did not start there", overtaken: "a newer handover took its place",
+  incomplete: "started only in part, not served", "start-failed": "did not start there", overtaken: "a newer handover took its place",
 };
 
 export function handover({handover, text: words, failover}, now) {

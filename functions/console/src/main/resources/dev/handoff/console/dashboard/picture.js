@@ -13,7 +13,9 @@ const SMALLEST_PILL = 170;
 
 /** Where everything goes; pure, so that it can be looked at without a browser. */
 export function layout(view, width) {
-  const nodes = view.nodes ?? [];
+  // In one column, nodes with an address come first: a wire would otherwise seem to end at the node above.
+  const leads = (node) => Number(width < 2 * SMALLEST + GAP && (view.addresses ?? []).some((a) => a.node === node.name));
+  const nodes = (view.nodes ?? []).toSorted((a, b) => leads(b) - leads(a));
   const groups = view.groups ?? [];
   const addresses = view.addresses ?? [];
   const homeless = groups.filter((g) => !g.owner);
@@ -54,7 +56,7 @@ export function layout(view, width) {
     const home = placed.nodes.find((n) => n.node.name === address.node);
     placed.addresses.push({
       address, x, y: top, width: pill,
-      state: address.place.startsWith("not known") ? "unknown" : !home ? "nowhere" : group && group.owner !== address.node ? "astray" : "home",
+      state: address.place.startsWith("not known") ? "unknown" : !home ? "nowhere" : group && (group.owner !== address.node || group.service.state !== "served") ? "astray" : "home",
       wire: home ? curve(x + pill / 2, top + PILL, home, placed.addresses.length, addresses.length) : null,
     });
   });
@@ -125,7 +127,18 @@ function createNode({node}, choose) {
     () => choose({kind: "node", name: node.name}));
 }
 
-export const PRESENCE = {present: "online", silent: "SILENT", left: "shut down", unseen: "never heard of"};
+export const SERVICE = {served: "served", "not-served": "NOT SERVED", unknown: "not known"};
+
+/** The word and the colour of a group follow the judgement of its service. */
+function look({state, service}) {
+  if (service.outage === "intended") return {word: "stopped", colour: "idle"};
+  if (service.outage === "transient" || (state === "moving" && !service.outage)) {
+    return {word: state === "moving" ? "moving" : "starting", colour: "moving"};
+  }
+  return {word: SERVICE[service.state], colour: service.state};
+}
+
+export const PRESENCE = {present: "online", overdue: "no recent beat", silent: "SILENT", left: "shut down", unseen: "never heard of"};
 
 function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {
   const here = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);
@@ -135,7 +148,7 @@ function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {
     class: `node ${node.presence} ${node.standby ? "standby" : ""} ${is ? "chosen" : ""}`,
     transform: `translate(${x} ${y})`,
     "aria-pressed": is,
-    "aria-label": `node ${node.name}: ${state}; ${here.length ? "runs " + here.join(", ") : standing(node, view)}`,
+    "aria-label": `node ${node.name}: ${state}; ${here.length ? "owns " + here.join(", ") : standing(node, view)}`,
   });
   const [frame, , name, presence, idle] = element.children;
   set(frame, {width, height: tall});
@@ -168,17 +181,17 @@ function createGroup({group}, choose) {
 function drawGroup(element, {group, x, y, width, height: tall}, chosen) {
   const is = chosen?.kind === "group" && chosen.name === group.name;
   set(element, {
-    class: `group ${group.state} ${is ? "chosen" : ""}`,
+    class: `group ${look(group).colour} ${is ? "chosen" : ""}`,
     "aria-pressed": is,
-    "aria-label": `group ${group.name}: ${group.state}${group.owner ? " on " + group.owner : ""}; explain`,
+    "aria-label": `group ${group.name}: ${look(group).word}${group.owner ? " on " + group.owner : ""}; explain`,
   });
   element.style.transform = `translate(${x}px, ${y}px)`;
   const [frame, stripe, name, state, list] = element.children;
   set(frame, {width, height: tall});
   set(stripe, {height: tall - 16});
   set(state, {x: width - 12});
-  text(name, fit(group.name, width - 100, 14));
-  text(state, group.state);
+  text(name, fit(group.name, width - 120, 14));
+  text(state, look(group).word);
   keyed(list, members(group), (m) => m, createMember, (line, m) => drawMember(line, m, group, width));
 }
 

@@ -86,7 +86,7 @@ function drawLane(g, lane, chosen, choose) {
   const middle = lane.y + lane.height / 2;
   set(label, {x: 0, y: middle + 4.5});
   text(label, fit(lane.name, LABEL - 10));
-  keyed(spans, lane.spans, (s) => s.from + s.what, createSpan, (e, s) => drawSpan(e, s, lane));
+  keyed(spans, lane.spans, (s) => s.from + s.what + s.to, createSpan, (e, s) => drawSpan(e, s, lane));
   keyed(marks, lane.marks, (m) => m.entry, createMark,
     (e, m) => drawMark(e, m, lane.kind === "group" ? lane.y + 22 : middle));
   keyed(handovers, lane.handovers, (h) => h.handover.entry,
@@ -123,7 +123,7 @@ function drawMark(element, mark, middle) {
 function drawHandover(element, {handover, failover, text: words, x, width}, lane, chosen) {
   const is = chosen?.kind === "handover" && chosen.entry === handover.entry;
   set(element, {
-    class: `handover ${failover ? "" : "planned"} ${is ? "chosen" : ""}`,
+    class: `handover ${failover ? "" : "planned"} ${handover.outcome} ${is ? "chosen" : ""}`,
     "aria-pressed": is,
     "aria-label": `${clock(at(handover.begun))} ${words}`,
   });

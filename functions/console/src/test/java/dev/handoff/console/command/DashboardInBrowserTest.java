@@ -36,7 +36,7 @@ final class DashboardInBrowserTest {
 
   private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
   private static final Path PICTURES = Path.of("target", "dashboard");
-  private static final String ON = ".group[aria-label='group web: active on %s; explain']";
+  private static final String ON = ".group[aria-label='group web: served on %s; explain']";
 
   @TempDir private Path home = Path.of("");
 

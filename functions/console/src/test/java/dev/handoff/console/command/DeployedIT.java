@@ -249,6 +249,7 @@ final class DeployedIT {
   }
 
   private void done(String line) {
+
     assertEquals(
         ExitCode.DONE,
         world.handoff(line.split(" ", -1)),
@@ -256,7 +257,9 @@ final class DeployedIT {
   }
 
   private Path spec() throws IOException {
-    StringBuilder text = new StringBuilder("cluster: web\nnodes:\n");
+    // These nodes beat only on request, and status and drill need recent beats.
+    StringBuilder text =
+        new StringBuilder("cluster: web\nbeat: {interval: 2s, timeout: 2m}\nnodes:\n");
     for (NodeSpec node : cloud.spec.nodes()) {
       text.append(
           "  %s: {instance: %s, interface: %s}\n"

@@ -12,6 +12,7 @@ import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -260,6 +261,22 @@ final class DeployedTest {
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
 
     assertTrue(world.err().contains("none that this version understands"), world.err());
+  }
+
+  @Test
+  void namesAreCompletedFromTheCluster() {
+    world.has(WEB);
+    assertEquals(
+        ExitCode.DONE, world.handoff("completion", "--names", "--", "move", "front"), world::err);
+    assertEquals(
+        WEB.nodes().stream().map(node -> node.name()).toList(), world.out().lines().toList());
+  }
+
+  @Test
+  void aSpecWithAPlaceholderIsNotApplied() throws IOException {
+    Path spec = Files.writeString(home.resolve("imported.yaml"), NoGuessingTest.IMPORTED);
+    assertEquals(ExitCode.BAD_INPUT, world.handoff("apply", spec.toString()), world::err);
+    assertTrue(world.err().contains("i-FILL-IN-lb1 is a placeholder"), world::err);
   }
 
   private static String reply(Reply reply) {

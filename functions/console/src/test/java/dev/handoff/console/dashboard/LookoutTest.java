@@ -25,14 +25,14 @@ final class LookoutTest {
   private final Lookout lookout = new Lookout(contact, clock);
 
   @Test
-  void whileNothingChangesOnlyThePulseIsTakenAndTheRestOnceInTenSeconds() {
+  void whileNothingChangesOnlyThePulseIsTakenAndTheRestOncePerBeatTimeout() {
     for (int second = 0; second < 60; second++) {
       lookout.look();
       clock.passes(Duration.ofSeconds(1));
     }
 
     assertEquals(60, contact.pulses.get());
-    assertEquals(6, contact.statuses.get());
+    assertEquals(8, contact.statuses.get());
     assertEquals(0, contact.histories.get());
   }
 

@@ -7,6 +7,7 @@ import dev.handoff.console.status.ClusterView.BiasView;
 import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -88,7 +89,10 @@ public final class Sights {
         failures >= 2 || owner == null ? List.of() : List.of(owner.equals("a") ? "b" : "a"),
         failures < 2
             ? List.of()
-            : List.of(new BarView("a", "httpd failed 2 of 2", List.of("handoff cleanup httpd a"))));
+            : List.of(new BarView("a", "httpd failed 2 of 2", List.of("handoff cleanup httpd a"))),
+        owner == null
+            ? ServiceStatus.notServed(null, "no node may run it")
+            : ServiceStatus.served(owner));
   }
 
   private static ServiceView service(String node, @Nullable String owner, int failures) {

@@ -94,7 +94,7 @@ final class TimelineTest {
 
   @Test
   void afterAHoldTheGroupIsWhereItWas() {
-    Hold hold = new Hold.MoveLimitReached(3, NOON);
+    Hold hold = new Hold.StopFailed("a");
     Lane web =
         lanes(
                 journal(

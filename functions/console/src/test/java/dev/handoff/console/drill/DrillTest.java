@@ -250,7 +250,8 @@ class DrillTest {
               web.services(),
               true,
               reserve,
-              barred);
+              barred,
+              web.service());
       return new ClusterView(
           calm.cluster(),
           calm.at(),

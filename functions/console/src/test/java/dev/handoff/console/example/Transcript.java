@@ -18,16 +18,28 @@ final class Transcript {
 
   private static final Map<Pattern, String> VARYING =
       Map.of(
-          Pattern.compile("127\\.0\\.0\\.1:\\d+"), "127.0.0.1:<port>",
-          Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?Z"), "<time>",
-          Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC"), "<time>",
-          Pattern.compile("[0-9.]+ (ms|s|min|h) left"), "<time> left",
-          Pattern.compile("((alert|resolves|part of): +)\\S+-\\d+-[0-9a-z]+"), "$1<id>",
-          Pattern.compile("\\(\\S+-\\d+-[0-9a-z]{8,}\\)"), "(<id>)",
-          Pattern.compile("[0-9]+ (s|min|h|d) ago"), "<time> ago",
-          Pattern.compile("forgiven in [0-9.]+ (ms|s|min|h)"), "forgiven in <time>",
+          Pattern.compile("127\\.0\\.0\\.1:\\d+"),
+          "127.0.0.1:<port>",
+          Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?Z"),
+          "<time>",
+          Pattern.compile("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d UTC"),
+          "<time>",
+          Pattern.compile("[0-9.]+ (ms|s|min|h) left"),
+          "<time> left",
+          Pattern.compile("((alert|resolves|part of): +)\\S+-\\d+-[0-9a-z]+"),
+          "$1<id>",
+          Pattern.compile("\\(\\S+-\\d+-[0-9a-z]{8,}\\)"),
+          "(<id>)",
+          Pattern.compile("[0-9]+ (s|min|h|d) ago"),
+          "<time> ago",
+          Pattern.compile("(forgiven in|ends in|- in|life from \\S+ for) [0-9.]+ (ms|s|min|h)"),
+          "$1 <time>",
           // Whoever notices first: the parent of a process knows how it ended, a monitor does not.
-          Pattern.compile(": not running$"), ": killed by SIGKILL");
+          Pattern.compile(": not running$"),
+          ": killed by SIGKILL",
+          // A mail may be written while the node still cleans up after the failure.
+          Pattern.compile("NOT KNOWN whether served: (\\S+) is stopping on"),
+          "NOT SERVED: $1 has failed on");
 
   private Transcript() {}
 
@@ -55,6 +67,8 @@ final class Transcript {
           lines.add("");
           lines.addAll(prompt(show));
           shown.getOrDefault(placed.index(), List.of()).stream()
+              // Whether two failures have the same detail depends on who noticed them first.
+              .filter(line -> !line.contains(" fails in the same way on "))
               .map(Transcript::withoutVarying)
               .forEach(lines::add);
         }

@@ -127,7 +127,9 @@ final class ReportPageTest {
             List.of("2 more failures of httpd on b"),
             List.of(new NodeLine("b", "200", List.of("stickiness 200"), "chosen"))),
         excerpt,
-        excerpt.entries().stream().flatMap(e -> Alerts.of(e, RECORD).stream()).toList());
+        excerpt.entries().stream()
+            .flatMap(e -> Alerts.of(e, RECORD, Sights.calm().service()).stream())
+            .toList());
   }
 
   /** As strict as XML, but for the elements that HTML leaves open. */

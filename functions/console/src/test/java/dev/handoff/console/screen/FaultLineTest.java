@@ -13,6 +13,7 @@ import dev.handoff.events.yaml.SpecResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,27 @@ final class FaultLineTest {
     NotUnderstood no =
         assertThrows(NotUnderstood.class, () -> lines.read(List.of(line.split(" ", -1))));
     assertTrue(String.valueOf(no.getMessage()).contains(hint), no.getMessage());
+  }
+
+  @Test
+  void whatTheLabPrintsCanBeTyped() throws FaultLine.NotUnderstood {
+    for (Step.Deed deed :
+        List.of(
+            new Step.StopNode("node-b"),
+            new Step.ShutDownNode("node-a"),
+            new Step.Kill("node-a", "httpd"),
+            new Step.Fail("node-a", "httpd", 500),
+            new Step.Cut("node-a", From.GATEWAY),
+            new Step.Join("node-a", From.STORE))) {
+      assertEquals(List.of(deed), lines.readAll(List.of(deed.inWords().split(" ", -1))));
+    }
+  }
+
+  @Test
+  void joinUndoesEveryCut() throws FaultLine.NotUnderstood {
+    assertEquals(
+        Stream.of(From.values()).map(from -> new Step.Join("node-a", from)).toList(),
+        lines.readAll(List.of("join", "node-a")));
   }
 
   private static ClusterSpec spec() {

@@ -129,4 +129,26 @@ final class WatchScreenTest {
       assertTrue(screen.stays(20));
     }
   }
+
+  @Test
+  void thePanelOfTheLabShowsEachLineOnceAndIsErasedAtTheEnd() throws IOException {
+    try (TerminalScreen screen = new TerminalScreen(terminal(132, 24), new Paint(false))) {
+      for (Views view : Views.values()) {
+        List<String> panel = PanelText.lines(view.view());
+        screen.showPanel(panel);
+        assertEquals(panel, shown(132, 24).stream().filter(line -> !line.matches("-*")).toList());
+      }
+    }
+    assertEquals(padded(List.of(), 24), shown(132, 24));
+  }
+
+  @Test
+  void theLabBreaksLinesBetweenWords() throws IOException {
+    try (TerminalScreen screen = new TerminalScreen(terminal(20, 5), new Paint(false))) {
+      screen.lines().accept("web is served by node-a");
+      assertEquals(
+          List.of("web is served by", "node-a"),
+          shown(20, 5).stream().limit(2).map(String::strip).toList());
+    }
+  }
 }

@@ -78,7 +78,7 @@ final class ScreensTest {
             Views.NO_RESERVE, Health.Level.DEGRADED,
             Views.MOVING, Health.Level.MOVING,
             Views.DOWN, Health.Level.DOWN,
-            Views.ON_HOLD, Health.Level.DEGRADED),
+            Views.ON_HOLD, Health.Level.UNKNOWN),
         levels);
   }
 

@@ -83,7 +83,8 @@ class SurveyTest {
 
   @Test
   void statusShowsTheWarningOfANode() {
-    Beat beat = beat(List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
+    Beat beat =
+        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
 
     String text =
         String.join("\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new Paint(false)));
@@ -92,13 +93,18 @@ class SurveyTest {
   }
 
   private static Beat beat(State... worker) {
-    return beat(Stream.of(worker).map(s -> new ResourceReport("worker", s, 0, null)).toList());
+    return beatOf("node-b", "worker", worker);
   }
 
-  private static Beat beat(List<ResourceReport> reports) {
+  private static Beat beatOf(String node, String service, State... states) {
+    return beatWith(
+        node, Stream.of(states).map(s -> new ResourceReport(service, s, 0, null)).toList());
+  }
+
+  private static Beat beatWith(String node, List<ResourceReport> reports) {
     return new Beat(
         "web",
-        "node-b",
+        node,
         "boot-1",
         7,
         Duration.ofSeconds(7),
@@ -135,6 +141,14 @@ class SurveyTest {
             1,
             List.of());
     return ClusterView.of(
-        record, Map.of("node-b", new NodeReading.Heard(beat, null)), List.of(), Map.of(), NOW);
+        record,
+        Map.of(
+            "node-a",
+            new NodeReading.Heard(beatOf("node-a", "httpd", State.RUNNING), null),
+            "node-b",
+            new NodeReading.Heard(beat, null)),
+        List.of(),
+        Map.of(),
+        NOW);
   }
 }

@@ -8,6 +8,8 @@ import dev.handoff.console.status.ClusterView.IncidentView;
 import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.console.status.ClusterView.ServiceView;
 import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +108,8 @@ public enum Views {
                           "srv-lb01",
                           "httpd failed 2 of 2",
                           List.of("handoff cleanup front srv-lb01")),
-                      new BarView("srv-lb02", "shut down", List.of())))),
+                      new BarView("srv-lb02", "shut down", List.of())),
+                  ServiceStatus.notServed(null, "eip points to no node"))),
           null,
           List.of(),
           List.of(new IncidentView("group front", "web-42-mjve7xtl", NOW.minusSeconds(260), 1)));
@@ -185,7 +188,15 @@ public enum Views {
         services(service).stream().map(s -> s.node().equals(owner) ? s : stopped(s)).toList(),
         true,
         reserve,
-        barred);
+        barred,
+        switch (service) {
+          case "running" -> ServiceStatus.served(owner);
+          case "starting" ->
+              ServiceStatus.unknown(owner, "httpd is starting on " + owner).as(Outage.TRANSIENT);
+          default ->
+              ServiceStatus.unknown(
+                  owner, "no sign of life from " + owner + " for 2 h; it may still serve");
+        });
   }
 
   private static GroupView forgiven(GroupView group) {
@@ -200,7 +211,8 @@ public enum Views {
         group.services().stream().map(Views::forgiven).toList(),
         group.managed(),
         group.reserve(),
-        group.barred());
+        group.barred(),
+        group.service());
   }
 
   private static ServiceView forgiven(ServiceView service) {

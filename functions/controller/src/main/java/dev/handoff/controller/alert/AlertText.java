@@ -1,10 +1,12 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The text of an alert, for somebody who reads it on a telephone at night: the news, what it means,
@@ -22,7 +24,12 @@ final class AlertText {
    * @param record the cluster as it stands now
    * @param subject as the alert has it
    */
-  static String of(News news, JournalEntry entry, ClusterRecord record, String subject) {
+  static String of(
+      News news,
+      JournalEntry entry,
+      ClusterRecord record,
+      Map<String, ServiceStatus> service,
+      String subject) {
     AlertText letter = new AlertText();
     letter.lines.add(
         news.subjects().getFirst().length() > subject.length()
@@ -32,7 +39,7 @@ final class AlertText {
     letter.lines.addAll(news.summary().lines().toList());
     letter.section("Why", news.why());
     letter.section("When (UTC)", news.timeline());
-    letter.section("Now", ClusterSummary.lines(record, entry, news));
+    letter.section("Now", ClusterSummary.lines(record, service, entry, news));
     letter.section("Next", commands(news, entry));
     letter.lines.add("");
     letter.lines.add("cluster:  " + entry.cluster());

@@ -1,6 +1,7 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
@@ -28,8 +29,10 @@ public final class Alerts {
    * The alert of an entry, or nothing if nobody has to be told.
    *
    * @param record the cluster as it stands when the alert is sent
+   * @param service whether each group is served then, by name
    */
-  public static Optional<Alert> of(JournalEntry entry, ClusterRecord record) {
+  public static Optional<Alert> of(
+      JournalEntry entry, ClusterRecord record, Map<String, ServiceStatus> service) {
     News news = news(entry);
     if (news == null) {
       return Optional.empty();
@@ -40,7 +43,7 @@ public final class Alerts {
             entry.id(),
             entry.cluster(),
             subject,
-            AlertText.of(news, entry, record, subject),
+            AlertText.of(news, entry, record, service, subject),
             Json.write(message(entry, news, subject)),
             attributes(entry, news)));
   }
@@ -139,7 +142,10 @@ public final class Alerts {
       case ClusterEvent.ClusterDestroyed h -> ClusterNews.destroyed(entry, h);
       case ClusterEvent.WarningRaised h -> WarningNews.raised(entry, h);
       case ClusterEvent.WarningCleared h -> WarningNews.cleared(entry, h);
-      case ClusterEvent.SpecApplied _, ClusterEvent.OperatorActed _, ClusterEvent.NodeLeft _ ->
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ProbeChanged _,
+          ClusterEvent.NodeLeft _ ->
           null;
     };
   }

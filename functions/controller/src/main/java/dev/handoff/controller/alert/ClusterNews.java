@@ -73,7 +73,7 @@ final class ClusterNews {
             Severity.CRITICAL,
             place + ": on hold, " + shortly(hold),
             held.group() == null
-                ? "Nothing is moved until this is over; nodes go on with what they do."
+                ? "Nothing is moved until this is over. See below for what is served."
                 : held.group()
                     + " is not touched until this is over; nodes go on with what they do.",
             commands(held.group(), hold))
@@ -92,7 +92,7 @@ final class ClusterNews {
     return News.of(
             Severity.INFO,
             place(entry, ended.group()) + ": hold ended" + after,
-            "It is over: what is to be moved is moved again.",
+            "The hold has ended: groups can move again. See below for what is served.",
             STATUS)
         .because(List.of("it was held: " + ended.hold().inWords()))
         .about(ended.group(), null);

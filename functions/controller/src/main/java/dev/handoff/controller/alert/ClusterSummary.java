@@ -7,8 +7,10 @@ import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
@@ -18,6 +20,7 @@ import dev.handoff.events.spec.Resource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,22 +32,26 @@ final class ClusterSummary {
 
   private final ClusterRecord record;
   private final Instant now;
+  private final Map<String, ServiceStatus> service;
 
   /** Whether the news itself tells why something is held. */
   private final boolean isHeldNews;
 
-  private ClusterSummary(ClusterRecord record, JournalEntry entry) {
+  private ClusterSummary(
+      ClusterRecord record, Map<String, ServiceStatus> service, JournalEntry entry) {
+    this.service = service;
     this.record = record;
     this.now = entry.at();
     this.isHeldNews = entry.happening() instanceof ClusterEvent.Held;
   }
 
   /** Lines about the group of the news and all groups that are not well; then nodes and wishes. */
-  static List<String> lines(ClusterRecord record, JournalEntry entry, News news) {
+  static List<String> lines(
+      ClusterRecord record, Map<String, ServiceStatus> service, JournalEntry entry, News news) {
     if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
-    List<String> lines = new ClusterSummary(record, entry).lines(news);
+    List<String> lines = new ClusterSummary(record, service, entry).lines(news);
     if (lines.size() <= MOST) {
       return lines;
     }
@@ -60,10 +67,15 @@ final class ClusterSummary {
     List<String> words = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
-      boolean well = assignment.phase() instanceof Phase.Settled && assignment.hold() == null;
+      ServiceStatus status =
+          service.getOrDefault(group.name(), ServiceStatus.unknown(null, "it is new"));
+      boolean well =
+          status.isServed()
+              && assignment.phase() instanceof Phase.Settled
+              && assignment.hold() == null;
       if (!well || group.name().equals(news.group()) || news.group() == null) {
         names.add(group.name());
-        words.add(group(group, assignment));
+        words.add(group(group, assignment, status));
       }
     }
     for (NodeSpec node : record.spec().nodes()) {
@@ -76,7 +88,10 @@ final class ClusterSummary {
     List<String> lines = new ArrayList<>(Phrases.columns(names, words));
     record.constraints().stream().filter(this::restrains).map(this::wish).forEach(lines::add);
     if (record.maintenance()) {
-      lines.add("Maintenance is on: nothing is moved.");
+      lines.add(
+          "Maintenance is on: nothing is moved. It "
+              + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
+              + ".");
     }
     if (record.hold() != null && !isHeldNews) {
       lines.add("On hold: " + record.hold().inWords() + ".");
@@ -84,26 +99,26 @@ final class ClusterSummary {
     return lines;
   }
 
-  private String group(GroupSpec group, Assignment assignment) {
+  private String group(GroupSpec group, Assignment assignment, ServiceStatus status) {
     String owner = assignment.owner();
     String state =
-        switch (assignment.phase()) {
-          case Phase.Stopped _ -> "stopped";
-          case Phase.Releasing _ ->
-              "waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
-          case Phase.Moving _ -> "its addresses are on their way to " + owner;
-          case Phase.Starting _ -> "starts on " + owner;
-          case Phase.Settled _ when record.hold() != null ->
-              "was served by " + owner + " when last looked at";
-          case Phase.Settled _ -> "served by " + owner;
-          case Phase.PartiallyActive _ ->
-              String.join(", ", assignment.inactive()) + " stopped, the rest on " + owner;
-        };
+        status.inWords()
+            + switch (assignment.phase()) {
+              case Phase.Releasing _ ->
+                  "; waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
+              case Phase.Moving _ -> "; its addresses are on their way to " + owner;
+              case Phase.PartiallyActive _ when status.isServed() ->
+                  "; " + String.join(", ", assignment.inactive()) + " stopped";
+              case Phase.Stopped _, Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ ->
+                  "";
+            };
     if (record.hold() != null) {
       return state;
     }
     if (assignment.hold() != null) {
-      return state + "; ON HOLD" + (isHeldNews ? "" : ": " + assignment.hold().inWords());
+      return state
+          + "; ON HOLD"
+          + (isHeldNews ? "" : ": " + assignment.hold().inWords(group.name(), now));
     }
     return state + (owner == null ? "" : "; " + redundancy(group, owner));
   }
@@ -171,7 +186,7 @@ final class ClusterSummary {
       case PRESENT -> {}
     }
     if (known.standby()) {
-      what.add("on standby");
+      what.add("on standby until 'handoff online " + node.name() + "'");
     }
     known
         .failures()

@@ -28,6 +28,7 @@ final class GroupNews {
     boolean speaks =
         switch (begun.cause()) {
           case Cause.NodeLeft _, Cause.NodeRebooted _ -> true;
+          case Cause.BetterNode better -> better.isUnplanned();
           case Cause.ServiceFailed failed -> failed.failCount() < ResourceReport.FATAL;
           default -> false;
         };
@@ -119,7 +120,7 @@ final class GroupNews {
         && lift != null) {
       why.add(
           "in force: "
-              + (until == null ? "until it is lifted" : "until " + until)
+              + (until == null ? "until it is lifted" : "until " + Phrases.moment(until))
               + "; lifted by: "
               + lift);
     }
@@ -210,13 +211,13 @@ final class GroupNews {
                 Severity.CRITICAL,
                 place(entry, group) + ": " + parts + why,
                 """
-                %s is served in part: no node may run the whole of it. It goes on by itself as soon
+                %s is not served: no node may run the whole of it. It goes on by itself as soon
                 as one may.\
                 """
                     .formatted(group),
                 new Command("cleanup " + group, "when the reason is mended"),
                 new Command("explain " + group, "what else would help"));
-    return news.orShorter(group + ": " + parts + why, group + ": served in part" + why)
+    return news.orShorter(group + ": " + parts + why, group + ": not served" + why)
         .about(group, incomplete.node())
         .because(dashed(incomplete.reasons()));
   }

@@ -76,6 +76,7 @@ public final class Controller {
       verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
     record = NodeStatusUpdate.apply(record, verdicts, snapshot.now());
+    record = ProbeChanges.apply(record, verdicts, snapshot.now());
     record = Moves.withoutExpired(record, snapshot.now());
     record = endMaintenance(record, snapshot.now());
     Decision decision =
@@ -110,7 +111,9 @@ public final class Controller {
         snapshot,
         parked,
         verdicts,
-        parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now));
+        new MoveFacts(snapshot.record(), parked, verdicts, now)
+            .addTo(
+                parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now)));
   }
 
   /** Takes the next step of every group. */

@@ -125,7 +125,7 @@ final class IneligibilityReasons {
   }
 
   /** Whether a term only tells how the members of the group pull at each other. */
-  private static boolean isWithin(Explanation group, Term term) {
+  static boolean isWithin(Explanation group, Term term) {
     return switch (term) {
       case Term.Pulled pulled -> isMember(group, pulled.dependent());
       case Term.Follows follows -> isMember(group, follows.primary());

@@ -6,14 +6,20 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.placement.Explanation;
 import dev.handoff.controller.placement.Explanation.NodeScore;
 import dev.handoff.controller.placement.Term;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.GroupSpec;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +31,12 @@ public final class Explain {
   private final GroupSpec group;
   private final Explanation explanation;
   private final @Nullable String belongs;
+  private final Instant now;
+  private final ServiceStatus service;
 
-  private Explain(Evidence evidence, GroupSpec group) {
+  private Explain(Evidence evidence, Map<String, Place> places, GroupSpec group) {
+    this.now = evidence.now();
+    this.service = new Serving(evidence.record(), evidence.readings(), places, now).of(group);
     this.record = evidence.record();
     this.preview = PlacementPreview.of(evidence);
     this.group = group;
@@ -35,12 +45,13 @@ public final class Explain {
   }
 
   /** Answers about a group, or the group of a resource; empty if there is none. */
-  public static Optional<Answer> about(Evidence evidence, String groupOrResource) {
+  public static Optional<Answer> about(
+      Evidence evidence, List<Located> addresses, String groupOrResource) {
     return evidence
         .record()
         .spec()
         .groupOf(groupOrResource)
-        .map(group -> new Explain(evidence, group).answer());
+        .map(group -> new Explain(evidence, Serving.places(addresses), group).answer());
   }
 
   private Answer answer() {
@@ -59,7 +70,7 @@ public final class Explain {
         belongs,
         why(),
         elsewhere(),
-        new WhatWouldMoveIt(preview, group, explanation, belongs).lines(),
+        new WhatWouldMoveIt(preview, group, explanation, belongs).lines(now),
         scores);
   }
 
@@ -69,6 +80,9 @@ public final class Explain {
 
   private List<String> why() {
     List<String> why = new ArrayList<>();
+    if (!service.isServed()) {
+      why.add(service.sentence(group.name()) + ".");
+    }
     why.add(where());
     if (record.deletion() != null) {
       why.add(
@@ -80,13 +94,15 @@ public final class Explain {
       why.add(
           "Maintenance is on: nothing is moved, started or stopped. When it is turned off, "
               + then()
+              + ". It "
+              + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
               + ".");
     }
     if (record.hold() != null) {
       why.add("On hold: " + record.hold().inWords() + ".");
     }
     if (assignment().hold() != null) {
-      why.add("On hold: " + assignment().hold().inWords() + ".");
+      why.add("On hold: " + assignment().hold().inWords(group.name(), now) + ".");
     }
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
@@ -151,15 +167,7 @@ public final class Explain {
           case BAN -> "An operator banned it from " + node;
           case START_FAILED -> "It did not start on " + node;
         };
-    String end =
-        constraint.until() == null
-            ? "until '" + constraint.lift() + "'"
-            : "until "
-                + constraint.until().truncatedTo(ChronoUnit.SECONDS)
-                + " ('"
-                + constraint.lift()
-                + "' lifts it)";
-    return said + ", " + end + ".";
+    return said + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
   }
 
   private List<String> elsewhere() {

@@ -6,10 +6,12 @@ import dev.handoff.controller.placement.Explanation.NodeScore;
 import dev.handoff.controller.placement.Term;
 import dev.handoff.controller.placement.Verdict;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Hold;
+import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +36,7 @@ final class WhatWouldMoveIt {
     this.belongs = belongs;
   }
 
-  List<String> lines() {
+  List<String> lines(Instant now) {
     List<String> lines = new ArrayList<>();
     if (belongs == null) {
       explanation.whole().nodes().stream()
@@ -45,7 +47,12 @@ final class WhatWouldMoveIt {
       lines.addAll(better(belongs));
       lines.addAll(failures(belongs));
     }
-    lines.addAll(ends());
+    if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached parked) {
+      lines.add(
+          "a better node, once parking "
+              + TimeText.ends(now, parked.until(), "handoff cleanup " + group.name()));
+    }
+    lines.addAll(ends(now));
     return lines;
   }
 
@@ -59,6 +66,9 @@ final class WhatWouldMoveIt {
             .toList();
     if (others.isEmpty()) {
       return List.of("nothing would move it now: no other node may run it");
+    }
+    if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached) {
+      return List.of("a ban, a move or the loss of " + node);
     }
     if (here.isInfinity()) {
       return List.of("nothing but a ban or the loss of " + node + ": " + infinite(node));
@@ -129,7 +139,7 @@ final class WhatWouldMoveIt {
   }
 
   /** When wishes and failures are over by themselves. */
-  private List<String> ends() {
+  private List<String> ends(Instant now) {
     List<String> lines = new ArrayList<>();
     for (OperatorConstraint constraint : preview.record().constraints()) {
       if (constraint.group().equals(group.name()) && constraint.until() != null) {
@@ -138,7 +148,7 @@ final class WhatWouldMoveIt {
                     ? "%s, when the failed start on %s is forgiven"
                     : "%s, when what an operator said of %s is over")
                 .formatted(
-                    Objects.requireNonNull(constraint.until()).truncatedTo(ChronoUnit.SECONDS),
+                    TimeText.in(now, Objects.requireNonNull(constraint.until())),
                     constraint.node()));
       }
     }

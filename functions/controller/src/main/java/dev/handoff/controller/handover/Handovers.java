@@ -4,6 +4,7 @@ import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.serving.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
@@ -14,7 +15,6 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,6 +172,9 @@ public final class Handovers {
   }
 
   private static Step started(HandoverContext c, Assignment now, Phase.Starting phase) {
+    if (!RequiredResources.servesWithout(c.group(), now.inactive())) {
+      return settle(c, now.held(null)); // OwnerChanged would say that the group is served.
+    }
     Handover handover = phase.handover();
     ClusterEvent changed =
         new ClusterEvent.OwnerChanged(
@@ -194,8 +197,7 @@ public final class Handovers {
       return new Step.Advance(now.in(new Phase.Settled()));
     }
     GroupSpec group = c.group();
-    boolean bySpec =
-        off.stream().anyMatch(r -> group.options(r).targetRole() == TargetRole.STOPPED);
+    boolean bySpec = RequiredResources.areStoppedBySpec(group, off);
     return new Step.Advance(
         now.in(new Phase.PartiallyActive(c.placement().reasons())),
         new ClusterEvent.GroupPartiallyActive(

@@ -33,7 +33,8 @@ final class DeleteCluster {
       return new Unchanged("the cluster is being destroyed already: " + policy.inWords());
     }
     if (request.record().maintenance() && !(policy instanceof DeletionPolicy.Keep)) {
-      return new Refused("maintenance is on, and nothing is moved or stopped before it is off");
+      return new Refused(
+          "maintenance is on, and nothing is moved or stopped before it is off ('handoff maintenance off')");
     }
     ClusterRecord next = request.record();
     if (policy instanceof DeletionPolicy.MoveTo(String node)) {

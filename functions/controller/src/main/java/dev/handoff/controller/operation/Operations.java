@@ -216,7 +216,8 @@ public final class Operations {
     String end =
         limit == null
             ? "until 'handoff maintenance off'"
-            : "for %s (change that with --lifetime)".formatted(Durations.shown(limit));
+            : "for %s (change that with --lifetime; 'handoff maintenance off' ends it)"
+                .formatted(Durations.shown(limit));
     return next.equals(record)
         ? new Unchanged("maintenance is on already")
         : request.granted(

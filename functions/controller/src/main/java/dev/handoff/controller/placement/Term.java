@@ -2,6 +2,7 @@ package dev.handoff.controller.placement;
 
 import dev.handoff.controller.placement.Candidate.Availability;
 import dev.handoff.controller.placement.Member.Reaction;
+import dev.handoff.events.TimeText;
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
@@ -27,7 +28,7 @@ public sealed interface Term {
 
     @Override
     public String words() {
-      String until = wish.until() == null ? "" : " until " + wish.until();
+      String until = wish.until() == null ? "" : " until " + TimeText.moment(wish.until());
       return switch (wish.origin()) {
         case CONFIGURED -> "location %s %s".formatted(wish.node(), signed(wish.score()));
         case PREFER -> "move %s%s %s".formatted(wish.id(), until, signed(wish.score()));
@@ -123,7 +124,7 @@ public sealed interface Term {
 
     @Override
     public String words() {
-      String end = forgiven == null ? "" : ", forgiven after " + forgiven;
+      String end = forgiven == null ? "" : ", forgiven after " + TimeText.moment(forgiven);
       return count.isInfinity()
           ? "%s failed for good%s".formatted(member, end)
           : "%s failed %s of %s%s".formatted(member, count, threshold, end);

@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.controller.serving.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
@@ -30,7 +31,8 @@ public final class Incidents {
   /** A record has to stay small; the oldest are forgotten first. */
   private static final int MOST = 100;
 
-  private static final String CLUSTER = "cluster";
+  /** The subject of an incident about the whole cluster. */
+  public static final String CLUSTER = "cluster";
 
   private Incidents() {}
 
@@ -80,7 +82,7 @@ public final class Incidents {
     dropWhatMovedAway(record, entry.happening(), left);
     addShortConstraints(record, entry, left);
     Incident incident =
-        part(entry.happening()).flatMap(part -> take(part, entry, left)).orElse(null);
+        part(record, entry.happening()).flatMap(part -> take(part, entry, left)).orElse(null);
     while (left.size() > MOST) {
       left.removeFirst();
     }
@@ -115,7 +117,7 @@ public final class Incidents {
     return !(happening instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isUnplanned();
   }
 
-  private static Optional<Part> part(ClusterEvent happening) {
+  private static Optional<Part> part(ClusterRecord record, ClusterEvent happening) {
     return switch (happening) {
       case ClusterEvent.HandoverBegun h -> part(ofGroup(h.group()), Role.BEGINS);
       case ClusterEvent.OwnerChanged h -> part(ofGroup(h.group()), Role.ENDS);
@@ -129,7 +131,8 @@ public final class Incidents {
       case ClusterEvent.AddressMoveRefused h -> part(ofGroup(h.group()), Role.BEGINS);
       case ClusterEvent.DriftFound h -> part(ofGroup(h.group()), Role.BEGINS);
       case ClusterEvent.Held h -> part(about(h.group()), Role.BEGINS);
-      case ClusterEvent.HoldEnded h -> part(about(h.group()), Role.ENDS);
+      case ClusterEvent.HoldEnded h ->
+          part(about(h.group()), isStillDown(record, h.group()) ? Role.GOES_ON : Role.ENDS);
       case ClusterEvent.NodeSilent h -> part(ofNode(h.node()), Role.BEGINS);
       case ClusterEvent.NodeReturned h -> part(ofNode(h.node()), Role.ENDS);
       case ClusterEvent.ResourceFailed h ->
@@ -142,6 +145,7 @@ public final class Incidents {
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.NodeLeft _ ->
           Optional.empty();
     };
@@ -149,6 +153,15 @@ public final class Incidents {
 
   private static Optional<Part> part(String about, Role role) {
     return Optional.of(new Part(about, role));
+  }
+
+  /** The end of a hold does not end the outage of a group. */
+  private static boolean isStillDown(ClusterRecord record, @Nullable String name) {
+    return Optional.ofNullable(name)
+        .flatMap(record.spec()::group)
+        .filter(group ->
+            !RequiredResources.areStoppedBySpec(group, record.group(group.name()).inactive()))
+        .isPresent();
   }
 
   private static String about(@Nullable String group) {
@@ -168,24 +181,21 @@ public final class Incidents {
   /** Where a service is stopped because its group left, nobody waits for it to run again. */
   private static void dropWhatMovedAway(
       ClusterRecord record, ClusterEvent happening, List<Incident> left) {
-    String to =
-        switch (happening) {
-          case ClusterEvent.OwnerChanged changed -> changed.to();
-          case ClusterEvent.GroupStopped _ -> "";
-          default -> null;
-        };
-    if (to == null) {
-      return;
+    switch (happening) {
+      case ClusterEvent.OwnerChanged h -> dropElsewhere(record, h.group(), h.to(), left);
+      case ClusterEvent.GroupPartiallyActive h -> dropElsewhere(record, h.group(), h.node(), left);
+      case ClusterEvent.GroupStopped h -> dropElsewhere(record, h.group(), "", left);
+      default -> {}
     }
-    String name =
-        happening instanceof ClusterEvent.OwnerChanged changed
-            ? changed.group()
-            : ((ClusterEvent.GroupStopped) happening).group();
-    for (GroupSpec group : record.spec().groups()) {
-      if (group.name().equals(name)) {
-        left.removeIf(incident -> isOfServiceElsewhere(record, group, to, incident));
-      }
-    }
+  }
+
+  private static void dropElsewhere(
+      ClusterRecord record, String name, String owner, List<Incident> left) {
+    record
+        .spec()
+        .group(name)
+        .ifPresent(group ->
+            left.removeIf(incident -> isOfServiceElsewhere(record, group, owner, incident)));
   }
 
   private static boolean isOfServiceElsewhere(

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param failures by resource
  * @param endedBoots the boots before that of the sighting, the last one first, at most {@value
  *     #MOST_ENDED}: a boot that has been followed by another one does not come back
+ * @param probes the values of probes as the journal last gave them, by name
  */
 public record NodeRecord(
     Presence presence,
     boolean standby,
     @Nullable LastBeat lastBeat,
     Map<String, Failures> failures,
-    List<String> endedBoots) {
+    List<String> endedBoots,
+    Map<String, String> probes) {
 
   /** A beat that is two reboots late is as late as they come. */
   public static final int MOST_ENDED = 2;
@@ -31,6 +33,7 @@ public record NodeRecord(
   public NodeRecord {
     failures = SortedCopy.of(failures);
     endedBoots = List.copyOf(endedBoots);
+    probes = SortedCopy.of(probes);
   }
 
   /** A node of which no boot is known but that of the sighting. */
@@ -39,7 +42,7 @@ public record NodeRecord(
       boolean standby,
       @Nullable LastBeat lastBeat,
       Map<String, Failures> failures) {
-    this(presence, standby, lastBeat, failures, List.of());
+    this(presence, standby, lastBeat, failures, List.of(), Map.of());
   }
 
   public Failures failures(String resource) {
@@ -52,7 +55,7 @@ public record NodeRecord(
   }
 
   public NodeRecord present(Presence now) {
-    return new NodeRecord(now, standby, lastBeat, failures, endedBoots);
+    return new NodeRecord(now, standby, lastBeat, failures, endedBoots, probes);
   }
 
   /**
@@ -60,7 +63,7 @@ public record NodeRecord(
    * sighted after all has not.
    */
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
-    return new NodeRecord(presence, standby, newest, failures, endedBy(newest));
+    return new NodeRecord(presence, standby, newest, failures, endedBy(newest), probes);
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
@@ -75,12 +78,16 @@ public record NodeRecord(
         .toList();
   }
 
+  public NodeRecord withProbes(Map<String, String> values) {
+    return new NodeRecord(presence, standby, lastBeat, failures, endedBoots, values);
+  }
+
   public NodeRecord withStandby(boolean wanted) {
-    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots);
+    return new NodeRecord(presence, wanted, lastBeat, failures, endedBoots, probes);
   }
 
   public NodeRecord withFailures(Map<String, Failures> newer) {
-    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots);
+    return new NodeRecord(presence, standby, lastBeat, newer, endedBoots, probes);
   }
 
   /**

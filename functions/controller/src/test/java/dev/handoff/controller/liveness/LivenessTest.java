@@ -415,7 +415,7 @@ class LivenessTest {
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),
-            Map.of("n1", new NodeRecord(presence, false, known, Map.of(), ended)),
+            Map.of("n1", new NodeRecord(presence, false, known, Map.of(), ended, Map.of())),
             Map.of(),
             List.of(),
             false,

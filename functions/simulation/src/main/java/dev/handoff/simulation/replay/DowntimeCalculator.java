@@ -146,6 +146,7 @@ final class DowntimeCalculator {
       case ClusterEvent.HandoverBegun h -> begun(account(h.group()), h, at);
       case ClusterEvent.OwnerChanged h -> changed(account(h.group()), h, at);
       case ClusterEvent.GroupStopped h -> stopped(account(h.group()), h, at);
+      case ClusterEvent.GroupPartiallyActive h -> partial(account(h.group()), h, at);
       default -> {}
     }
   }
@@ -190,6 +191,19 @@ final class DowntimeCalculator {
     Instant decided = account.decided;
     Duration usual = pace.handover(h.group());
     account.serves(usual == null || decided == null ? at : decided.plus(usual));
+  }
+
+  private void partial(Account account, ClusterEvent.GroupPartiallyActive h, Instant at) {
+    if (account.last != null && !account.last.equals(h.node())) {
+      moves++;
+    }
+    account.ownedBy(h.node());
+    if (h.cause().isWantedStop()) {
+      account.serves(at);
+    } else {
+      account.fails(at);
+      account.decided = at;
+    }
   }
 
   private static void stopped(Account account, ClusterEvent.GroupStopped h, Instant at) {

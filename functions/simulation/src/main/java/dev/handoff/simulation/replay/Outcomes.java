@@ -75,6 +75,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
                 ClusterEvent.ClusterDestroyed _,
                 ClusterEvent.NodeReturned _,
                 ClusterEvent.NodeSilent _,
+                ClusterEvent.ProbeChanged _,
                 ClusterEvent.NodeLeft _,
                 ClusterEvent.WarningRaised _,
                 ClusterEvent.WarningCleared _,

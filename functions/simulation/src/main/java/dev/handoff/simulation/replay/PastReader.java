@@ -112,6 +112,7 @@ final class PastReader {
           ClusterEvent.GroupPartiallyActive _,
           ClusterEvent.HoldEnded _,
           ClusterEvent.WarningRaised _,
+          ClusterEvent.ProbeChanged _,
           ClusterEvent.WarningCleared _,
           ClusterEvent.ConstraintExpiring _ -> {}
     }

@@ -96,7 +96,7 @@ class NetworkNamespacesTest {
 
     stage.await("the move", scene::hasMoved);
     scene.endsMoved();
-    assertEquals("answered status 503", detail(scene));
+    assertTrue(detail(scene).startsWith("answered status 503 at http"), detail(scene));
   }
 
   @Test

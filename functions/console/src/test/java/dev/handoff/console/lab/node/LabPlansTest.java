@@ -90,7 +90,7 @@ final class LabPlansTest {
         List.of(
             new Check.Http("http://127.0.0.1:" + own() + "/server-status?auto"),
             new Check.Http("http://192.0.2.1:8080/"),
-            new Check.Http("http://localhost:9090/"),
+            new Check.Http("http://localhost:" + own() + "/"),
             new Check.Tcp("localhost", Integer.parseInt(own()))),
         fitted.monitors().stream().map(monitor -> monitor.check()).toList());
   }

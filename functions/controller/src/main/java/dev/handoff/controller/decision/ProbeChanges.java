@@ -1,0 +1,58 @@
+package dev.handoff.controller.decision;
+
+import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.placement.AttributeCondition;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.Constraint;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Journals a probe's value when it crosses a threshold of a rule, and not at each measurement. */
+final class ProbeChanges {
+  /** The record has to stay small. Further changes wait until the outbox has been delivered. */
+  private static final int FULL_OUTBOX = 50;
+
+  private ProbeChanges() {}
+
+  static ClusterRecord apply(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    List<AttributeCondition> conditions =
+        record.spec().constraints().stream()
+            .flatMap(c ->
+                c instanceof Constraint.ByRule by
+                    ? AttributeCondition.in(by.rule())
+                    : Stream.empty())
+            .toList();
+    ClusterRecord next = record;
+    for (AttributeCondition condition : conditions) {
+      for (Verdict verdict : verdicts.values()) {
+        if (verdict instanceof Verdict.Alive(Beat beat) && next.outbox().size() < FULL_OUTBOX) {
+          next = note(next, condition, beat, now);
+        }
+      }
+    }
+    return next;
+  }
+
+  private static ClusterRecord note(
+      ClusterRecord record, AttributeCondition condition, Beat beat, Instant now) {
+    NodeRecord node = record.node(beat.node());
+    if (!condition.distinguishes(node.probes(), beat.measured())) {
+      return record;
+    }
+    String probe = condition.attribute();
+    String value = beat.attributes().get(probe);
+    Map<String, String> values = new TreeMap<>(node.probes());
+    String before = value == null ? values.remove(probe) : values.put(probe, value);
+    Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
+    nodes.put(beat.node(), node.withProbes(values));
+    return record
+        .withNodes(nodes)
+        .withEvent(now, new ClusterEvent.ProbeChanged(beat.node(), probe, before, value));
+  }
+}

@@ -1,0 +1,144 @@
+package dev.handoff.controller.serving;
+
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.TimeText;
+import dev.handoff.events.json.Kebab;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Judges whether one node runs the services of a group, by its newest beat. */
+record NodeService(ClusterRecord record, GroupSpec group, Beat beat, Instant now) {
+
+  ServiceStatus judge() {
+    ServiceStatus reported =
+        required()
+            .map(this::service)
+            .max(Comparator.comparing(ServiceStatus::state))
+            .orElse(ServiceStatus.served(node()));
+    if (beat.leaving()) {
+      return reported.state() == ServiceStatus.State.NOT_SERVED
+          ? ServiceStatus.notServed(node(), node() + " has shut down").from(beat.sent())
+          : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
+              .from(beat.sent());
+    }
+    BeatAge age = BeatAge.of(beat, record.node(node()), record.spec().beat(), now);
+    boolean mayBeIsolated =
+        isolates() && age.reported().compareTo(record.spec().isolation().after()) > 0;
+    return age.overdue() || mayBeIsolated ? unheard(age, reported) : reported;
+  }
+
+  private String node() {
+    return beat.node();
+  }
+
+  private Assignment assignment() {
+    return record.group(group.name());
+  }
+
+  /** A service that was just added to the spec does not count before it may start. */
+  private Stream<Service> required() {
+    GroupSpec wanted = group.with(RequiredResources.of(group));
+    List<Service> planned = wanted.without(assignment().awaitingProbes()).services();
+    return (planned.isEmpty() ? wanted.services() : planned).stream();
+  }
+
+  private boolean isolates() {
+    return record.spec().isolation().action() != Isolation.Action.IGNORE
+        && !record.maintenance()
+        && !has(Progress.STOP_FAILED)
+        && !has(Progress.UNMANAGED)
+        && required().anyMatch(group.controlledServices()::contains);
+  }
+
+  private ServiceStatus unheard(BeatAge age, ServiceStatus reported) {
+    if (age.reported().isNegative()) {
+      return ServiceStatus.unknown(
+          node(),
+          "the clock of %s is %s ahead, so the age of its beat is not known"
+              .formatted(node(), TimeText.span(age.reported().abs())));
+    }
+    if (reported.isDown() && !isOrderedToRun()) {
+      return reported;
+    }
+    Isolation isolation = record.spec().isolation();
+    Instant heard = now.minus(age.reported());
+    String silence = "no sign of life from " + node() + " for " + TimeText.span(age.reported());
+    String rule = "; with isolation: " + Kebab.of(isolation.action());
+    Duration stopped = isolation.stoppedAfter(group.stopTime());
+    if (isolates() && age.certain().compareTo(stopped) >= 0) {
+      return ServiceStatus.notServed(node(), silence + rule + " it has stopped serving")
+          .from(heard.plus(stopped));
+    }
+    String outlook = isolates() ? rule + " it stops serving" : "; it may still serve";
+    boolean doubtful =
+        age.reported().minus(age.certain()).compareTo(record.spec().beat().timeout()) >= 0
+            && !record.node(node()).hasSeen(beat);
+    return ServiceStatus.unknown(
+            node(), silence + (doubtful ? ", or its clock is behind" : outlook))
+        .from(heard);
+  }
+
+  private ServiceStatus service(Service service) {
+    ResourceReport report = beat.resource(service.name()).orElse(null);
+    if (report == null) {
+      return unknown("has not been reported by", service);
+    }
+    return switch (report.state()) {
+      case RUNNING -> ServiceStatus.served(node());
+      case UNKNOWN -> unknown("cannot be checked on", service);
+      case STARTING -> unknown("is starting on", service).as(Outage.TRANSIENT);
+      case STOPPING -> unknown("is stopping on", service).as(Outage.TRANSIENT);
+      case STOPPED ->
+          mayHaveStarted(service, report)
+              ? unknown("is about to start on", service).as(Outage.TRANSIENT)
+              : ServiceStatus.notServed(node(), service.name() + " is stopped on " + node());
+      case FAILED -> failed(service, report);
+    };
+  }
+
+  private ServiceStatus failed(Service service, ResourceReport report) {
+    if (has(Progress.STOP_FAILED)) {
+      return unknown("could not be stopped on", service);
+    }
+    return mayHaveStarted(service, report)
+        ? unknown("has failed and is being restarted on", service)
+        : ServiceStatus.notServed(node(), service.name() + " has failed on " + node());
+  }
+
+  /** A service that is due to start can answer before the next beat says so. */
+  private boolean mayHaveStarted(Service service, ResourceReport report) {
+    boolean finished =
+        beat.group(group.name()).filter(g -> g.epoch() >= assignment().epoch()).isPresent()
+            && (has(Progress.ACTIVE) || has(Progress.FAILED));
+    return isOrderedToRun()
+        && !finished
+        && !record.maintenance()
+        && report.aftermath() == null
+        && group.controlledServices().contains(service);
+  }
+
+  private boolean isOrderedToRun() {
+    return node().equals(assignment().owner())
+        && assignment().phase().ordersStart()
+        && RequiredResources.servesWithout(group, assignment().inactive());
+  }
+
+  private boolean has(Progress progress) {
+    return beat.group(group.name()).filter(report -> report.progress() == progress).isPresent();
+  }
+
+  private ServiceStatus unknown(String state, Service service) {
+    return ServiceStatus.unknown(node(), service.name() + " " + state + " " + node());
+  }
+}

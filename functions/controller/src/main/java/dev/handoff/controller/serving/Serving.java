@@ -1,0 +1,180 @@
+package dev.handoff.controller.serving;
+
+import dev.handoff.controller.liveness.StaleBeats;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Incidents;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.Beat;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides for each group whether it is served. Every output that says "served" asks this class;
+ * docs/status.md has the rules.
+ */
+public final class Serving {
+  private static final Comparator<ServiceStatus> BEST_FIRST =
+      Comparator.comparing(ServiceStatus::state);
+
+  private final ClusterRecord record;
+  private final Map<String, NodeReading> readings;
+  private final Map<String, Place> places;
+  private final Instant now;
+
+  /**
+   * Judges what was read at one moment.
+   *
+   * @param readings the newest beats, by node
+   * @param places where the cloud shows the addresses, by name. An address that was not looked up
+   *     is taken to be where the controller last saw it
+   */
+  public Serving(
+      ClusterRecord record,
+      Map<String, NodeReading> readings,
+      Map<String, Place> places,
+      Instant now) {
+    this.record = record;
+    this.readings = StaleBeats.asMalformed(record, readings);
+    this.places = Map.copyOf(places);
+    this.now = now;
+  }
+
+  /** Returns the places by the name of the address. */
+  public static Map<String, Place> places(List<Located> located) {
+    return located.stream()
+        .collect(Collectors.toMap(each -> each.address().name(), Located::place));
+  }
+
+  /** Returns the judgement of every group, by name. */
+  public Map<String, ServiceStatus> all() {
+    Map<String, ServiceStatus> all = new TreeMap<>();
+    record.spec().groups().forEach(group -> all.put(group.name(), of(group)));
+    return all;
+  }
+
+  /** Whether a node that the record lists as present has no beat younger than the timeout. */
+  public boolean isOverdue(String node) {
+    return record.node(node).presence() == NodeRecord.Presence.PRESENT
+        && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
+            || BeatAge.of(beat, record.node(node), record.spec().beat(), now).overdue());
+  }
+
+  /** Returns the judgement of one group of the spec. */
+  public ServiceStatus of(GroupSpec group) {
+    ServiceStatus status =
+        group.with(RequiredResources.of(group)).addresses().stream()
+            .map(address -> behind(address, group))
+            .max(BEST_FIRST)
+            .orElseGet(() -> anywhere(group));
+    if (status.since() == null) {
+      status = status.from(since(group, status));
+    }
+    if (status.isServed()) {
+      return status;
+    }
+    if (RequiredResources.isStoppedBySpec(group)
+        || (record.spec().stopsAll() && group.isManaged())) {
+      return status.as(Outage.INTENDED);
+    }
+    return isProgressing(group) ? status.as(Outage.TRANSIENT) : status;
+  }
+
+  private ServiceStatus behind(Address address, GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    String owner = assignment.owner();
+    boolean arrived =
+        assignment.phase().ordersStart() && !(assignment.phase() instanceof Phase.Moving);
+    return switch (places.get(address.name())) {
+      case Place.AtNode at -> on(at.node(), group);
+      case Place.Nowhere _ -> ServiceStatus.notServed(null, address.name() + " points to no node");
+      case Place.Elsewhere other ->
+          ServiceStatus.notServed(null, address.name() + " points elsewhere: " + other.detail());
+      case Place.Unreadable _ -> unlocated(address, group);
+      case null -> owner != null && arrived ? on(owner, group) : unlocated(address, group);
+    };
+  }
+
+  private ServiceStatus unlocated(Address address, GroupSpec group) {
+    ServiceStatus best = anywhere(group);
+    return best.isServed()
+        ? ServiceStatus.unknown(
+            best.node(), "the cloud has not shown where " + address.name() + " points")
+        : best;
+  }
+
+  /** Returns the best that can be said of the owner, of a holder, or of a node that runs it all. */
+  private ServiceStatus anywhere(GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    Stream<ServiceStatus> expected =
+        Stream.concat(Stream.ofNullable(assignment.owner()), assignment.otherHolders().stream())
+            .map(node -> on(node, group));
+    Stream<ServiceStatus> running =
+        record.spec().nodes().stream()
+            .map(node -> on(node.name(), group))
+            .filter(ServiceStatus::isServed);
+    return Stream.concat(expected, running)
+        .min(BEST_FIRST)
+        .orElse(ServiceStatus.notServed(null, "no node runs it"));
+  }
+
+  private ServiceStatus on(String node, GroupSpec group) {
+    return switch (readings.get(node)) {
+      case NodeReading.Heard(Beat beat, _) -> new NodeService(record, group, beat, now).judge();
+      case NodeReading.NotHeard _ -> ServiceStatus.unknown(node, "there is no beat of " + node);
+      case null, default -> ServiceStatus.unknown(node, "the beat of " + node + " cannot be read");
+    };
+  }
+
+  /** Whether a handover or the first start is under way, with nothing known to block it. */
+  private boolean isProgressing(GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    String owner = assignment.owner();
+    if (record.hold() != null
+        || assignment.hold() != null
+        || record.maintenance()
+        || !group.isManaged()) {
+      return false;
+    }
+    if (owner == null) {
+      return assignment.epoch() == 0;
+    }
+    boolean refused = assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null;
+    return assignment.phase().handoverUnderWay() != null
+        && !refused
+        && !isOverdue(owner)
+        && RequiredResources.servesWithout(group, assignment.inactive());
+  }
+
+  /** Returns the last start or end of an incident that concerns the group. */
+  private @Nullable Instant since(GroupSpec group, ServiceStatus status) {
+    Set<String> subjects =
+        new HashSet<>(Set.of(Incidents.ofGroup(group.name()), Incidents.CLUSTER));
+    String node = status.node();
+    if (node != null) {
+      group.resources().forEach(r -> subjects.add(Incidents.ofResource(r.name(), node)));
+    }
+    return record.incidents().stream()
+        .filter(incident ->
+            subjects.contains(incident.about()) && incident.isOpen() != status.isServed())
+        .map(incident -> Objects.requireNonNullElse(incident.over(), incident.since()))
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Lifetime;
+import dev.handoff.events.OperatorCommand;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A move names the fact that changed. */
+class MoveCauseTest {
+  @Test
+  void aLostGatewayIsNamedWithItsValue() {
+    assertEquals("gateway is 0 on node-a", cause(Mailed.PROBE_AS_CAUSE.stage()));
+  }
+
+  @Test
+  void onlyValuesThatCrossAThresholdAreInTheJournal() {
+    assertEquals(
+        List.of(
+            new ClusterEvent.ProbeChanged("node-a", "gateway", null, "0"),
+            new ClusterEvent.ProbeChanged("node-a", "gateway", "0", "1000")),
+        Mailed.PROBE_AS_CAUSE.stage().happenings(ClusterEvent.ProbeChanged.class));
+  }
+
+  @Test
+  void aFailbackNamesTheNodeThatReturned() {
+    Stage stage = preferringA();
+    stage.node("node-a").leave();
+    stage.evaluate();
+    stage.play(4);
+    stage.node("node-a").reboot();
+    stage.play(4);
+    assertEquals("node-a is back; location node-a +5000", cause(stage));
+  }
+
+  @Test
+  void aFailbackNamesTheBanThatExpired() {
+    Stage stage = preferringA();
+    stage.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
+    stage.schedule();
+    assertEquals("the ban from node-a expired; location node-a +5000", cause(stage));
+  }
+
+  @Test
+  void aFailbackNamesTheCommand() {
+    Stage stage = preferringA();
+    stage.operate(new OperatorCommand.Standby("node-a"));
+    stage.play(4);
+    stage.operate(new OperatorCommand.Online("node-a"));
+    assertEquals("operator: online node-a; location node-a +5000", cause(stage));
+  }
+
+  private static Stage preferringA() {
+    return Stage.serving(Specs.twoNodes().preferring("node-a", 5000).spec());
+  }
+
+  private static String cause(Stage stage) {
+    return stage.happenings(ClusterEvent.HandoverBegun.class).getLast().cause().inWords();
+  }
+}

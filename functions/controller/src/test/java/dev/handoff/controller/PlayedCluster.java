@@ -1,0 +1,59 @@
+package dev.handoff.controller;
+
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.spec.ClusterSpec;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Lets the tests of other modules look at scenes in virtual time. The nodes are fakes. */
+public final class PlayedCluster {
+  private final Stage stage;
+  private Place place = new Place.Nowhere();
+
+  private PlayedCluster(Stage stage) {
+    this.stage = stage;
+  }
+
+  /** Returns the cluster after the scene of a golden mail, such as {@code partial-start}. */
+  public static PlayedCluster after(String scene) {
+    return new PlayedCluster(
+        Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).stage());
+  }
+
+  /** Names every row of docs/faults.md. */
+  public static Stream<String> faults() {
+    return Stream.of(Moment.values())
+        .flatMap(moment -> Stream.of(Mishap.values()).map(mishap -> moment + " " + mishap));
+  }
+
+  /** Plays one row for four minutes, and runs the observer every second. */
+  public static void play(String row, Function<PlayedCluster, Runnable> observer) {
+    String[] names = row.split(" ", -1);
+    Stage stage = Moment.valueOf(names[0]).set();
+    Runnable look = observer.apply(new PlayedCluster(stage));
+    look.run();
+    stage.clock.everySecond(look);
+    Mishap.valueOf(names[1]).happen(stage);
+    for (int minute = 0; minute < 4; minute++) {
+      stage.schedule();
+      stage.addresses.land();
+    }
+  }
+
+  public Ports ports() {
+    return stage.ports;
+  }
+
+  public ClusterSpec spec() {
+    return stage.spec;
+  }
+
+  /** Whether a client of the address gets an answer. It does not need the cloud's API for that. */
+  public boolean answers() {
+    Place shown = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst().place();
+    place = shown instanceof Place.Unreadable ? place : shown;
+    return place instanceof Place.AtNode at && stage.node(at.node()).answers("web", "httpd");
+  }
+}

@@ -1,0 +1,106 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.controller.serving.ServiceStatus.State;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.ResourceOptions;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whether a group is served, as beats grow old and clocks disagree. */
+class ServingTest {
+  private static final Specs ISOLATING =
+      Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
+
+  @Test
+  void anOldBeatDoesNotShowThatAGroupIsServed() {
+    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    assertEquals(State.SERVED, after(stage, 3).state());
+    assertEquals(State.UNKNOWN, after(stage, 4).state());
+    assertEquals(
+        "no sign of life from node-a for 70 s; it may still serve", after(stage, 70).reason());
+  }
+
+  @Test
+  void anIsolatedOwnerHasStoppedOnceItsTimeIsOver() {
+    Stage stage = Stage.serving(ISOLATING.spec());
+    assertEquals(State.UNKNOWN, after(stage, 3).state());
+    assertTrue(after(stage, 70).isDown());
+    assertEquals(stage.time.now().plusMillis(3300), after(stage, 70).since());
+  }
+
+  @Test
+  void isolationStopsNothingInMaintenance() {
+    Stage stage = Stage.serving(ISOLATING.spec());
+    stage.operate(new OperatorCommand.Maintenance(true));
+    assertEquals(State.UNKNOWN, after(stage, 70).state());
+  }
+
+  @Test
+  void isolationDoesNotStopAServiceThatRunsEverywhere() {
+    Stage stage =
+        Stage.serving(
+            ISOLATING.resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE)).spec());
+    assertEquals(State.UNKNOWN, after(stage, 70).state());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-600, 600})
+  void aWrongClockOnTheOwnerIsNoOutage(int seconds) {
+    Stage stage = Stage.serving(ISOLATING.spec());
+    stage.clock.jump(stage.time.now().plusSeconds(seconds));
+    stage.node("node-a").beat();
+    ServiceStatus status = after(stage, -seconds);
+    assertEquals(State.UNKNOWN, status.state());
+    assertTrue(status.inWords().contains("clock"), status::inWords);
+  }
+
+  @Test
+  void anAddressWhoseOnlyServiceTheSpecStopsIsNotServed() {
+    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    stage.apply(
+        Specs.twoNodes()
+            .with(
+                "httpd",
+                own -> new ResourceOptions(own.meta(), GroupSpec.TargetRole.STOPPED, true, true)));
+    stage.play(3);
+    assertEquals(State.NOT_SERVED, after(stage, 0).state());
+    assertEquals(Outage.INTENDED, after(stage, 0).outage());
+  }
+
+  @Test
+  void anEvaluationReportsAPartialStartAsDown() {
+    var outcome = (Outcome.Evaluated) Mailed.PARTIAL_START.stage().evaluate();
+    assertEquals(1, outcome.service().values().stream().filter(ServiceStatus::isDown).count());
+  }
+
+  @Test
+  void aPartialStartResolvesNoIncident() {
+    List<String> resolves =
+        Mailed.PARTIAL_START.play().stream()
+            .map(alert -> alert.attributes().getOrDefault("resolves", ""))
+            .distinct()
+            .toList();
+    assertEquals(List.of("false"), resolves);
+  }
+
+  private static ServiceStatus after(Stage stage, int seconds) {
+    ClusterRecord record = stage.record();
+    return new Serving(
+            record, stage.channel.read(stage.spec), Map.of(), stage.time.now().plusSeconds(seconds))
+        .of(record.spec().groups().getFirst());
+  }
+}
