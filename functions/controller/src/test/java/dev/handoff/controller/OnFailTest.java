@@ -185,6 +185,18 @@ class OnFailTest {
     assertFalse(mailAfter(OnFail.STOP).contains("It may run on there"));
   }
 
+  @Test
+  void failuresBeyondTheThresholdAreNotJournaled() {
+    Stage played = Stage.serving(Specs.twoNodes().spec());
+
+    for (int i = 0; i < 5; i++) {
+      played.node("node-b").fail("web", "httpd", false);
+      played.play(1);
+    }
+
+    assertEquals(2, played.happenings(ClusterEvent.ResourceFailed.class).size());
+  }
+
   private static String mailAfter(OnFail onFail) {
     Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", onFail);

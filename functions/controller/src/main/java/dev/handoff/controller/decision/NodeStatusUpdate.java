@@ -131,7 +131,9 @@ final class NodeStatusUpdate {
               ? before.disregarding(report.failures())
               : before.reporting(report.failures(), report.detail(), now);
       Failures after = reported.asking(report.aftermath());
-      if (after.count() > before.count()) {
+      // An external service fails at every check. Beyond the threshold that is no news.
+      boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
+      if (after.count() > before.count() && !banned) {
         if (events.size() >= MAX_EVENTS) {
           next.put(report.resource(), before);
           continue; // The next evaluation records it.
