@@ -60,6 +60,9 @@ public record Beat(
    */
   public static final String REFUSED_PLAN = "#refused-plan";
 
+  /** The attribute that is present until every probe has run once, as after a beacon restart. */
+  public static final String MEASURING = "#measuring";
+
   /** The prefix of attributes that do not come from a probe. */
   private static final String OWN = "#";
 

@@ -354,6 +354,9 @@ public final class BeaconLoop {
 
   private Map<String, String> attributes() {
     Map<String, String> attributes = probes.attributes();
+    if (probes.lacksAFirstResult()) {
+      attributes.put(Beat.MEASURING, "true");
+    }
     String refusal = plans.refusal();
     if (refusal != null) {
       attributes.put(Beat.REFUSED_PLAN, refusal);

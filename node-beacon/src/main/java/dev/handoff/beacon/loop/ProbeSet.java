@@ -83,6 +83,16 @@ final class ProbeSet {
     return attributes;
   }
 
+  /** Whether an attribute is undefined only because its probe has not finished yet. */
+  boolean lacksAFirstResult() {
+    for (Round round : rounds) {
+      if (!round.hasEnded && round.published == null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether every probe has ended once. */
   boolean isLearned() {
     return rounds.stream().allMatch(round -> round.hasEnded);

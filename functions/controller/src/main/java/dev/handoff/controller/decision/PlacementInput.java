@@ -62,9 +62,19 @@ final class PlacementInput {
     Map<String, String> attributes = new TreeMap<>(node.attributes());
     Beat beat = beat(verdicts.get(node.name()));
     if (beat != null) {
+      if (beat.attributes().containsKey(Beat.MEASURING) && ownsAGroup(beat)) {
+        // A restart of the beacon must not move a group, so the earlier values stand meanwhile.
+        attributes.putAll(record.node(node.name()).probes());
+      }
       attributes.putAll(beat.attributes());
     }
     return new Candidate(node.name(), availability(node.name()), attributes);
+  }
+
+  private boolean ownsAGroup(Beat beat) {
+    return record.groups().values().stream()
+        .anyMatch(
+            group -> beat.node().equals(group.owner()) && beat.boot().equals(group.ownerBoot()));
   }
 
   private Availability availability(String node) {

@@ -42,7 +42,8 @@ final class ProbeChanges {
   private static ClusterRecord note(
       ClusterRecord record, AttributeCondition condition, Beat beat, Instant now) {
     NodeRecord node = record.node(beat.node());
-    if (!condition.distinguishes(node.probes(), beat.measured())) {
+    if (beat.attributes().containsKey(Beat.MEASURING)
+        || !condition.distinguishes(node.probes(), beat.measured())) {
       return record;
     }
     String probe = condition.attribute();

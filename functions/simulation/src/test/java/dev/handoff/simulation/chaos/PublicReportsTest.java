@@ -51,7 +51,7 @@ class PublicReportsTest {
       probes: {ping: {type: ping, hosts: [192.168.0.1]}}
       constraints:
         - {type: location, group: web, node: a, score: 100}
-        - {type: location, group: web, rule: "ping < 1", score: -INFINITY}
+        - {type: location, group: web, rule: "not defined ping or ping < 1", score: -INFINITY}
         - {type: colocation, group: vpn, with: web, score: INFINITY}
       """;
 
@@ -188,6 +188,22 @@ class PublicReportsTest {
     assertEquals(List.of("a"), running("httpd"));
   }
 
+  /** needrestart does this after every update of a library. */
+  @Test
+  void restartOfTheBeaconMovesNothingWhileItsProbeIsStillRunning() {
+    serveOnA("stop");
+    long before = history.tally().failovers();
+    Fault crash = new Fault(FaultKind.BEACON_CRASH, 0, 0, 0, 0, 1, 0);
+
+    for (int i = 0; i < 20; i++) {
+      injector("a").begin(crash);
+      injector("a").end(crash);
+      pass(Duration.ofMinutes(1));
+    }
+
+    assertEquals(before, history.tally().failovers());
+  }
+
   @AfterEach
   void noInvariantIsBroken() {
     functions.end();
@@ -219,9 +235,7 @@ class PublicReportsTest {
   /** Begins a fault of a node or of its httpd, lets it take effect, and returns what ends it. */
   private Runnable fault(String node, FaultKind kind) {
     Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
-    var injector =
-        new NodeFaultInjector(
-            Objects.requireNonNull(machines.get(node)), cloud, history.truth("c").spec());
+    NodeFaultInjector injector = injector(node);
     history.tell(new Fact.FaultBegan("c", fault, kind.words()));
     injector.begin(fault);
     pass(Duration.ofMinutes(2));
@@ -236,5 +250,10 @@ class PublicReportsTest {
 
   private void pass(Duration time) {
     queue.runUntil(queue.now() + time.toNanos());
+  }
+
+  private NodeFaultInjector injector(String node) {
+    return new NodeFaultInjector(
+        Objects.requireNonNull(machines.get(node)), cloud, history.truth("c").spec());
   }
 }
