@@ -34,6 +34,23 @@ class FaultTableTest {
 
       This page is written by `FaultTableTest`, which plays each case on the production code in virtual time; it fails when the page is no longer
       true. The same faults in random order and company: [promises.md](promises.md).
+
+      ## Faults that need other settings or a real machine
+
+      This table is written by hand. Each row names the test that plays it.
+
+      | what goes wrong | what happens | test |
+      | --- | --- | --- |
+      | the owner's disk becomes read-only, and the service dies | it is restarted; if that fails, the group moves | `SharedMachineTest` |
+      | somebody restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
+      | a `process` puts itself into the background | its start fails with that reason, and its leftovers are stopped | `LostProcessTest` |
+      | the unit is missing on the standby | the node is no reserve; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
+      | the node of a parked group fails | the group fails over | `UnattendedFailuresTest` |
+      | a database that all nodes need is away | the alert names the common message; the group returns after `failure-timeout` | `UnattendedFailuresTest` |
+      | a health page fails briefly | nothing, if fewer than `fall` checks in a row fail | `UnattendedFailuresTest` |
+      | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |
+      | something else keeps taking the address | it is moved back each time; warning `address-contested` | `WarningsTest` |
+      | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
       """;
 
   @Test

@@ -117,7 +117,7 @@ public final class News {
       };
     }
     if (h.failCount() >= ResourceReport.FATAL) {
-      return ": it may not run there until cleanup";
+      return ": it may not run there until that is forgiven";
     }
     if (h.threshold() <= 0 || h.threshold() >= ResourceReport.FATAL) {
       return ": failure " + h.failCount();

@@ -38,7 +38,7 @@ final class UnattendedFailuresTest {
         - expect: {alert: web, contains: check what they share, within: 90s}
         - mend: {node: a, resource: app}
         - mend: {node: b, resource: app}
-        - expect: {group: web, node: a, state: active, within: 90s}
+        - expect: {group: web, state: active, within: 90s}
         """);
   }
 

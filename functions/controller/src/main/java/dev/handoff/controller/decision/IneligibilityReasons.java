@@ -17,11 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what keeps a group off a node, and the commands that fix it. */
 final class IneligibilityReasons {
+
+  /** Addresses, ports and process ids, which differ between nodes that fail in the same way. */
+  private static final Pattern NODE_SPECIFIC =
+      Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}(:\\d+)?|\\d{4,}");
 
   private IneligibilityReasons() {}
 
@@ -74,7 +79,8 @@ final class IneligibilityReasons {
         .forEach((name, node) -> {
           Failures failures = node.failures(service);
           if (failures.count() > 0 && failures.detail() != null) {
-            nodes.computeIfAbsent(failures.detail(), _ -> new ArrayList<>()).add(name);
+            String common = NODE_SPECIFIC.matcher(failures.detail()).replaceAll("*");
+            nodes.computeIfAbsent(common, _ -> new ArrayList<>()).add(name);
           }
         });
     return nodes.entrySet().stream()
