@@ -262,7 +262,16 @@ final class Survey {
         failures.last(),
         failures.count() == 0 ? null : failures.detail(),
         failures.count() == 0 ? null : failures.expiry(meta.failureTimeout()),
-        report == null ? null : report.detail());
+        report == null || (failures.count() == 0 && mayDescribeAPastFailure(report))
+            ? null
+            : report.detail());
+  }
+
+  /** A node repeats its last failure until it learns that this is forgiven. That is no warning. */
+  private static boolean mayDescribeAPastFailure(ResourceReport report) {
+    return report.failures() > 0
+        && report.state() != ResourceReport.State.FAILED
+        && report.state() != ResourceReport.State.UNKNOWN;
   }
 
   private static AddressView address(Located located, Map<String, String> urls) {

@@ -1,6 +1,7 @@
 package dev.handoff.console.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -90,6 +91,16 @@ class SurveyTest {
         String.join("\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new Paint(false)));
 
     assertTrue(text.matches("(?s).*Warnings.*node-b +httpd: was started.*"), text);
+  }
+
+  @Test
+  void forgivenFailureIsNoWarning() {
+    Beat beat =
+        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, "killed")));
+
+    String text = StatusText.lines(view(Presence.PRESENT, beat)).toString();
+
+    assertFalse(text.contains("killed"), text);
   }
 
   private static Beat beat(State... worker) {
