@@ -136,7 +136,8 @@ final class OperateTest {
   private void destroys(Stage stage) {
     assertEquals(ExitCode.BAD_INPUT, terminal.run("destroy", "--addresses", "release"));
     terminal.done("destroy --addresses release --yes");
-    terminal.await(() -> terminal.run("status") == ExitCode.NOT_SO);
+    // While the services stop, the cluster still exists, and its status is DOWN.
+    terminal.await(() -> terminal.run("status") == ExitCode.NOT_SO && terminal.out().isEmpty());
     terminal.complains("there is no cluster quickstart any more");
     assertEquals(new Place.Nowhere(), stage.place("address"));
     terminal.done("destroy --addresses release --yes");
