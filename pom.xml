@@ -21,14 +21,19 @@
   <modules>
     <module>events</module>
     <module>node-beacon</module>
+    <module>functions/placement</module>
     <module>functions/controller</module>
     <module>functions/simulation</module>
     <module>functions/dispatch</module>
     <module>functions/aws</module>
     <module>functions/oci</module>
+    <module>functions/cli</module>
+    <module>functions/pacemaker</module>
+    <module>functions/status</module>
+    <module>functions/lab</module>
     <module>functions/console</module>
     <module>infra/packages</module>
-    <module>infra/installation</module>
+    <module>infra/tests</module>
     <module>infra/release</module>
   </modules>
 
@@ -144,6 +149,43 @@
         <artifactId>oci</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>placement</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>pacemaker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>pacemaker</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>status</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>status</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>lab</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <!-- JSON for everything that travels: records without annotations, one small jar. -->

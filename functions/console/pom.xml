@@ -11,7 +11,7 @@
   </parent>
   <artifactId>console</artifactId>
   <name>Handoff: console</name>
-  <description>The command line and the embedded lab.</description>
+  <description>The handoff command, and the commands that call a cloud.</description>
 
   <properties>
     <artifact.name>handoff-command-line</artifact.name>
@@ -22,7 +22,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
-      <artifactId>controller</artifactId>
+      <artifactId>lab</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>pacemaker</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -50,10 +54,6 @@
           <artifactId>runtime</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.handoff</groupId>
-      <artifactId>node-beacon</artifactId>
     </dependency>
     <dependency>
       <!-- Who calls; and profiles of people that assume a role. -->
@@ -113,32 +113,6 @@
       <!-- What handoff chaos plays. -->
       <groupId>dev.handoff</groupId>
       <artifactId>simulation</artifactId>
-    </dependency>
-    <dependency>
-      <!-- The grammar of the command line, of a scenario's operator commands and of the lab's prompt. -->
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <!-- The state of the lab's embedded cloud: real transactions, one jar. -->
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Line editing and a screen that redraws itself, on every kind of terminal. -->
-      <groupId>org.jline</groupId>
-      <artifactId>jline</artifactId>
-      <version>${jline.version}</version>
-    </dependency>
-    <dependency>
-      <!-- Reads scenarios with the place of every node, for messages that point at it. -->
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <!-- JSON of the event lines and of the lab's operator endpoint. -->
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
     </dependency>
   </dependencies>
 
@@ -208,7 +182,7 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>dev.handoff.console.command.Handoff</mainClass>
+              <mainClass>dev.handoff.console.Handoff</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -263,6 +237,18 @@
           <!-- The contract suites that every implementation of a port passes. -->
           <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>status</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>pacemaker</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

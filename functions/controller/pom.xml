@@ -11,18 +11,15 @@
   </parent>
   <artifactId>controller</artifactId>
   <name>Handoff: controller</name>
-  <description>The pure core: placement, liveness, handover; and the ports that it needs.</description>
+  <description>The pure core: liveness, handover; and the ports that it needs.</description>
 
   <properties>
-    <!-- The profile `benchmark` compiles its own sources in the place of the tests. -->
-    <test.sources>src/test/java</test.sources>
-    <jmh.version>1.37</jmh.version>
     <pitest.version>1.20.4</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <!-- On a machine that has nothing else to do, -Dpit.threads=4. -->
     <pit.threads>1</pit.threads>
     <!-- Which classes PIT changes. Only one package: -Dpit.classes='dev.handoff.controller.liveness.*'. -->
-    <pit.classes>dev.handoff.controller.liveness.*,dev.handoff.controller.handover.*,dev.handoff.controller.placement.*</pit.classes>
+    <pit.classes>dev.handoff.controller.liveness.*,dev.handoff.controller.handover.*</pit.classes>
   </properties>
 
   <dependencies>
@@ -30,13 +27,16 @@
       <groupId>dev.handoff</groupId>
       <artifactId>events</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>placement</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
-    <testSourceDirectory>${test.sources}</testSourceDirectory>
     <plugins>
       <plugin>
-        <!-- The core stands on events alone: no SDK, no framework. -->
+        <!-- The core stands on events and placement: no SDK, no framework. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -47,7 +47,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>controller may use only events: no SDK, no framework.</message>
+                  <message>controller may use only events and placement: no SDK, no framework.</message>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>
@@ -59,6 +59,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>dev.handoff:events</include>
+                    <include>dev.handoff:placement</include>
                   </includes>
                 </bannedDependencies>
               </rules>
@@ -104,69 +105,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- Clusters placed a second, with a JDK 25 as JAVA_HOME:
-           ./mvnw -q -pl functions/controller -am -DskipTests -Pbenchmark test -->
-      <id>benchmark</id>
-      <properties>
-        <test.sources>src/jmh/java</test.sources>
-        <!-- Which ones, as a regular expression: -Dbenchmark=GrowthBenchmark. -->
-        <benchmark>PlacementBenchmark</benchmark>
-      </properties>
-      <dependencies>
-        <dependency>
-          <!-- Benchmarks that the optimizer does not spoil. -->
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-core</artifactId>
-          <version>${jmh.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <annotationProcessorPaths combine.children="append">
-                    <path>
-                      <groupId>org.openjdk.jmh</groupId>
-                      <artifactId>jmh-generator-annprocess</artifactId>
-                      <version>${jmh.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.3</version>
-            <executions>
-              <execution>
-                <phase>test</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <classpathScope>test</classpathScope>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-cp</argument>
-                    <classpath/>
-                    <argument>org.openjdk.jmh.Main</argument>
-                    <argument>${benchmark}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Small changes of the core, made one by one: does a test notice? With a JDK 25 as JAVA_HOME:

@@ -148,7 +148,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The jars of the function's image, see infra/oci/Dockerfile. -->
+        <!-- The jars of the function's image, see infra/oci-image/Dockerfile. -->
         <artifactId>maven-assembly-plugin</artifactId>
         <executions>
           <execution>

@@ -250,22 +250,22 @@ controller/OutboxRelay:
   - name: sends mail although the journal has nothing of it
     was: "troubles.add(\"journal: \" + e.getMessage());\n      return;"
     becomes: "troubles.add(\"journal: \" + e.getMessage());"
-controller/placement/Sum:
+placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
     becomes: "if ((a <= -INFINITY || b <= -INFINITY) && a < INFINITY && b < INFINITY) {\n      return -INFINITY;"
-controller/placement/BestNode:
+placement/BestNode:
   - name: a score of zero is not enough
     was: "&& table.worth(member, node) >= 0"
     becomes: "&& table.worth(member, node) > 0"
   - name: goes to any node that is as good
     was: "&& table.worth(member, best) > 0"
     becomes: "&& false"
-controller/placement/DependentScores:
+placement/DependentScores:
   - name: what stays draws along what it is only better off beside
     was: "absolute && link.absolute()"
     becomes: "true"
-controller/placement/LocalScores:
+placement/LocalScores:
   - name: one failure more than the threshold
     was: "failCount.count(), threshold"
     becomes: "failCount.count() - 1, threshold"
@@ -275,7 +275,7 @@ controller/placement/LocalScores:
   - name: a ban outlives its time
     was: "&& !wish.isOver(table.problem.now())"
     becomes: ""
-beacon/loop/StandingOrders:
+beacon/loop/AcceptedOrders:
   - name: follows orders for another boot
     was: "if (!orders.boot().equals(boot)) {"
     becomes: "if (false) {"
@@ -310,7 +310,7 @@ beacon/loop/Group:
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
     becomes: "yield stuck ? Progress.STOP_FAILED : Progress.STANDBY;"
   - name: hides that a service does not stop
-    was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == Drive.DOWN);"
+    was: "boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == TargetState.DOWN);"
     becomes: "boolean stuck = false;"
   - name: stops a service before those that need it are down
     was: "&& dependentsAreDown(i)\n        && !isHeldUp(i)) {"
@@ -318,7 +318,7 @@ beacon/loop/Group:
   - name: never gives up
     was: "return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());"
     becomes: "return false;"
-beacon/loop/BeatRhythm:
+beacon/loop/BeatScheduler:
   - name: a beat without an answer blocks all others
     was: "if (inFlight != 0 && now >= nextWake(false)) {"
     becomes: "if (false) {"

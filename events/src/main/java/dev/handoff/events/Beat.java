@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.handoff.events;
 
-import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ public sealed interface Cause {
   }
 
   /** Describes the cause, for example {@code httpd failed 2 of 2}. */
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case FirstStart c -> "first start";
       case NodeSilent c -> c.node + " is silent";

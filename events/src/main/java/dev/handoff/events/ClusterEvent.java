@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -64,7 +65,7 @@ public sealed interface ClusterEvent {
   record ProbeChanged(String node, String probe, @Nullable String before, @Nullable String value)
       implements ClusterEvent {
     /** Returns the new fact, such as {@code gateway is 0 on lb1}. */
-    public String inWords() {
+    public String describe() {
       return probe + " is " + (value == null ? "not defined" : value) + " on " + node;
     }
   }

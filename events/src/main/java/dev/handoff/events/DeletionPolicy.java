@@ -13,7 +13,7 @@ public sealed interface DeletionPolicy {
   record MoveTo(String node) implements DeletionPolicy {}
 
   /** Describes the policy. */
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case Keep d -> "services go on running, and addresses stay where they are";
       case Release d -> "groups are stopped, then the addresses are taken off";

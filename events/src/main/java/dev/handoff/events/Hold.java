@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -25,18 +26,18 @@ public sealed interface Hold {
   record RecordTooLarge(String detail) implements Hold {}
 
   /** Describes the hold of a group, with the time left and the command that ends it. */
-  default String inWords(String group, Instant now) {
+  default String describe(String group, Instant now) {
     return this instanceof MoveLimitReached limit
         ? "parked after %d %s: it still fails over, but does not move to a better node; that %s"
             .formatted(
                 limit.moves,
                 limit.moves == 1 ? "move" : "moves",
                 TimeText.ends(now, limit.until, "handoff cleanup " + group))
-        : inWords();
+        : describe();
   }
 
   /** What the person who reads this has to know. */
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case AllSilent h -> "every node is silent, so nothing is moved until one is heard again";
       case SelfPreservation h ->

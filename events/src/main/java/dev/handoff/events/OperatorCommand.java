@@ -1,7 +1,8 @@
 package dev.handoff.events;
 
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.yaml.Durations;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ public sealed interface OperatorCommand {
   }
 
   /** Returns the command line, without the program's name. */
-  default String inWords() {
+  default String describe() {
     return switch (this) {
       case Apply c -> "apply " + c.spec().cluster();
       case Move c -> "move " + c.group() + on(c.node()) + living(c.lifetime());

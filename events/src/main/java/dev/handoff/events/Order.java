@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.text.PlainText;
 import org.jspecify.annotations.Nullable;
 
 /**

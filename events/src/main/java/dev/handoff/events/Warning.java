@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.PlainText;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ public record Warning(
   }
 
   /** Returns the title and the detail. */
-  public String inWords() {
+  public String describe() {
     return detail.isEmpty() ? title() : title() + ": " + detail;
   }
 }

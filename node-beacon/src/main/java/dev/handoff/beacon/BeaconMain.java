@@ -1,14 +1,14 @@
 package dev.handoff.beacon;
 
-import dev.handoff.beacon.check.Check;
+import dev.handoff.beacon.check.CheckCommand;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.ConfigReader;
 import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.beacon.host.HostHeader;
 import dev.handoff.beacon.host.StateDirectory;
+import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.beacon.transport.Transport;
-import dev.handoff.beacon.transport.Transports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * Exit codes of a run: 0 ended as asked, 1 the beacon cannot go on, 2 the configuration or the
- * command line is wrong. For those of a check see {@link Check#run}; {@code metrics} ends with 1 if
- * no beacon answers.
+ * command line is wrong. For those of a check see {@link CheckCommand#run}; {@code metrics} ends
+ * with 1 if no beacon answers.
  */
 public final class BeaconMain {
 
@@ -87,7 +87,7 @@ public final class BeaconMain {
   private static int check(List<String> args, PrintStream out, PrintStream log) {
     BeaconConfig config = configured(args, log);
     try {
-      return config == null ? 2 : Check.run(config, out, log);
+      return config == null ? 2 : CheckCommand.run(config, out, log);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return 1;

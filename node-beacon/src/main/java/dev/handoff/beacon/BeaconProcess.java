@@ -16,8 +16,8 @@ import dev.handoff.beacon.transport.FloatingAddresses;
 import dev.handoff.beacon.transport.GuardedTransport;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport;
-import dev.handoff.events.PlainText;
 import dev.handoff.events.Plan;
+import dev.handoff.events.text.PlainText;
 import dev.handoff.events.yaml.PlanChecks;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -190,7 +190,7 @@ public final class BeaconProcess {
       case Action.RunProbe a -> host.probe(a);
       case Action.Kill a -> host.kill(a.task());
       case Action.Abandon a -> host.kill(a.task());
-      case Action.Lend a -> lifetimes.lend(a);
+      case Action.RenewLease a -> lifetimes.lend(a);
       case Action.Remember a -> remember(a);
       case Action.Reboot a -> aside(() -> reboot(a));
       case Action.Log a -> log(a.text());

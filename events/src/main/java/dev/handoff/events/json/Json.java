@@ -7,7 +7,7 @@ import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
-import dev.handoff.events.Lifetime;
+import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Score;
 import java.io.IOException;
 import java.time.DateTimeException;

@@ -1,6 +1,6 @@
 package dev.handoff.events.json;
 
-import dev.handoff.events.PlainText;
+import dev.handoff.events.text.PlainText;
 
 /** The text is not valid JSON for the expected event. The message says what is wrong and where. */
 public final class MalformedEvent extends Exception {

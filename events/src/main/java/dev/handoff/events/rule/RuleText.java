@@ -1,7 +1,7 @@
 package dev.handoff.events.rule;
 
-import dev.handoff.events.PlainText;
 import dev.handoff.events.spec.Rule;
+import dev.handoff.events.text.PlainText;
 
 /**
  * The text of a location rule, close to what {@code pcs constraint location … rule} takes.

@@ -23,7 +23,7 @@ public sealed interface Address extends Resource {
   Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   /** Returns the display name: the address itself, or its id. */
-  String shown();
+  String displayName();
 
   /**
    * Returns the service that configures the address on the machine. It has the address's name and
@@ -46,7 +46,7 @@ public sealed interface Address extends Resource {
    */
   record ElasticIp(String name, String allocation, @Nullable String privateIp) implements Address {
     @Override
-    public String shown() {
+    public String displayName() {
       return allocation;
     }
   }
@@ -85,7 +85,7 @@ public sealed interface Address extends Resource {
     }
 
     @Override
-    public String shown() {
+    public String displayName() {
       return destination;
     }
   }
@@ -108,7 +108,7 @@ public sealed interface Address extends Resource {
     }
 
     @Override
-    public String shown() {
+    public String displayName() {
       return address;
     }
   }
@@ -122,7 +122,7 @@ public sealed interface Address extends Resource {
    */
   record PublicIp(String name, String id, @Nullable String privateIp) implements Address {
     @Override
-    public String shown() {
+    public String displayName() {
       return id;
     }
   }

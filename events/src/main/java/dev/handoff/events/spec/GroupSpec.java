@@ -1,6 +1,5 @@
 package dev.handoff.events.spec;
 
-import dev.handoff.events.SortedCopy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

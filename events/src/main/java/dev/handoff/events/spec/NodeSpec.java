@@ -1,6 +1,5 @@
 package dev.handoff.events.spec;
 
-import dev.handoff.events.SortedCopy;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.Function;

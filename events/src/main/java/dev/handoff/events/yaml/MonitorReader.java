@@ -1,6 +1,7 @@
 package dev.handoff.events.yaml;
 
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

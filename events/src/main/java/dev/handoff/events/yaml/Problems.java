@@ -1,6 +1,6 @@
 package dev.handoff.events.yaml;
 
-import dev.handoff.events.PlainText;
+import dev.handoff.events.text.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 

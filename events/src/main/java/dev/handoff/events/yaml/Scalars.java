@@ -1,7 +1,8 @@
 package dev.handoff.events.yaml;
 
-import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.text.Durations;
+import dev.handoff.events.text.Kebab;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

@@ -2,6 +2,7 @@ package dev.handoff.events.yaml;
 
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

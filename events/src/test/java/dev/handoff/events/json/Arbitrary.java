@@ -1,6 +1,6 @@
 package dev.handoff.events.json;
 
-import dev.handoff.events.Lifetime;
+import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.lang.reflect.Constructor;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.events.text.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

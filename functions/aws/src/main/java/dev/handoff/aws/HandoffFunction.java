@@ -23,7 +23,7 @@ public final class HandoffFunction implements RequestStreamHandler {
   private final Responder responder;
 
   /** Kept here because the context of checkpoints forgets what nobody else holds. */
-  private final Rehearsal rehearsal;
+  private final SnapStartWarmUp rehearsal;
 
   /**
    * Called by Lambda once for each process.
@@ -38,7 +38,7 @@ public final class HandoffFunction implements RequestStreamHandler {
             .banner(false)
             .start();
     responder = context.getBean(Responder.class);
-    rehearsal = context.getBean(Rehearsal.class);
+    rehearsal = context.getBean(SnapStartWarmUp.class);
     Core.getGlobalContext().register(rehearsal);
   }
 

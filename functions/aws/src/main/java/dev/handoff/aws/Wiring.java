@@ -1,5 +1,7 @@
 package dev.handoff.aws;
 
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.DynamoDbFleet;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
@@ -9,7 +11,7 @@ import dev.handoff.aws.ec2.DryRuns;
 import dev.handoff.aws.ec2.Ec2Addresses;
 import dev.handoff.aws.ec2.Ec2Fence;
 import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Limits;
+import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.Addresses;
@@ -81,7 +83,7 @@ final class Wiring {
   @Singleton
   @Bean(preDestroy = "close")
   Ec2Query ec2(AwsSettings settings, AwsCredentialsProvider credentials) {
-    return new Ec2Query(settings, credentials, Limits.DEFAULT.attempt());
+    return new Ec2Query(settings, credentials, Ec2Timeouts.DEFAULT.attempt());
   }
 
   @Singleton
@@ -106,12 +108,12 @@ final class Wiring {
 
   @Singleton
   Addresses addresses(Ec2Query ec2, Time time) {
-    return new Ec2Addresses(ec2, Limits.DEFAULT, time);
+    return new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, time);
   }
 
   @Singleton
   Fence fence(Ec2Query ec2, Time time) {
-    return new Ec2Fence(ec2, Limits.DEFAULT, time);
+    return new Ec2Fence(ec2, Ec2Timeouts.DEFAULT, time);
   }
 
   @Singleton
@@ -141,8 +143,8 @@ final class Wiring {
   /** What it says before any invocation goes where Lambda puts what a function prints. */
   @Singleton
   @SuppressWarnings("SystemOut")
-  Rehearsal rehearsal(Ports ports) {
-    return new Rehearsal(ports, new EventLog(System.out::println, "checkpoint"));
+  SnapStartWarmUp rehearsal(Ports ports) {
+    return new SnapStartWarmUp(ports, new EventLog(System.out::println, "checkpoint"));
   }
 
   /** On standard output, where Lambda finds what is embedded whatever format its own log has. */

@@ -187,7 +187,7 @@ public final class Operator {
 
   private Reply evaluated(String cluster, String message) {
     return switch (evaluation.run(cluster, Trigger.OPERATOR)) {
-      case Outcome.Destroyed destroyed -> new Reply.Done(destroyed.inWords());
+      case Outcome.Destroyed destroyed -> new Reply.Done(destroyed.describe());
       case Outcome.Evaluated evaluated when evaluated.troubles().isEmpty() ->
           new Reply.Done(message);
       case Outcome.Evaluated evaluated ->

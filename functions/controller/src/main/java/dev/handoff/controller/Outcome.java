@@ -4,7 +4,7 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.DeletionPolicy;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public sealed interface Outcome {
   record Destroyed(String cluster, DeletionPolicy disposal) implements Outcome {
 
     /** Returns the message for the operator. */
-    public String inWords() {
+    public String describe() {
       return "cluster "
           + cluster
           + " is destroyed: "

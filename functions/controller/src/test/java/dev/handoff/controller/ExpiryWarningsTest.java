@@ -3,8 +3,8 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
 import java.time.Duration;

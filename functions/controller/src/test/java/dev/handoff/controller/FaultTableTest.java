@@ -129,10 +129,10 @@ class FaultTableTest {
       words.add("maintenance");
     }
     if (stage.record().hold() != null) {
-      words.add("on hold: " + stage.record().hold().inWords());
+      words.add("on hold: " + stage.record().hold().describe());
     }
     if (stage.group().hold() != null) {
-      words.add("on hold: " + stage.group().hold().inWords());
+      words.add("on hold: " + stage.group().hold().describe());
     }
     return String.join(", ", words);
   }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,6 +58,6 @@ class MoveCauseTest {
   }
 
   private static String cause(Stage stage) {
-    return stage.happenings(ClusterEvent.HandoverBegun.class).getLast().cause().inWords();
+    return stage.happenings(ClusterEvent.HandoverBegun.class).getLast().cause().describe();
   }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * gets time from the port {@code Time}, and uses no randomness.
  */
 @AnalyzeClasses(
-    packages = "dev.handoff.controller",
+    packages = {"dev.handoff.controller", "dev.handoff.placement"},
     importOptions = ImportOption.DoNotIncludeTests.class)
 class PurityTest {
 
@@ -50,6 +50,7 @@ class PurityTest {
           .resideInAnyPackage(
               "dev.handoff.controller..",
               "dev.handoff.events..",
+              "dev.handoff.placement..",
               "java.lang..",
               "java.math..",
               "java.nio.charset..",

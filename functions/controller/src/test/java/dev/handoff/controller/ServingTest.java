@@ -65,7 +65,7 @@ class ServingTest {
     stage.node("node-a").beat();
     ServiceStatus status = after(stage, -seconds);
     assertEquals(State.UNKNOWN, status.state());
-    assertTrue(status.inWords().contains("clock"), status::inWords);
+    assertTrue(status.describe().contains("clock"), status::describe);
   }
 
   @Test

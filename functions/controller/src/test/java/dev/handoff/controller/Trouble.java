@@ -2,8 +2,8 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.memory.MemoryAddresses.Fault;
 import dev.handoff.controller.memory.MemoryClusterStore;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.function.Consumer;
 

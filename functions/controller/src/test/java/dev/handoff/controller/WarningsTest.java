@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning.Kind;
+import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -207,7 +207,7 @@ class WarningsTest {
 
   private List<String> raised() {
     return stage.happenings(ClusterEvent.WarningRaised.class).stream()
-        .map(event -> event.warning().inWords())
+        .map(event -> event.warning().describe())
         .toList();
   }
 

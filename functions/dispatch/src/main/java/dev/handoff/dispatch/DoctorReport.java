@@ -1,6 +1,6 @@
 package dev.handoff.dispatch;
 
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 

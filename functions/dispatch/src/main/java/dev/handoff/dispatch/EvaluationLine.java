@@ -6,7 +6,7 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class EvaluationLine {
         }
       }
       case Outcome.Destroyed destroyed -> {
-        members.put("disposal", destroyed.disposal().inWords());
+        members.put("disposal", destroyed.disposal().describe());
         log.info("destroyed", members);
       }
       case Outcome.NoCluster _ -> log.info("no-such-cluster", members);
@@ -103,10 +103,10 @@ final class EvaluationLine {
     members.put("phase", Kebab.of(group.phase().getClass()));
     Phase.Handover handover = group.phase().handoverUnderWay();
     if (handover != null) {
-      members.put("cause", handover.cause().inWords());
+      members.put("cause", handover.cause().describe());
     }
     if (group.hold() != null) {
-      members.put("hold", group.hold().inWords());
+      members.put("hold", group.hold().describe());
     }
     if (step != null) {
       members.put("step", Kebab.of(step.getClass()));

@@ -12,7 +12,11 @@ import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.SystemTime;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.client.Credentials;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.OciSettings;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.compute.OciFence;
 import dev.handoff.oci.network.OciAddresses;
 import dev.handoff.oci.network.TrialUpdates;
@@ -61,12 +65,12 @@ final class Wiring {
   }
 
   @Singleton
-  Calls calls(Time time) {
-    return new Calls(time);
+  RetryingCaller calls(Time time) {
+    return new RetryingCaller(time);
   }
 
   @Singleton
-  Bucket bucket(OciClients clients, Calls calls) {
+  Bucket bucket(OciClients clients, RetryingCaller calls) {
     return new Bucket(clients, calls);
   }
 
@@ -76,7 +80,7 @@ final class Wiring {
   }
 
   @Singleton
-  NodeChannel channel(OciClients clients, Calls calls, Bucket bucket, Time time) {
+  NodeChannel channel(OciClients clients, RetryingCaller calls, Bucket bucket, Time time) {
     return new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time);
   }
 
@@ -92,12 +96,12 @@ final class Wiring {
 
   @Singleton
   Addresses addresses(OciClients clients, Time time) {
-    return new OciAddresses(clients.virtualNetwork(), Limits.DEFAULT, time);
+    return new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
   }
 
   @Singleton
   Fence fence(OciClients clients, Time time) {
-    return node -> new OciFence(clients.compute(), Limits.DEFAULT, time).powerOff(node);
+    return node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node);
   }
 
   @Singleton

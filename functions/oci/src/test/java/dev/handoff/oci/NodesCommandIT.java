@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.oracle.bmc.functions.requests.InvokeFunctionRequest;
 import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.util.StreamUtils;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.LocalInstallation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

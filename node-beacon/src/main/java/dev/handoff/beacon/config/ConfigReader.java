@@ -104,7 +104,7 @@ public final class ConfigReader {
   public static ConfigResult read(Path file, Map<String, String> environment) {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("beacon configuration", problems);
-    OwnersOnly.check(file, problems);
+    FilePermissions.check(file, problems);
     String text = yaml.load(file);
     Node root = text == null ? null : yaml.tree(text);
     BeaconConfig config =

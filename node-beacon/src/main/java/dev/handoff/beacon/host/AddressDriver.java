@@ -1,8 +1,8 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.CommandRun.Result;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
@@ -52,35 +52,35 @@ final class AddressDriver implements ServiceDriver {
   }
 
   @Override
-  public Finding inspect(Service service, Task task) {
+  public InspectionResult inspect(Service service, Task task) {
     try {
       if (place(service).isEmpty()) {
-        return new Finding.IsStopped();
+        return new InspectionResult.IsStopped();
       }
       watch.begin(address(kind(service)), task.number());
-      return new Finding.Runs();
+      return new InspectionResult.Runs();
     } catch (IOException e) {
-      return new Finding.Unclear("the interfaces cannot be read: " + e.getMessage());
+      return new InspectionResult.Unclear("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
   @Override
-  public Outcome start(Service service, Task task) throws InterruptedException {
+  public TaskResult start(Service service, Task task) throws InterruptedException {
     Kind.InterfaceAddress kind = kind(service);
     try {
       Nic nic = kind.loopback() ? null : awaitTarget(service, task);
       if (nic == null && !kind.loopback()) {
-        return new Outcome.Failed(
+        return new TaskResult.Failed(
             "no interface of this machine is in the network of %s: name one as 'interface' in beacon.yaml"
                 .formatted(kind.address()));
       }
       if (nic != null && !arrives(nic.mac(), kind.address(), task)) {
-        return new Outcome.Failed(
+        return new TaskResult.Failed(
             "the cloud does not lead %s to %s yet".formatted(kind.address(), nic.name()));
       }
       String name = nic == null ? LOOPBACK : nic.name();
-      Outcome outcome = put(kind, name, task);
-      if (outcome instanceof Outcome.Ok) {
+      TaskResult outcome = put(kind, name, task);
+      if (outcome instanceof TaskResult.Ok) {
         watch.begin(address(kind), task.number());
         if (nic != null) {
           announce(kind, name);
@@ -88,50 +88,51 @@ final class AddressDriver implements ServiceDriver {
       }
       return outcome;
     } catch (IOException e) {
-      return new Outcome.Failed("the interfaces cannot be read: " + e.getMessage());
+      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
   @Override
-  public Outcome stop(Service service, Task task) throws InterruptedException {
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
     InetAddress address = address(kind(service));
     watch.end(address);
     Nic.CHANGES.lockInterruptibly();
     try {
-      Outcome outcome = Outcome.OK;
+      TaskResult outcome = TaskResult.OK;
       Optional<Nic> nic = place(service);
       // A tool of the machine may have added it a second time, with another prefix.
       for (int i = 0; i < 2 && nic.isPresent(); i++) {
         outcome = takeAway(address, nic.get(), task);
         nic = place(service);
       }
-      return nic.isEmpty() ? Outcome.OK : outcome;
+      return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
-      return new Outcome.Failed("the interfaces cannot be read: " + e.getMessage());
+      return new TaskResult.Failed("the interfaces cannot be read: " + e.getMessage());
     } finally {
       Nic.CHANGES.unlock();
     }
   }
 
-  private static Outcome takeAway(InetAddress address, Nic nic, Task task)
+  private static TaskResult takeAway(InetAddress address, Nic nic, Task task)
       throws InterruptedException {
     String refused = whyItStays(nic, address);
     if (refused != null) {
-      return new Outcome.Failed(refused);
+      return new TaskResult.Failed(refused);
     }
     String network = address.getHostAddress() + "/" + nic.prefix(address);
     return failure(CommandRun.run(List.of("ip", "addr", "del", network, "dev", nic.name()), task));
   }
 
   @Override
-  public Outcome check(Service service, Task task) {
+  public TaskResult check(Service service, Task task) {
     String address = kind(service).address();
     try {
       return place(service)
-          .<Outcome>map(nic -> nic.up() ? Outcome.OK : new Outcome.Failed(nic.name() + " is down"))
-          .orElse(new Outcome.Failed(address + " is on no interface", true));
+          .<TaskResult>map(
+              nic -> nic.up() ? TaskResult.OK : new TaskResult.Failed(nic.name() + " is down"))
+          .orElse(new TaskResult.Failed(address + " is on no interface", true));
     } catch (IOException e) {
-      return new Outcome.Unknown("the interfaces cannot be read: " + e.getMessage());
+      return new TaskResult.Unknown("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
@@ -187,11 +188,11 @@ final class AddressDriver implements ServiceDriver {
     return !task.isKilled();
   }
 
-  private static Outcome put(Kind.InterfaceAddress kind, String nic, Task task)
+  private static TaskResult put(Kind.InterfaceAddress kind, String nic, Task task)
       throws IOException, InterruptedException {
     InetAddress address = address(kind);
     if (Nic.all().stream().anyMatch(each -> each.has(address))) {
-      return Outcome.OK;
+      return TaskResult.OK;
     }
     List<String> command =
         new ArrayList<>(
@@ -200,7 +201,7 @@ final class AddressDriver implements ServiceDriver {
       command.add("nodad"); // Its former owner has let go, and a second without it is an outage.
     }
     Result result = CommandRun.run(command, task);
-    return Nic.all().stream().anyMatch(each -> each.has(address)) ? Outcome.OK : failure(result);
+    return Nic.all().stream().anyMatch(each -> each.has(address)) ? TaskResult.OK : failure(result);
   }
 
   /** For networks that are no cloud's: neighbours remember the old owner. Nothing depends on it. */
@@ -259,10 +260,10 @@ final class AddressDriver implements ServiceDriver {
     }
   }
 
-  private static Outcome failure(Result result) {
+  private static TaskResult failure(Result result) {
     return switch (result) {
-      case Result.Exited r -> new Outcome.Failed("ip " + r.inWords());
-      case Result.NotRun r -> new Outcome.Failed("ip cannot be run: " + r.why());
+      case Result.Exited r -> new TaskResult.Failed("ip " + r.describe());
+      case Result.NotRun r -> new TaskResult.Failed("ip cannot be run: " + r.why());
     };
   }
 

@@ -43,11 +43,11 @@ public final class AddressLifetimes {
   }
 
   /** Has it done soon, and after all that was asked for before. */
-  public void lend(Action.Lend action) {
+  public void lend(Action.RenewLease action) {
     thread.execute(() -> tell(action));
   }
 
-  private void tell(Action.Lend action) {
+  private void tell(Action.RenewLease action) {
     String why = "";
     try {
       set(action);
@@ -66,7 +66,7 @@ public final class AddressLifetimes {
    *
    * @throws IOException if the kernel refuses, or the end of this address would be that of others
    */
-  void set(Action.Lend action) throws IOException {
+  void set(Action.RenewLease action) throws IOException {
     Nic.CHANGES.lock();
     try {
       setIfThere(action);
@@ -75,7 +75,7 @@ public final class AddressLifetimes {
     }
   }
 
-  private void setIfThere(Action.Lend action) throws IOException {
+  private void setIfThere(Action.RenewLease action) throws IOException {
     Kind.InterfaceAddress kind = (Kind.InterfaceAddress) action.service().kind();
     InetAddress address = InetAddress.ofLiteral(kind.address());
     Optional<Nic> nic = Nic.all().stream().filter(each -> each.has(address)).findFirst();

@@ -1,8 +1,8 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.CommandRun.Result;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
@@ -19,37 +19,37 @@ final class CommandDriver implements ServiceDriver {
   }
 
   @Override
-  public Finding inspect(Service service, Task task) throws InterruptedException {
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     return switch (check(service, task)) {
-      case Outcome.Ok _ -> new Finding.Runs();
+      case TaskResult.Ok _ -> new InspectionResult.Runs();
       // "Not running" is 7, but many scripts say 1: a start decides in both cases.
-      case Outcome.Failed _ -> new Finding.IsStopped();
-      case Outcome.Unknown o -> new Finding.Unclear(o.detail());
+      case TaskResult.Failed _ -> new InspectionResult.IsStopped();
+      case TaskResult.Unknown o -> new InspectionResult.Unclear(o.detail());
     };
   }
 
   @Override
-  public Outcome start(Service service, Task task) throws InterruptedException {
+  public TaskResult start(Service service, Task task) throws InterruptedException {
     return outcome(commands.runLogged(kind(service).start(), state.log(service.name()), task));
   }
 
   /** Where the stop command fails or is killed, the service's own check has the last word. */
   @Override
-  public Outcome stop(Service service, Task task) throws InterruptedException {
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
     Result result = commands.run(kind(service).stop(), task);
-    Outcome outcome = outcome(result);
-    if (outcome instanceof Outcome.Ok) {
+    TaskResult outcome = outcome(result);
+    if (outcome instanceof TaskResult.Ok) {
       return outcome;
     }
-    return check(service, new Task(0)) instanceof Outcome.Failed ? Outcome.OK : outcome;
+    return check(service, new Task(0)) instanceof TaskResult.Failed ? TaskResult.OK : outcome;
   }
 
   @Override
-  public Outcome check(Service service, Task task) throws InterruptedException {
+  public TaskResult check(Service service, Task task) throws InterruptedException {
     return switch (commands.run(kind(service).monitor(), task)) {
       case Result.Exited r ->
-          r.code() == 0 ? Outcome.OK : new Outcome.Failed("monitor " + r.inWords());
-      case Result.NotRun r -> new Outcome.Unknown("monitor cannot be run: " + r.why());
+          r.code() == 0 ? TaskResult.OK : new TaskResult.Failed("monitor " + r.describe());
+      case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.why());
     };
   }
 
@@ -59,10 +59,10 @@ final class CommandDriver implements ServiceDriver {
     return start == null ? commands.refusal(kind(service).stop(), null) : start;
   }
 
-  private static Outcome outcome(Result result) {
+  private static TaskResult outcome(Result result) {
     return switch (result) {
-      case Result.Exited r -> r.code() == 0 ? Outcome.OK : new Outcome.Failed(r.inWords());
-      case Result.NotRun r -> new Outcome.Failed("cannot be run: " + r.why());
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
+      case Result.NotRun r -> new TaskResult.Failed("cannot be run: " + r.why());
     };
   }
 

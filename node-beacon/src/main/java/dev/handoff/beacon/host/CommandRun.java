@@ -28,8 +28,8 @@ final class CommandRun {
         return Tail.lastLines(output);
       }
 
-      String inWords() {
-        return ExitWords.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
+      String describe() {
+        return ExitStatusText.of(code) + (output.isEmpty() ? "" : ": " + Reason.of(output));
       }
     }
 

@@ -1,29 +1,29 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Service;
 
 /** Services that somebody else starts and stops: only their monitors say anything about them. */
 final class ExternalDriver implements ServiceDriver {
 
   @Override
-  public Finding inspect(Service service, Task task) {
-    return new Finding.IsStopped();
+  public InspectionResult inspect(Service service, Task task) {
+    return new InspectionResult.IsStopped();
   }
 
   @Override
-  public Outcome start(Service service, Task task) {
-    return Outcome.OK;
+  public TaskResult start(Service service, Task task) {
+    return TaskResult.OK;
   }
 
   @Override
-  public Outcome stop(Service service, Task task) {
-    return Outcome.OK;
+  public TaskResult stop(Service service, Task task) {
+    return TaskResult.OK;
   }
 
   @Override
-  public Outcome check(Service service, Task task) {
-    return new Outcome.Unknown("an external service has no check of its own");
+  public TaskResult check(Service service, Task task) {
+    return new TaskResult.Unknown("an external service has no check of its own");
   }
 }

@@ -3,10 +3,9 @@ package dev.handoff.beacon.host;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Finding;
+import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.Measurement;
-import dev.handoff.beacon.loop.Outcome;
-import dev.handoff.beacon.transport.Transports;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
@@ -102,16 +101,16 @@ public final class Host {
     begin(
         action.task(),
         task -> new Event.Inspected(action.task(), finding(action, task)),
-        fault -> new Event.Inspected(action.task(), new Finding.Unclear(fault)));
+        fault -> new Event.Inspected(action.task(), new InspectionResult.Unclear(fault)));
   }
 
-  private Finding finding(Action.Inspect action, Task task) throws InterruptedException {
+  private InspectionResult finding(Action.Inspect action, Task task) throws InterruptedException {
     Service service = action.service();
     ServiceDriver driver = driver(service);
-    Finding finding =
+    InspectionResult finding =
         action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
-    return finding instanceof Finding.IsStopped
-        ? new Finding.IsStopped(standby.obstacle(service, driver, System.nanoTime()))
+    return finding instanceof InspectionResult.IsStopped
+        ? new InspectionResult.IsStopped(standby.obstacle(service, driver, System.nanoTime()))
         : finding;
   }
 
@@ -120,7 +119,7 @@ public final class Host {
     begin(
         action.task(),
         task -> new Event.StartEnded(action.task(), driver(service).start(service, task)),
-        fault -> new Event.StartEnded(action.task(), new Outcome.Unknown(fault)));
+        fault -> new Event.StartEnded(action.task(), new TaskResult.Unknown(fault)));
   }
 
   public void stop(Action.Stop action) {
@@ -128,14 +127,14 @@ public final class Host {
     begin(
         action.task(),
         task -> new Event.StopEnded(action.task(), driver(service).stop(service, task)),
-        fault -> new Event.StopEnded(action.task(), new Outcome.Unknown(fault)));
+        fault -> new Event.StopEnded(action.task(), new TaskResult.Unknown(fault)));
   }
 
   public void monitor(Action.RunMonitor action) {
     begin(
         action.task(),
         task -> new Event.Monitored(action.task(), monitor(action, task)),
-        fault -> new Event.Monitored(action.task(), new Outcome.Unknown(fault)));
+        fault -> new Event.Monitored(action.task(), new TaskResult.Unknown(fault)));
   }
 
   public void probe(Action.RunProbe action) {
@@ -161,7 +160,7 @@ public final class Host {
   public @Nullable String reboot(List<String> rebootCommand) {
     try {
       return switch (CommandRun.run(rebootCommand, new Task(0))) {
-        case CommandRun.Result.Exited r -> r.code() == 0 ? null : r.inWords();
+        case CommandRun.Result.Exited r -> r.code() == 0 ? null : r.describe();
         case CommandRun.Result.NotRun r -> r.why();
       };
     } catch (InterruptedException e) {
@@ -170,15 +169,15 @@ public final class Host {
     }
   }
 
-  private Outcome monitor(Action.RunMonitor action, Task task) throws InterruptedException {
+  private TaskResult monitor(Action.RunMonitor action, Task task) throws InterruptedException {
     Service service = action.service();
     if (action.monitor().check() instanceof Check.Command check) {
       String refused = commands.refusal(check.command(), null);
       if (refused != null) {
-        return new Outcome.Unknown("cannot be run: " + refused);
+        return new TaskResult.Unknown("cannot be run: " + refused);
       }
     }
-    Outcome outcome =
+    TaskResult outcome =
         MonitorRun.run(action.monitor(), own -> driver(service).check(service, own), task);
     return service.kind() instanceof Kind.Systemd
         ? systemd.review(service, action.monitor(), outcome, task)

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ final class HttpCheck {
   }
 
   /** Asks a server whose certificate, if any, is judged as this machine judges certificates. */
-  Outcome run() {
+  TaskResult run() {
     return run(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
   }
 
@@ -47,18 +47,18 @@ final class HttpCheck {
    * @param verifying makes connections to servers whose certificates are trusted; asked for it only
    *     where a check needs it, because that reads all the certificates that this machine trusts
    */
-  Outcome run(Supplier<SSLSocketFactory> verifying) {
+  TaskResult run(Supplier<SSLSocketFactory> verifying) {
     HttpURLConnection connection;
     try {
       URLConnection opened = URI.create(check.url()).toURL().openConnection();
       if (!(opened instanceof HttpURLConnection http)) {
-        return new Outcome.Unknown(check.url() + " is not an http or https address");
+        return new TaskResult.Unknown(check.url() + " is not an http or https address");
       }
       connection = http;
     } catch (MalformedURLException | IllegalArgumentException e) {
-      return new Outcome.Unknown("not a URL: " + e.getMessage());
+      return new TaskResult.Unknown("not a URL: " + e.getMessage());
     } catch (IOException e) {
-      return new Outcome.Unknown(MonitorRun.inWords(e));
+      return new TaskResult.Unknown(MonitorRun.describe(e));
     }
     task.onKill(connection::disconnect);
     try {
@@ -90,22 +90,22 @@ final class HttpCheck {
   }
 
   /** {@link HostHeader} was too late, or is not in force where this class is used. */
-  private static Outcome hostRefused() {
-    return new Outcome.Unknown(
+  private static TaskResult hostRefused() {
+    return new TaskResult.Unknown(
         "this virtual machine does not let a check name its host; start it with -D"
             + HostHeader.PROPERTY
             + "=true");
   }
 
-  private Outcome ask(HttpURLConnection connection) throws IOException {
+  private TaskResult ask(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 0) {
-      return new Outcome.Failed("answered no HTTP");
+      return new TaskResult.Failed("answered no HTTP");
     }
     if (!check.accepts(status)) {
-      return new Outcome.Failed("answered status " + status);
+      return new TaskResult.Failed("answered status " + status);
     }
-    return check.body() == null ? Outcome.OK : search(check.body(), status, body(connection));
+    return check.body() == null ? TaskResult.OK : search(check.body(), status, body(connection));
   }
 
   private static String body(HttpURLConnection connection) throws IOException {
@@ -118,16 +118,16 @@ final class HttpCheck {
   /**
    * Half of the time that is left, so that a pattern which is too slow is not taken for silence.
    */
-  private Outcome search(String pattern, int status, String body) {
+  private TaskResult search(String pattern, int status, String body) {
     long left = timeout.toNanos() - (System.nanoTime() - began);
     return switch (BodySearch.find(pattern, body, Duration.ofNanos(Math.max(0, left / 2)), task)) {
-      case FOUND -> Outcome.OK;
+      case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
-          new Outcome.Failed(
+          new TaskResult.Failed(
               "answered status " + status + ", but its body has nothing that matches " + pattern);
       case GIVEN_UP ->
-          new Outcome.Unknown("the search for " + pattern + " in its body took too long");
-      case UNUSABLE -> new Outcome.Unknown(pattern + " cannot be searched for in its body");
+          new TaskResult.Unknown("the search for " + pattern + " in its body took too long");
+      case UNUSABLE -> new TaskResult.Unknown(pattern + " cannot be searched for in its body");
     };
   }
 }

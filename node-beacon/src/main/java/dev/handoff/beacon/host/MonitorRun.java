@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.CommandRun.Result;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
@@ -23,42 +23,42 @@ final class MonitorRun {
   private MonitorRun() {}
 
   /** A TCP connection must be accepted. */
-  static Outcome tcp(Check.Tcp check, Duration timeout, Task task) {
+  static TaskResult tcp(Check.Tcp check, Duration timeout, Task task) {
     try (Socket socket = new Socket()) {
       task.onKill(() -> close(socket));
       InetSocketAddress address = new InetSocketAddress(check.host(), check.port());
       if (address.isUnresolved()) {
-        return new Outcome.Unknown("the name " + check.host() + " cannot be resolved");
+        return new TaskResult.Unknown("the name " + check.host() + " cannot be resolved");
       }
       socket.connect(address, millis(timeout));
-      return Outcome.OK;
+      return TaskResult.OK;
     } catch (IOException e) {
       return judge(e, timeout);
     }
   }
 
   /** A command must exit with 0. */
-  static Outcome command(Check.Command check, Task task) throws InterruptedException {
+  static TaskResult command(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
-      case Result.Exited r -> r.code() == 0 ? Outcome.OK : new Outcome.Failed(r.inWords());
-      case Result.NotRun r -> new Outcome.Unknown("cannot be run: " + r.why());
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
+      case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.why());
     };
   }
 
   /** What a connection that broke says about the service. */
-  static Outcome judge(IOException e, Duration timeout) {
+  static TaskResult judge(IOException e, Duration timeout) {
     if (e instanceof SocketTimeoutException) {
-      return new Outcome.Failed("no answer within " + timeout.toMillis() + "ms");
+      return new TaskResult.Failed("no answer within " + timeout.toMillis() + "ms");
     }
     if (e instanceof ConnectException) {
-      return new Outcome.Failed(inWords(e));
+      return new TaskResult.Failed(describe(e));
     }
     boolean ours =
         e instanceof UnknownHostException
             || hasCause(e, CertificateException.class)
             || mentions(e, "Too many open files")
             || mentions(e, "Operation not permitted");
-    return ours ? new Outcome.Unknown(inWords(e)) : new Outcome.Failed(inWords(e));
+    return ours ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
   }
 
   private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
@@ -75,7 +75,7 @@ final class MonitorRun {
     return message != null && message.contains(error);
   }
 
-  static String inWords(IOException e) {
+  static String describe(IOException e) {
     String message = e.getMessage();
     return message == null ? e.getClass().getSimpleName() : message;
   }
@@ -94,7 +94,7 @@ final class MonitorRun {
   }
 
   /** Carries out a check of any kind; the driver answers for the service's own. */
-  static Outcome run(Monitor monitor, OwnCheck own, Task task) throws InterruptedException {
+  static TaskResult run(Monitor monitor, OwnCheck own, Task task) throws InterruptedException {
     return switch (monitor.check()) {
       case Check.Http check -> new HttpCheck(check, monitor.timeout(), task).run();
       case Check.Tcp check -> tcp(check, monitor.timeout(), task);
@@ -107,6 +107,6 @@ final class MonitorRun {
 
   /** The service kind's own check. */
   interface OwnCheck {
-    Outcome check(Task task) throws InterruptedException;
+    TaskResult check(Task task) throws InterruptedException;
   }
 }

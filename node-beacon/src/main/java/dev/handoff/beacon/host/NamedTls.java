@@ -48,7 +48,8 @@ final class NamedTls extends SSLSocketFactory {
   static SSLSocketFactory of(
       Check.Http check, String reachedBy, Supplier<SSLSocketFactory> verifying) {
     Tls tls = check.tls();
-    SSLSocketFactory factory = tls == null || tls.verify() ? verifying.get() : Gullible.FACTORY;
+    SSLSocketFactory factory =
+        tls == null || tls.verify() ? verifying.get() : TrustAllCertificates.FACTORY;
     return new NamedTls(factory, name(check.host(), tls, reachedBy));
   }
 
@@ -110,13 +111,13 @@ final class NamedTls extends SSLSocketFactory {
   }
 
   /** Believes any certificate; made when the first spec asks for that. */
-  private static final class Gullible extends X509ExtendedTrustManager {
+  private static final class TrustAllCertificates extends X509ExtendedTrustManager {
     static final SSLSocketFactory FACTORY = factory();
 
     private static SSLSocketFactory factory() {
       try {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {new Gullible()}, null);
+        context.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
         return context.getSocketFactory();
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("every Java has TLS", e);

@@ -36,7 +36,7 @@ record OcfAgent(String name, Path root) {
   }
 
   Path program() {
-    return Contained.in(Contained.in(root.resolve("resource.d"), provider()), type());
+    return ConfinedPaths.in(ConfinedPaths.in(root.resolve("resource.d"), provider()), type());
   }
 
   /**

@@ -2,8 +2,8 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.CommandRun.Result;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
@@ -37,26 +37,26 @@ final class OcfDriver implements ServiceDriver {
    * does is what a stop can put right, so it counts as running.
    */
   @Override
-  public Finding inspect(Service service, Task task) throws InterruptedException {
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     Answer answer = probe(service, task);
     return switch (answer.exit()) {
-      case null -> new Finding.Unclear(answer.words());
-      case NOT_RUNNING, NOT_INSTALLED -> new Finding.IsStopped();
-      case OcfExit exit when exit.saysNothing() -> new Finding.Unclear(answer.words());
-      case OcfExit _ -> new Finding.Runs();
+      case null -> new InspectionResult.Unclear(answer.words());
+      case NOT_RUNNING, NOT_INSTALLED -> new InspectionResult.IsStopped();
+      case OcfExit exit when exit.saysNothing() -> new InspectionResult.Unclear(answer.words());
+      case OcfExit _ -> new InspectionResult.Runs();
     };
   }
 
   /** An error is no sign of a start: {@code heartbeat:docker} reports one while Docker is down. */
   @Override
-  public Finding recheck(Service service, Task task) throws InterruptedException {
+  public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     Answer answer = probe(service, task);
     if (answer.works()) {
-      return new Finding.Runs();
+      return new InspectionResult.Runs();
     }
     return answer.exit() == OcfExit.NOT_RUNNING
-        ? new Finding.IsStopped()
-        : new Finding.Unclear(answer.words());
+        ? new InspectionResult.IsStopped()
+        : new InspectionResult.Unclear(answer.words());
   }
 
   private Answer probe(Service service, Task task) throws InterruptedException {
@@ -83,11 +83,11 @@ final class OcfDriver implements ServiceDriver {
   }
 
   @Override
-  public Outcome start(Service service, Task task) throws InterruptedException {
+  public TaskResult start(Service service, Task task) throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
     String refused = refusal(service);
     if (refused != null) {
-      return new Outcome.Failed(refused);
+      return new TaskResult.Failed(refused);
     }
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
@@ -99,32 +99,32 @@ final class OcfDriver implements ServiceDriver {
     if (answer.exit() == OcfExit.NOT_INSTALLED) {
       notInstalled.add(service.name());
     }
-    return answer.works() ? Outcome.OK : new Outcome.Failed(answer.words());
+    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.words());
   }
 
   /** Where the agent cannot stop it, or is killed over it, its monitor has the last word. */
   @Override
-  public Outcome stop(Service service, Task task) throws InterruptedException {
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
     boolean neverRan = notInstalled.remove(service.name());
     Duration limit = service.stopTimeout();
     Answer answer = ask(service, "stop", Duration.ZERO, limit, task);
     if (answer.works() || answer.exit() == OcfExit.NOT_RUNNING) {
-      return Outcome.OK;
+      return TaskResult.OK;
     }
     Answer after = ask(service, "monitor", Duration.ZERO, limit, new Task(0));
     boolean gone =
         after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
-    return gone ? Outcome.OK : new Outcome.Failed(answer.words());
+    return gone ? TaskResult.OK : new TaskResult.Failed(answer.words());
   }
 
   @Override
-  public Outcome check(Service service, Task task) throws InterruptedException {
+  public TaskResult check(Service service, Task task) throws InterruptedException {
     Monitor monitor = OcfAgent.monitor(service);
     Answer answer = ask(service, "monitor", monitor.interval(), monitor.timeout(), task);
     if (answer.exit() == null) {
-      return new Outcome.Unknown(answer.words());
+      return new TaskResult.Unknown(answer.words());
     }
-    return answer.works() ? Outcome.OK : new Outcome.Failed(answer.words());
+    return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.words());
   }
 
   /**
@@ -172,11 +172,11 @@ final class OcfDriver implements ServiceDriver {
     return switch (result) {
       case Result.NotRun r -> new Answer(null, agent.name() + " cannot be run: " + r.why());
       case Result.Exited r when r.code() > 128 && OcfExit.of(r.code()) == OcfExit.GENERIC ->
-          new Answer(OcfExit.GENERIC, agent.name() + " was " + r.inWords());
+          new Answer(OcfExit.GENERIC, agent.name() + " was " + r.describe());
       case Result.Exited r -> {
         OcfExit exit = OcfExit.of(r.code());
         String why = Reason.of(r.output());
-        String words = "%s %s (%d)".formatted(agent.name(), exit.inWords(), r.code());
+        String words = "%s %s (%d)".formatted(agent.name(), exit.describe(), r.code());
         yield new Answer(exit, why.isEmpty() ? words : words + ": " + why);
       }
     };

@@ -51,7 +51,7 @@ enum OcfExit {
   }
 
   /** For people, after the agent's name. */
-  String inWords() {
+  String describe() {
     return words;
   }
 }

@@ -2,7 +2,7 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.CommandRun.Result;
 import dev.handoff.beacon.loop.Measurement;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import java.io.IOException;
@@ -60,14 +60,14 @@ final class ProbeRun {
       case Probe.Ping ping ->
           counted(
               ping.hosts().stream()
-                  .<Callable<Outcome>>map(host -> () -> ping(host, ping.tries(), timeout))
+                  .<Callable<TaskResult>>map(host -> () -> ping(host, ping.tries(), timeout))
                   .toList(),
               ping.multiplier());
       case Probe.Tcp tcp ->
           counted(
               tcp.endpoints().stream()
                   .map(endpoint -> new Monitor.Check.Tcp(endpoint.host(), endpoint.port()))
-                  .<Callable<Outcome>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
+                  .<Callable<TaskResult>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
                   .toList(),
               tcp.multiplier());
       case Probe.Command command -> printed(command, task);
@@ -77,53 +77,53 @@ final class ProbeRun {
   }
 
   /** All are asked at once, so that many silent hosts take no longer than one. */
-  private static Measurement counted(List<Callable<Outcome>> questions, int multiplier)
+  private static Measurement counted(List<Callable<TaskResult>> questions, int multiplier)
       throws InterruptedException {
-    List<Outcome> outcomes = new ArrayList<>();
+    List<TaskResult> outcomes = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Outcome> answer : threads.invokeAll(questions)) {
+      for (Future<TaskResult> answer : threads.invokeAll(questions)) {
         outcomes.add(answer.get());
       }
     } catch (ExecutionException e) {
       return new Measurement.Unknown(String.valueOf(e.getCause()));
     }
-    for (Outcome outcome : outcomes) {
-      if (outcome instanceof Outcome.Unknown unknown) {
+    for (TaskResult outcome : outcomes) {
+      if (outcome instanceof TaskResult.Unknown unknown) {
         return new Measurement.Unknown(unknown.detail());
       }
     }
-    long answered = outcomes.stream().filter(Outcome.Ok.class::isInstance).count();
+    long answered = outcomes.stream().filter(TaskResult.Ok.class::isInstance).count();
     return new Measurement.Value(Long.toString(answered * multiplier));
   }
 
   /** All attempts together take no longer than one would, so that a round keeps its time. */
-  private Outcome ping(String host, int attempts, Duration timeout) {
+  private TaskResult ping(String host, int attempts, Duration timeout) {
     try {
       InetAddress address = InetAddress.getByName(host);
       int millis = MonitorRun.millis(timeout.dividedBy(attempts));
       for (int attempt = 0; attempt < attempts; attempt++) {
         if (echo.comes(address, millis)) {
-          return Outcome.OK;
+          return TaskResult.OK;
         }
       }
       // Without the permission Java asks by TCP instead, which many hosts do not answer.
       return mayPing
-          ? new Outcome.Failed("no answer of " + host)
-          : new Outcome.Unknown(
+          ? new TaskResult.Failed("no answer of " + host)
+          : new TaskResult.Unknown(
               "this beacon may not ping (run it as root, or with CAP_NET_RAW), and "
                   + host
                   + " does not answer TCP port 7 either");
     } catch (UnknownHostException e) {
-      return new Outcome.Unknown("the name " + host + " cannot be resolved");
+      return new TaskResult.Unknown("the name " + host + " cannot be resolved");
     } catch (IOException e) {
       // Such as "network is unreachable": this machine has no way to the host.
-      return new Outcome.Failed(host + ": " + e.getMessage());
+      return new TaskResult.Failed(host + ": " + e.getMessage());
     }
   }
 
   private static Measurement printed(Probe.Command probe, Task task) throws InterruptedException {
     return switch (CommandRun.run(probe.command(), task)) {
-      case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.inWords());
+      case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
       case Result.Exited r when WORD.matcher(r.lastLines()).matches() ->
           new Measurement.Value(r.lastLines());
       case Result.Exited r ->

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ final class ProcessCheck {
   private ProcessCheck() {}
 
   /** The process that a file names must be alive, and must be the one that the file was for. */
-  static Outcome pidFile(Check.PidFile check) {
+  static TaskResult pidFile(Check.PidFile check) {
     String file = check.file();
     String head;
     Instant written;
@@ -46,52 +46,52 @@ final class ProcessCheck {
       Path path = Path.of(file);
       BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
       if (!attributes.isRegularFile()) {
-        return new Outcome.Unknown(file + " is not a file that could name a process");
+        return new TaskResult.Unknown(file + " is not a file that could name a process");
       }
       written = attributes.lastModifiedTime().toInstant();
       try (InputStream in = Files.newInputStream(path)) {
         head = new String(in.readNBytes(MOST_BYTES), StandardCharsets.US_ASCII);
       }
     } catch (NoSuchFileException e) {
-      return new Outcome.Failed("there is no " + file);
+      return new TaskResult.Failed("there is no " + file);
     } catch (IOException | InvalidPathException e) {
-      return new Outcome.Unknown(file + " cannot be read: " + e);
+      return new TaskResult.Unknown(file + " cannot be read: " + e);
     }
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
         ? named(check, Long.parseLong(pid.group(1)), written)
-        : new Outcome.Failed(file + " names no process: '" + Tail.lastLines(head) + "'");
+        : new TaskResult.Failed(file + " names no process: '" + Tail.lastLines(head) + "'");
   }
 
-  private static Outcome named(Check.PidFile check, long pid, Instant written) {
+  private static TaskResult named(Check.PidFile check, long pid, Instant written) {
     String which = "process " + pid + " of " + check.file();
     Optional<ProcessStat> found = ProcessStat.of(pid);
     if (found.isEmpty()) {
       return seesOthers()
-          ? new Outcome.Failed(which + " is gone: the file is stale")
-          : new Outcome.Unknown(which + " cannot be seen: /proc shows this user its own only");
+          ? new TaskResult.Failed(which + " is gone: the file is stale")
+          : new TaskResult.Unknown(which + " cannot be seen: /proc shows this user its own only");
     }
     ProcessStat stat = found.get();
     if (stat.isDead()) {
-      return new Outcome.Failed(which + " has died, and its parent has not noticed (a zombie)");
+      return new TaskResult.Failed(which + " has died, and its parent has not noticed (a zombie)");
     }
     if (check.name() != null) {
       return isCalled(check.name(), pid, stat)
-          ? Outcome.OK
-          : new Outcome.Failed(
+          ? TaskResult.OK
+          : new TaskResult.Failed(
               which + " is another one: it is called " + stat.name() + ", not " + check.name());
     }
     return BootTime.earliestStart(stat.started()).minus(TOLERANCE).isAfter(written)
-        ? new Outcome.Failed(
+        ? new TaskResult.Failed(
             which
                 + " is another one ("
                 + stat.name()
                 + "), which started after the file was written")
-        : Outcome.OK;
+        : TaskResult.OK;
   }
 
   /** So many processes of a name must be alive; the beacon itself does not count. */
-  static Outcome processes(Check.Processes check) {
+  static TaskResult processes(Check.Processes check) {
     int alive = 0;
     int dead = 0;
     try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
@@ -106,15 +106,15 @@ final class ProcessCheck {
         }
       }
     } catch (IOException e) {
-      return new Outcome.Unknown("the processes cannot be listed: " + e.getMessage());
+      return new TaskResult.Unknown("the processes cannot be listed: " + e.getMessage());
     }
     if (alive >= check.atLeast()) {
-      return Outcome.OK;
+      return TaskResult.OK;
     }
     if (!seesOthers()) {
-      return new Outcome.Unknown("/proc shows this user its own processes only");
+      return new TaskResult.Unknown("/proc shows this user its own processes only");
     }
-    return new Outcome.Failed(missing(check, alive, dead));
+    return new TaskResult.Failed(missing(check, alive, dead));
   }
 
   private static String missing(Check.Processes check, int alive, int dead) {

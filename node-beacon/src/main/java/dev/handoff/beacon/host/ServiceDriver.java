@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Service;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 interface ServiceDriver {
 
   /** Finds out whether the service runs, without changing anything. */
-  Finding inspect(Service service, Task task) throws InterruptedException;
+  InspectionResult inspect(Service service, Task task) throws InterruptedException;
 
   /** Finds out whether somebody else has started a service that was stopped. */
-  default Finding recheck(Service service, Task task) throws InterruptedException {
+  default InspectionResult recheck(Service service, Task task) throws InterruptedException {
     return inspect(service, task);
   }
 
@@ -32,16 +32,16 @@ interface ServiceDriver {
   }
 
   /** Starts the service; whether it then works is for its monitors to say. */
-  Outcome start(Service service, Task task) throws InterruptedException;
+  TaskResult start(Service service, Task task) throws InterruptedException;
 
   /**
-   * Stops the service; {@link Outcome.Ok} means that nothing of it is left. Killing the task kills
-   * the service.
+   * Stops the service; {@link TaskResult.Ok} means that nothing of it is left. Killing the task
+   * kills the service.
    */
-  Outcome stop(Service service, Task task) throws InterruptedException;
+  TaskResult stop(Service service, Task task) throws InterruptedException;
 
   /** The kind's own check. */
-  Outcome check(Service service, Task task) throws InterruptedException;
+  TaskResult check(Service service, Task task) throws InterruptedException;
 
   /** Why this machine does not allow the service to be started; null: it does. */
   default @Nullable String refusal(Service service) {

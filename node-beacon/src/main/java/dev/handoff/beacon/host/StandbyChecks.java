@@ -58,7 +58,7 @@ final class StandbyChecks {
       case CommandRun.Result.Exited r when r.code() == 0 -> Optional.empty();
       case CommandRun.Result.Exited _ when task.isKilled() ->
           Optional.of("standby-check took longer than " + TIMEOUT.toSeconds() + " s");
-      case CommandRun.Result.Exited r -> Optional.of("standby-check " + r.inWords());
+      case CommandRun.Result.Exited r -> Optional.of("standby-check " + r.describe());
       case CommandRun.Result.NotRun r -> Optional.of("standby-check cannot be run: " + r.why());
     };
   }

@@ -144,7 +144,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   Path log(String service) {
-    return Contained.in(root.resolve("logs"), service + ".log");
+    return ConfinedPaths.in(root.resolve("logs"), service + ".log");
   }
 
   /** Notes the process that runs a service now. */
@@ -180,7 +180,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private Path pidFile(String service) {
-    return Contained.in(root.resolve("services"), service + ".pid");
+    return ConfinedPaths.in(root.resolve("services"), service + ".pid");
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.File;
@@ -53,7 +53,7 @@ final class SupervisedDriver implements ServiceDriver {
   }
 
   @Override
-  public Finding inspect(Service service, Task task) {
+  public InspectionResult inspect(Service service, Task task) {
     ProcessMark mark = state.mark(service.name());
     Optional<SupervisedPid> known = state.running(service.name());
     SupervisedPid pid = known.or(mark::leader).orElse(null);
@@ -62,23 +62,23 @@ final class SupervisedDriver implements ServiceDriver {
         state.running(service.name(), pid);
       }
       Thread.startVirtualThread(() -> watchAdopted(pid, service, task));
-      return new Finding.Runs();
+      return new InspectionResult.Runs();
     }
     // Its leader is gone, but what it started may still hold its port.
     if (pid != null) {
       new ProcessTree(pid, mark).kill();
       state.notRunning(service.name());
     }
-    return new Finding.IsStopped();
+    return new InspectionResult.IsStopped();
   }
 
   @Override
-  public Outcome start(Service service, Task task) throws InterruptedException {
+  public TaskResult start(Service service, Task task) throws InterruptedException {
     Kind.Supervised kind = (Kind.Supervised) service.kind();
     // Found out before, because the leader of the process group could only tell by its exit.
     String refused = refusal(service);
     if (refused != null) {
-      return new Outcome.Failed(refused);
+      return new TaskResult.Failed(refused);
     }
     Path log = state.log(service.name());
     Process process;
@@ -86,41 +86,42 @@ final class SupervisedDriver implements ServiceDriver {
       process =
           builder(kind, state.mark(service.name())).redirectOutput(ServiceLog.open(log)).start();
     } catch (IOException e) {
-      return new Outcome.Failed(String.valueOf(e.getMessage()));
+      return new TaskResult.Failed(String.valueOf(e.getMessage()));
     }
     state.running(service.name(), SupervisedPid.of(process.pid()));
     long patience = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
     if (forking.remove(service.name())
         && process.waitFor(patience, TimeUnit.MILLISECONDS)
         && wentIntoBackground(process, service)) {
-      return new Outcome.Failed(IN_BACKGROUND);
+      return new TaskResult.Failed(IN_BACKGROUND);
     }
     Thread.startVirtualThread(() -> watchChild(process, service, task));
-    return Outcome.OK;
+    return TaskResult.OK;
   }
 
   @Override
-  public Outcome stop(Service service, Task task) throws InterruptedException {
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
     ProcessMark mark = state.mark(service.name());
     Optional<SupervisedPid> known = state.running(service.name()).or(mark::leader);
     if (known.isEmpty()) {
-      return Outcome.OK;
+      return TaskResult.OK;
     }
     ProcessTree tree = new ProcessTree(known.get(), mark);
     tree.terminate();
     task.onKill(tree::kill);
     if (!waitUntilGone(tree, task)) {
-      return new Outcome.Failed("process " + known.get().pid() + " does not end, even when killed");
+      return new TaskResult.Failed(
+          "process " + known.get().pid() + " does not end, even when killed");
     }
     state.notRunning(service.name());
-    return Outcome.OK;
+    return TaskResult.OK;
   }
 
   @Override
-  public Outcome check(Service service, Task task) {
+  public TaskResult check(Service service, Task task) {
     return state.running(service.name()).map(SupervisedPid::isAlive).orElse(false)
-        ? Outcome.OK
-        : new Outcome.Failed("not running");
+        ? TaskResult.OK
+        : new TaskResult.Failed("not running");
   }
 
   @Override
@@ -165,7 +166,8 @@ final class SupervisedDriver implements ServiceDriver {
     try {
       boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
       int code = process.waitFor();
-      exits.exited(task.number(), forked ? IN_BACKGROUND : lastWords(ExitWords.of(code), service));
+      exits.exited(
+          task.number(), forked ? IN_BACKGROUND : lastWords(ExitStatusText.of(code), service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.host.CommandRun.Result;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +39,14 @@ final class Systemctl {
   }
 
   /** The same for one unit, where only success matters. */
-  Outcome run(Task task, String unit, String... words) throws InterruptedException {
+  TaskResult run(Task task, String unit, String... words) throws InterruptedException {
     return outcome(call(task, List.of(unit), words));
   }
 
-  static Outcome outcome(Result result) {
+  static TaskResult outcome(Result result) {
     return switch (result) {
-      case Result.Exited r -> r.code() == 0 ? Outcome.OK : new Outcome.Failed(r.inWords());
-      case Result.NotRun r -> new Outcome.Failed("systemctl cannot be run: " + r.why());
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : new TaskResult.Failed(r.describe());
+      case Result.NotRun r -> new TaskResult.Failed("systemctl cannot be run: " + r.why());
     };
   }
 
@@ -63,7 +63,7 @@ final class Systemctl {
     return switch (call(task, List.of(unit), "show", UnitProperties.ALL)) {
       case Result.Exited r when r.code() == 0 && r.output().contains("ActiveState=") ->
           new Shown(UnitProperties.parse(r.output()), null);
-      case Result.Exited r -> new Shown(none, "systemctl show " + r.inWords());
+      case Result.Exited r -> new Shown(none, "systemctl show " + r.describe());
       case Result.NotRun r -> new Shown(none, "systemctl cannot be run: " + r.why());
     };
   }

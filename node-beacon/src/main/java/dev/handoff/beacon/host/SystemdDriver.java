@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Systemd units, through {@code systemctl}. */
 final class SystemdDriver implements ServiceDriver {
 
-  private static final Outcome RESTARTING =
-      new Outcome.Unknown("is being restarted outside the cluster");
+  private static final TaskResult RESTARTING =
+      new TaskResult.Unknown("is being restarted outside the cluster");
 
   /** What is kept of a unit while it runs. */
   private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
@@ -79,8 +79,11 @@ final class SystemdDriver implements ServiceDriver {
     } catch (IOException e) {
       return e.toString();
     }
-    Outcome reloaded = Systemctl.outcome(systemctl.call(new Task(0), List.of(), "daemon-reload"));
-    return reloaded instanceof Outcome.Ok ? null : "systemctl daemon-reload " + reloaded.detail();
+    TaskResult reloaded =
+        Systemctl.outcome(systemctl.call(new Task(0), List.of(), "daemon-reload"));
+    return reloaded instanceof TaskResult.Ok
+        ? null
+        : "systemctl daemon-reload " + reloaded.detail();
   }
 
   /** In the background, because a reload can take longer than a monitor may. */
@@ -89,21 +92,21 @@ final class SystemdDriver implements ServiceDriver {
   }
 
   @Override
-  public Finding inspect(Service service, Task task) throws InterruptedException {
+  public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     Systemctl.Shown shown = systemctl.show(unit(service), task);
     if (shown.error() != null) {
-      return new Finding.Unclear(shown.error());
+      return new InspectionResult.Unclear(shown.error());
     }
     if (shown.unit().isActive()) {
       units.flags().allow(unit(service));
       watch(service, task);
-      return new Finding.Runs();
+      return new InspectionResult.Runs();
     }
-    return shown.unit().isDown() ? stopped(service) : new Finding.InTransition();
+    return shown.unit().isDown() ? stopped(service) : new InspectionResult.InTransition();
   }
 
   @Override
-  public Finding recheck(Service service, Task task) throws InterruptedException {
+  public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
     return systemctl.isDown(unit(service), task) ? stopped(service) : inspect(service, task);
   }
@@ -118,29 +121,29 @@ final class SystemdDriver implements ServiceDriver {
     };
   }
 
-  private Finding stopped(Service service) {
+  private InspectionResult stopped(Service service) {
     units.flags().foundStopped(unit(service));
-    return new Finding.IsStopped();
+    return new InspectionResult.IsStopped();
   }
 
   @Override
-  public Outcome start(Service service, Task task) throws InterruptedException {
+  public TaskResult start(Service service, Task task) throws InterruptedException {
     String unit = unit(service);
     units.flags().allow(unit);
     restoreTriggers(unit, task);
-    Outcome started = systemctl.run(task, unit, "start");
-    if (started instanceof Outcome.Ok) {
+    TaskResult started = systemctl.run(task, unit, "start");
+    if (started instanceof TaskResult.Ok) {
       watch(service, task);
       return started;
     }
     String reason = Systemctl.loggedReason(systemctl.show(unit, task).unit());
-    return reason.isEmpty() ? started : new Outcome.Failed("did not start: " + reason);
+    return reason.isEmpty() ? started : new TaskResult.Failed("did not start: " + reason);
   }
 
   /** A socket fails when it cannot start its unit, as on a standby. The owner needs it again. */
   private void restoreTriggers(String unit, Task task) throws InterruptedException {
     for (String trigger : systemctl.show(unit, task).unit().triggers()) {
-      if (systemctl.run(task, trigger, "is-failed") instanceof Outcome.Ok) {
+      if (systemctl.run(task, trigger, "is-failed") instanceof TaskResult.Ok) {
         systemctl.call(task, List.of(unit, trigger), "reset-failed");
         systemctl.run(task, trigger, "start");
       }
@@ -148,22 +151,22 @@ final class SystemdDriver implements ServiceDriver {
   }
 
   @Override
-  public Outcome stop(Service service, Task task) throws InterruptedException {
+  public TaskResult stop(Service service, Task task) throws InterruptedException {
     String unit = unit(service);
     endWatch(runs.remove(service.name()));
     units.flags().block(unit);
     String kept = tell(() -> units.release(unit));
     if (kept != null) {
-      return new Outcome.Failed("cannot be given back to systemd: " + kept);
+      return new TaskResult.Failed("cannot be given back to systemd: " + kept);
     }
     // To kill the unit ends the job that systemctl waits for.
     Task.Step kill = () -> systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
     task.onKill(() -> Task.after(Duration.ZERO, kill));
     Thread timer = Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
-    Outcome stopped = systemctl.run(new Task(0), unit, "stop");
+    TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
     timer.interrupt();
-    return stopped instanceof Outcome.Ok || systemctl.isDown(unit, new Task(0))
-        ? Outcome.OK
+    return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
+        ? TaskResult.OK
         : stopped;
   }
 
@@ -175,25 +178,25 @@ final class SystemdDriver implements ServiceDriver {
   }
 
   @Override
-  public Outcome check(Service service, Task task) throws InterruptedException {
+  public TaskResult check(Service service, Task task) throws InterruptedException {
     Systemctl.Shown shown = systemctl.show(unit(service), task);
     if (shown.error() != null) {
-      return new Outcome.Unknown(shown.error());
+      return new TaskResult.Unknown(shown.error());
     }
     UnitProperties unit = shown.unit();
     boolean planned = isPlannedRestart(service, unit);
     if (!unit.isDown() && unit.restartsByItself() && units.flags().takeFailure(unit(service))) {
       String by = unit.hasRestartPolicy() ? "Restart=" : String.join(", ", unit.triggers());
-      return new Outcome.Failed("unit crashed, and " + by + " starts it again");
+      return new TaskResult.Failed("unit crashed, and " + by + " starts it again");
     }
     if (unit.isActive()) {
-      return new Outcome.Ok(UnitAdvice.withoutProcess(service, unit));
+      return new TaskResult.Ok(UnitAdvice.withoutProcess(service, unit));
     }
     if (planned) {
       return RESTARTING;
     }
     String reason = Systemctl.loggedReason(unit);
-    return new Outcome.Failed(
+    return new TaskResult.Failed(
         "unit is "
             + unit.text("ActiveState")
             + (reason.isEmpty() ? "" : ": " + reason)
@@ -201,23 +204,23 @@ final class SystemdDriver implements ServiceDriver {
   }
 
   /** The outcome of any monitor of a unit: a failure during a planned restart is none. */
-  Outcome review(Service service, Monitor monitor, Outcome outcome, Task task)
+  TaskResult review(Service service, Monitor monitor, TaskResult outcome, Task task)
       throws InterruptedException {
     restoreDropIns();
     boolean expected =
-        outcome instanceof Outcome.Failed
+        outcome instanceof TaskResult.Failed
             && !(monitor.check() instanceof Monitor.Check.Own)
             && isPlannedRestart(service, systemctl.show(unit(service), task).unit());
     if (expected) {
       return RESTARTING;
     }
-    return outcome instanceof Outcome.Failed && runs.size() > 1
+    return outcome instanceof TaskResult.Failed && runs.size() > 1
         ? unlessBoundToAFailure(service, outcome, task)
         : outcome;
   }
 
   /** With {@code BindsTo=}, systemd stops a unit when another one fails. Only that one counts. */
-  private Outcome unlessBoundToAFailure(Service service, Outcome failure, Task task)
+  private TaskResult unlessBoundToAFailure(Service service, TaskResult failure, Task task)
       throws InterruptedException {
     UnitProperties unit = systemctl.show(unit(service), task).unit();
     // The limit matters where the other unit's failure restarts nothing.
@@ -228,7 +231,7 @@ final class SystemdDriver implements ServiceDriver {
     for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
       UnitProperties other = systemctl.show(run.unit(), task).unit();
       if (!other.isActive() && List.of(bindsTo.split(" ", -1)).contains(other.text("Id"))) {
-        return new Outcome.Unknown("was stopped together with " + run.unit());
+        return new TaskResult.Unknown("was stopped together with " + run.unit());
       }
     }
     return failure;

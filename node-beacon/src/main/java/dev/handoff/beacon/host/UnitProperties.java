@@ -85,9 +85,10 @@ record UnitProperties(Map<String, String> values) {
     String words = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
     int status = (int) number("ExecMainStatus");
     return switch ((int) number("ExecMainCode")) {
-      case 1 -> words + ", its main process " + ExitWords.of(status);
-      case 2 -> words + ", its main process was " + ExitWords.of(128 + status);
-      case 3 -> words + ", its main process was " + ExitWords.of(128 + status) + " and dumped core";
+      case 1 -> words + ", its main process " + ExitStatusText.of(status);
+      case 2 -> words + ", its main process was " + ExitStatusText.of(128 + status);
+      case 3 ->
+          words + ", its main process was " + ExitStatusText.of(128 + status) + " and dumped core";
       default -> words; // it never had one
     };
   }

@@ -49,7 +49,7 @@ public sealed interface Action {
    * Leave an address that is on an interface there until this moment of the loop's time, whatever
    * becomes of the beacon; the largest number: for good.
    */
-  record Lend(Service service, long until) implements Action {
+  record RenewLease(Service service, long until) implements Action {
 
     /** Whether it has no end. */
     public boolean isForGood() {

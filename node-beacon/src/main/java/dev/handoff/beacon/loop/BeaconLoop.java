@@ -33,14 +33,14 @@ public final class BeaconLoop {
   private final long began;
   private final Outbox out = new Outbox();
   private final PlanKeeper plans = new PlanKeeper();
-  private final StandingOrders orders;
-  private final Roster roster;
+  private final AcceptedOrders orders;
+  private final ServiceRegistry registry;
   private final PeerWatch peers = new PeerWatch();
   private final IsolationGuard isolation;
-  private final AddressLoans loans = new AddressLoans();
-  private final FreezeWatch freeze;
-  private final BeatRhythm rhythm;
-  private final Departure departure = new Departure();
+  private final AddressLeases leases = new AddressLeases();
+  private final PauseDetector freeze;
+  private final BeatScheduler scheduler;
+  private final ShutdownSequence shutdown = new ShutdownSequence();
   private final ProbeSet probes = new ProbeSet();
   private Map<String, FailureRecord> remembered;
 
@@ -67,11 +67,11 @@ public final class BeaconLoop {
     this.self = self;
     this.began = nowNanos;
     this.remembered = Map.copyOf(remembered);
-    orders = new StandingOrders(self.boot());
-    roster = new Roster(remembered);
+    orders = new AcceptedOrders(self.boot());
+    registry = new ServiceRegistry(remembered);
     isolation = new IsolationGuard(nowNanos);
-    freeze = new FreezeWatch(nowNanos);
-    rhythm = new BeatRhythm(nowNanos);
+    freeze = new PauseDetector(nowNanos);
+    scheduler = new BeatScheduler(nowNanos);
     wake = nowNanos;
     due = nowNanos;
   }
@@ -93,23 +93,23 @@ public final class BeaconLoop {
    * @return what is to be done about them, in this order
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
-    Standstill standstill = freeze.wake(nowNanos);
-    roster.everyMachine(machine -> machine.stoodStill(standstill));
-    if (freeze.isFreeze(standstill)) {
-      thaw(standstill, nowNanos);
+    Pause pause = freeze.wake(nowNanos);
+    registry.everyMachine(machine -> machine.stoodStill(pause));
+    if (freeze.isFreeze(pause)) {
+      thaw(pause, nowNanos);
     } else if (isOnlyATick(events) && nowNanos < due) {
       sleep(nowNanos);
       return List.of();
     }
     for (Event event : events) {
-      if (departure.stage() != Departure.Stage.GONE) {
+      if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
         take(event, nowNanos);
       }
     }
-    if (departure.stage() != Departure.Stage.GONE) {
+    if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
       advance(nowNanos);
     }
-    if (departure.stage() == Departure.Stage.GONE) {
+    if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       out.add(new Action.Exit());
     }
     sleep(nowNanos);
@@ -138,28 +138,28 @@ public final class BeaconLoop {
       case Event.PlanRefused e -> plans.refused(e.version(), e.why(), now, out);
       case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), now);
       case Event.BeatFailed e -> {
-        rhythm.failed(e.sequence());
+        scheduler.failed(e.sequence());
         out.log("beat " + e.sequence() + " failed: " + e.detail());
       }
       case Event.PeersRead e -> peers.read(e.reading(), e.beats(), now);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());
       case Event.Inspected e ->
-          roster.everyMachine(m -> m.inspected(e.task(), e.finding(), now, out));
+          registry.everyMachine(m -> m.inspected(e.task(), e.finding(), now, out));
       case Event.StartEnded e ->
-          roster.everyMachine(m -> m.startEnded(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.startEnded(e.task(), e.outcome(), now, out));
       case Event.StopEnded e ->
-          roster.everyMachine(m -> m.stopEnded(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.stopEnded(e.task(), e.outcome(), now, out));
       case Event.Monitored e ->
-          roster.everyMachine(m -> m.monitored(e.task(), e.outcome(), now, out));
+          registry.everyMachine(m -> m.monitored(e.task(), e.outcome(), now, out));
       case Event.ProcessExited e ->
-          roster.everyMachine(m -> m.processExited(e.task(), e.detail(), now, out));
-      case Event.WentDown e -> roster.everyMachine(m -> m.wentDown(e.task(), now));
+          registry.everyMachine(m -> m.processExited(e.task(), e.detail(), now, out));
+      case Event.WentDown e -> registry.everyMachine(m -> m.wentDown(e.task(), now));
       case Event.Probed e -> probes.measured(e.task(), e.measurement(), now, out);
       case Event.ShutdownAsked e -> {
         if (e.keepServices()) {
-          departure.atOnce();
+          shutdown.atOnce();
         } else {
-          departure.begin();
+          shutdown.begin();
         }
       }
     }
@@ -170,24 +170,24 @@ public final class BeaconLoop {
       return;
     }
     orders.holds(plan.version());
-    roster.adopt(plan, now, out);
-    roster.forgive(orders);
+    registry.adopt(plan, now, out);
+    registry.forgive(orders);
     probes.adopt(plan.probes(), now, out);
     peers.follow(plan.watch(), plan.beat());
     isolation.follow(plan.isolation(), plan.beat().timeout());
-    loans.follow(roster.groups(), plan.isolation(), plan.beat().timeout());
+    leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
     freeze.follow(plan);
-    rhythm.follow(plan.beat());
+    scheduler.follow(plan.beat());
   }
 
   private void acknowledged(long sequence, @Nullable Orders found, long now) {
-    long sentAt = rhythm.acknowledged(sequence);
+    long sentAt = scheduler.acknowledged(sequence);
     if (sentAt == Nanos.NEVER) {
       return;
     }
-    departure.acknowledged(sequence);
+    shutdown.acknowledged(sequence);
     isolation.acknowledged(sentAt);
-    loans.acknowledged(sentAt);
+    leases.acknowledged(sentAt);
     if (unsureSince <= sentAt) {
       unsureSince = Nanos.NEVER;
     }
@@ -203,49 +203,49 @@ public final class BeaconLoop {
     long before = orders.revision();
     if (orders.take(found, plans.version(), now, out)) {
       plans.want(found.planVersion());
-      roster.forgive(orders);
+      registry.forgive(orders);
       if (orders.revision() != before) {
-        rhythm.calmDown();
+        scheduler.calmDown();
       }
       isolation.consider(orders, sentAt);
     }
   }
 
   /** Nothing that was being measured means anything; what is true has to be learned first. */
-  private void thaw(Standstill standstill, long now) {
-    Duration length = Duration.ofNanos(standstill.surely());
-    out.log("this beacon was frozen for " + Nanos.inWords(length));
-    roster.everyMachine(machine -> machine.thaw(now, out));
+  private void thaw(Pause pause, long now) {
+    Duration length = Duration.ofNanos(pause.surely());
+    out.log("this beacon was frozen for " + Nanos.describe(length));
+    registry.everyMachine(machine -> machine.thaw(now, out));
     probes.beginAnew(now, out);
     peers.beginAnew(now);
-    rhythm.beginAnew();
+    scheduler.beginAnew();
     unsureSince = now;
   }
 
   private void advance(long now) {
-    rhythm.advance(now);
-    if (rhythm.isFailing() && !rhythm.isInFlight()) {
-      departure.failed();
+    scheduler.advance(now);
+    if (scheduler.isFailing() && !scheduler.isInFlight()) {
+      shutdown.failed();
       unsureSince = Nanos.NEVER;
     }
     if (unsureSince == Nanos.NEVER) {
       isolate(now);
     }
-    roster.advance(this::steering, now, out);
-    loans.advance(isolation, out);
+    registry.advance(this::steering, now, out);
+    leases.advance(isolation, out);
     probes.advance(now, out);
     peers.advance(now, out);
     plans.advance(now, out);
     remember();
-    if (departure.isUnderWay() && roster.isQuiet()) {
-      departure.quiet();
+    if (shutdown.isUnderWay() && registry.isQuiet()) {
+      shutdown.quiet();
     }
     look();
     beat(now);
   }
 
   private void isolate(long now) {
-    Iterable<String> names = () -> roster.groups().stream().map(g -> g.spec().name()).iterator();
+    Iterable<String> names = () -> registry.groups().stream().map(g -> g.spec().name()).iterator();
     Isolation.Action action = isolation.advance(names, orders, now);
     if (action == null) {
       return;
@@ -255,7 +255,7 @@ public final class BeaconLoop {
       case IGNORE -> {}
       case STOP -> out.log(why + ", and stops its active groups");
       case REBOOT -> {
-        if (roster.groups().stream().noneMatch(group -> group.spec().isManaged())) {
+        if (registry.groups().stream().noneMatch(group -> group.spec().isManaged())) {
           out.log(why + ", but manages no group and does not reboot");
           return;
         }
@@ -266,7 +266,7 @@ public final class BeaconLoop {
   }
 
   private Group.Steering steering(String group) {
-    boolean everywhereDown = departure.stage() == Departure.Stage.CLEARING;
+    boolean everywhereDown = shutdown.stage() == ShutdownSequence.Stage.CLEARING;
     Order order = orders.of(group);
     return new Group.Steering(
         drive(group),
@@ -275,19 +275,19 @@ public final class BeaconLoop {
         order == null ? List.of() : order.stopped());
   }
 
-  private Drive drive(String group) {
-    if (departure.isUnderWay() || isolation.holdsDown(group)) {
-      return Drive.FORCED_DOWN;
+  private TargetState drive(String group) {
+    if (shutdown.isUnderWay() || isolation.holdsDown(group)) {
+      return TargetState.FORCED_DOWN;
     }
     if (!orders.isKnown()) {
-      return Drive.LEFT_ALONE;
+      return TargetState.LEFT_ALONE;
     }
     Order order = orders.of(group);
-    return order != null && order.role() == Role.ACTIVE ? Drive.UP : Drive.DOWN;
+    return order != null && order.role() == Role.ACTIVE ? TargetState.UP : TargetState.DOWN;
   }
 
   private void remember() {
-    Map<String, FailureRecord> records = roster.records();
+    Map<String, FailureRecord> records = registry.records();
     if (!records.equals(remembered)) {
       new TreeMap<>(records).forEach(this::logIfNew);
       remembered = records;
@@ -302,15 +302,15 @@ public final class BeaconLoop {
   }
 
   private void beat(long now) {
-    switch (departure.stage()) {
+    switch (shutdown.stage()) {
       case STAYING, STOPPING -> {
         if (now >= firstBeat(now)) {
           publishIfDue(now);
         }
       }
       case TELLING -> {
-        if (rhythm.isDue(true, now)) {
-          departure.attempted(publish(true, true, now));
+        if (scheduler.isDue(true, now)) {
+          shutdown.attempted(publish(true, true, now));
         }
       }
       case CLEARING, GONE -> {}
@@ -318,8 +318,8 @@ public final class BeaconLoop {
   }
 
   private void publishIfDue(long now) {
-    if (rhythm.isDue(news, now)) {
-      boolean ordinary = rhythm.isIntervalOver(now);
+    if (scheduler.isDue(news, now)) {
+      boolean ordinary = scheduler.isIntervalOver(now);
       publish(news, false, now);
       if (ordinary) {
         peers.accompanyBeat(now, out);
@@ -328,7 +328,7 @@ public final class BeaconLoop {
   }
 
   private long publish(boolean urgent, boolean leaving, long now) {
-    long sequence = rhythm.send(significance, now);
+    long sequence = scheduler.send(significance, now);
     Duration uptime = Duration.ofNanos(now);
     out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, urgent, leaving, status)));
     return sequence;
@@ -339,17 +339,17 @@ public final class BeaconLoop {
     Status seen =
         new Status(
             plans.version(),
-            roster.groupReports(orders),
-            roster.resourceReports(),
+            registry.groupReports(orders),
+            registry.resourceReports(),
             attributes(),
             peers.missed());
     if (!seen.equals(status)) {
       status = seen;
       Plan plan = plans.held();
       BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
-      significance = Significance.of(status, roster.serving(), beat.timeout());
+      significance = Significance.of(status, registry.serving(), beat.timeout());
     }
-    news = rhythm.isNews(significance);
+    news = scheduler.isNews(significance);
   }
 
   private Map<String, String> attributes() {
@@ -367,24 +367,24 @@ public final class BeaconLoop {
   /** The moment from which the first beat may go out. */
   private long firstBeat(long now) {
     long latest = Nanos.after(began, FIRST_BEAT_WITHIN);
-    return now >= latest || (roster.isLearned() && probes.isLearned()) ? began : latest;
+    return now >= latest || (registry.isLearned() && probes.isLearned()) ? began : latest;
   }
 
   private long nextBeat(long now) {
-    return switch (departure.stage()) {
-      case STAYING, STOPPING -> Math.max(rhythm.nextWake(news), firstBeat(now));
-      case TELLING -> rhythm.nextWake(true);
+    return switch (shutdown.stage()) {
+      case STAYING, STOPPING -> Math.max(scheduler.nextWake(news), firstBeat(now));
+      case TELLING -> scheduler.nextWake(true);
       case CLEARING, GONE -> Nanos.NEVER;
     };
   }
 
   private long nextDue(long now) {
-    if (departure.stage() == Departure.Stage.GONE) {
+    if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       return Nanos.NEVER;
     }
     long beat = nextBeat(now);
     long silence = unsureSince == Nanos.NEVER ? isolation.nextWake() : Nanos.NEVER;
     long watching = Math.min(Math.min(peers.nextWake(), probes.nextWake()), plans.nextWake());
-    return Math.min(Math.min(beat, silence), Math.min(watching, roster.nextWake(now)));
+    return Math.min(Math.min(beat, silence), Math.min(watching, registry.nextWake(now)));
   }
 }

@@ -52,16 +52,16 @@ public sealed interface Event {
   record PeersUnreadable(long reading, String detail) implements Event {}
 
   /** It was looked whether a service runs. */
-  record Inspected(long task, Finding finding) implements Event {}
+  record Inspected(long task, InspectionResult finding) implements Event {}
 
   /** The start action has ended; whether the service works, its monitors tell. */
-  record StartEnded(long task, Outcome outcome) implements Event {}
+  record StartEnded(long task, TaskResult outcome) implements Event {}
 
-  /** The stop action has ended. {@link Outcome.Ok} means that nothing of the service is left. */
-  record StopEnded(long task, Outcome outcome) implements Event {}
+  /** The stop action has ended. {@link TaskResult.Ok} means that nothing of the service is left. */
+  record StopEnded(long task, TaskResult outcome) implements Event {}
 
   /** A monitor has run. */
-  record Monitored(long task, Outcome outcome) implements Event {}
+  record Monitored(long task, TaskResult outcome) implements Event {}
 
   /**
    * A supervised process has ended by itself.

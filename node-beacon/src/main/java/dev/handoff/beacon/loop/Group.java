@@ -26,7 +26,7 @@ final class Group {
   private final GroupSpec spec;
   private final List<ServiceMachine> members;
 
-  private Steering steering = new Steering(Drive.LEFT_ALONE, false, false, List.of());
+  private Steering steering = new Steering(TargetState.LEFT_ALONE, false, false, List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
@@ -49,7 +49,8 @@ final class Group {
    *     drive still holds
    * @param stopped resources that are down although the drive is up
    */
-  record Steering(Drive drive, boolean everywhereDown, boolean paused, List<String> stopped) {}
+  record Steering(
+      TargetState drive, boolean everywhereDown, boolean paused, List<String> stopped) {}
 
   /** Takes all steps that are possible now. */
   void advance(Steering to, long now, Outbox out) {
@@ -87,7 +88,7 @@ final class Group {
         if (exclusiveAllDown()) {
           yield Progress.STANDBY;
         }
-        boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == Drive.DOWN);
+        boolean stuck = anyExclusiveStuck() || (isBlocked() && drive() == TargetState.DOWN);
         yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;
       }
     };
@@ -125,7 +126,7 @@ final class Group {
   }
 
   private void acquitUnlessGivenUp(ServiceMachine member) {
-    if (drive() == Drive.DOWN) {
+    if (drive() == TargetState.DOWN) {
       member.acquit();
     }
   }
@@ -146,7 +147,7 @@ final class Group {
   }
 
   private boolean isLeftAlone(ServiceMachine member) {
-    boolean blocked = member.faults().hold() == OnFail.BLOCK && drive() != Drive.FORCED_DOWN;
+    boolean blocked = member.faults().hold() == OnFail.BLOCK && drive() != TargetState.FORCED_DOWN;
     if (blocked || !isManaged(member)) {
       return true;
     }
@@ -163,7 +164,7 @@ final class Group {
     }
     return member.isEverywhere()
         ? !steering.everywhereDown()
-        : drive() == Drive.UP && !hasGivenUp() && !isStoppedAlone(member);
+        : drive() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
   }
 
   /** What of the group is asked to run here, when the drive is up. */
@@ -175,7 +176,7 @@ final class Group {
     return steering.stopped().contains(member.spec().name());
   }
 
-  private Drive drive() {
+  private TargetState drive() {
     return steering.drive();
   }
 
@@ -193,7 +194,7 @@ final class Group {
   }
 
   private boolean hasFailedForGood(ServiceMachine member) {
-    Faults faults = member.faults();
+    FailureTracker faults = member.faults();
     if (faults.hold() == OnFail.STANDBY) {
       return true;
     }
@@ -239,7 +240,8 @@ final class Group {
   private boolean dependentsAreDown(int i) {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
-      boolean gone = dependent.isDown() || (drive() == Drive.FORCED_DOWN && dependent.isStuck());
+      boolean gone =
+          dependent.isDown() || (drive() == TargetState.FORCED_DOWN && dependent.isStuck());
       if (dependsOn(j, i) && isManaged(dependent) && !gone) {
         return false;
       }
@@ -252,7 +254,7 @@ final class Group {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
       if (dependsOn(j, i) && !isManaged(dependent) && !dependent.phase().isOut()) {
-        return drive() != Drive.FORCED_DOWN;
+        return drive() != TargetState.FORCED_DOWN;
       }
     }
     return false;

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 final class Health {
 
   private final MonitorSet monitors = new MonitorSet();
-  private final Faults faults;
+  private final FailureTracker faults;
 
   /** How its process ended, if it did and nothing was done about it. */
   private @Nullable String exit;
 
   Health(FailureRecord record) {
-    faults = new Faults(record);
+    faults = new FailureTracker(record);
   }
 
   MonitorSet monitors() {
     return monitors;
   }
 
-  Faults faults() {
+  FailureTracker faults() {
     return faults;
   }
 
@@ -78,7 +78,7 @@ final class Health {
 
   /** Why the monitors did not let a start pass. */
   String whyNotUp() {
-    Outcome.Failed failure = monitors.failure();
+    TaskResult.Failed failure = monitors.failure();
     return failure == null ? "no answer" : failure.detail();
   }
 

@@ -72,7 +72,7 @@ final class IsolationGuard {
   }
 
   /** Looks whether orders that came with a beat sent at this moment set groups free. */
-  void consider(StandingOrders orders, long sentAt) {
+  void consider(AcceptedOrders orders, long sentAt) {
     suspended = false;
     if (contact != Nanos.NEVER && sentAt >= contact) {
       held.entrySet().removeIf(e -> proves(orders.of(e.getKey()), e.getValue(), sentAt));
@@ -84,7 +84,7 @@ final class IsolationGuard {
    *
    * @return the rule's action if it is to be carried out now; null: not
    */
-  Isolation.@Nullable Action advance(Iterable<String> groups, StandingOrders orders, long now) {
+  Isolation.@Nullable Action advance(Iterable<String> groups, AcceptedOrders orders, long now) {
     if (now < deadline()) {
       if (contact != Nanos.NEVER) {
         struck = Nanos.NEVER;

@@ -7,7 +7,7 @@ public sealed interface Measurement {
   record Value(String value) implements Measurement {}
 
   /**
-   * How much there is of something, in percent. The node attribute has it in {@link Steps}.
+   * How much there is of something, in percent. The node attribute has it in {@link LevelBuckets}.
    *
    * @param percent 0 or more; what it is a part of may be exceeded, as by a load
    */

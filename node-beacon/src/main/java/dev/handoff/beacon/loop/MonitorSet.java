@@ -22,7 +22,7 @@ final class MonitorSet {
   static final Duration PROVING_INTERVAL = Duration.ofMillis(100);
 
   /** What one run came to. */
-  record Verdict(Monitor monitor, Outcome outcome) {}
+  record Verdict(Monitor monitor, TaskResult outcome) {}
 
   private List<Round> rounds = List.of();
   private boolean proving;
@@ -88,10 +88,10 @@ final class MonitorSet {
    * The beacon could watch nothing for a while. A failure of what is under way may come from that,
    * also where the check itself measures its time, so it is asked for a second time.
    */
-  void stoodStill(Standstill standstill) {
+  void stoodStill(Pause pause) {
     for (Round round : rounds) {
-      if (round.task != 0 && standstill.matters(round.monitor.timeout())) {
-        round.deadline = Nanos.after(round.deadline, standstill.atMost());
+      if (round.task != 0 && pause.matters(round.monitor.timeout())) {
+        round.deadline = Nanos.after(round.deadline, pause.atMost());
         round.disturbed = true;
       }
     }
@@ -120,7 +120,7 @@ final class MonitorSet {
   }
 
   /** Takes an answer; null if nobody waits for it, or it is asked for a second time. */
-  @Nullable Verdict finished(long task, Outcome outcome, long now) {
+  @Nullable Verdict finished(long task, TaskResult outcome, long now) {
     for (Round round : rounds) {
       if (round.task == task) {
         round.task = 0;
@@ -132,29 +132,29 @@ final class MonitorSet {
 
   /** Whether the newest run of every monitor was good, but for those that wait for their delay. */
   boolean allOk() {
-    return rounds.stream().allMatch(r -> r.isWaiting() || r.last instanceof Outcome.Ok);
+    return rounds.stream().allMatch(r -> r.isWaiting() || r.last instanceof TaskResult.Ok);
   }
 
   /** Whether every monitor that does not wait has an answer, and none of them is a failure. */
   boolean noneFailed() {
     return rounds.stream()
         .filter(round -> !round.isWaiting())
-        .noneMatch(round -> round.last == null || round.last instanceof Outcome.Failed);
+        .noneMatch(round -> round.last == null || round.last instanceof TaskResult.Failed);
   }
 
   /** The newest failure, else the newest check that could not be made; null: neither. */
-  Outcome.@Nullable Failed failure() {
+  TaskResult.@Nullable Failed failure() {
     for (Round round : rounds) {
-      if (round.last instanceof Outcome.Failed failed) {
+      if (round.last instanceof TaskResult.Failed failed) {
         return failed;
       }
     }
     return null;
   }
 
-  Outcome.@Nullable Unknown unknown() {
+  TaskResult.@Nullable Unknown unknown() {
     for (Round round : rounds) {
-      if (round.last instanceof Outcome.Unknown unknown) {
+      if (round.last instanceof TaskResult.Unknown unknown) {
         return unknown;
       }
     }
@@ -164,7 +164,7 @@ final class MonitorSet {
   /** The warning of a monitor whose newest run was good; null: none. */
   @Nullable String warning() {
     for (Round round : rounds) {
-      if (round.last instanceof Outcome.Ok(String detail) && !detail.isEmpty()) {
+      if (round.last instanceof TaskResult.Ok(String detail) && !detail.isEmpty()) {
         return detail;
       }
     }
@@ -179,15 +179,15 @@ final class MonitorSet {
     return wake;
   }
 
-  private @Nullable Verdict conclude(Round round, Outcome result, long now) {
-    Outcome outcome = round.withTarget(result);
-    if (outcome instanceof Outcome.Failed && round.disturbed && !round.repeated) {
+  private @Nullable Verdict conclude(Round round, TaskResult result, long now) {
+    TaskResult outcome = round.withTarget(result);
+    if (outcome instanceof TaskResult.Failed && round.disturbed && !round.repeated) {
       round.repeated = true;
       round.nextRun = now;
       return null;
     }
     round.repeated = false;
-    round.failures = outcome instanceof Outcome.Failed && !proving ? round.failures + 1 : 0;
+    round.failures = outcome instanceof TaskResult.Failed && !proving ? round.failures + 1 : 0;
     Monitor.Retry retry = round.monitor.retry();
     if (retry != null && round.failures > 0 && round.failures < retry.fall()) {
       round.again = false;
@@ -202,7 +202,7 @@ final class MonitorSet {
       round.nextRun = now;
     } else if (!proving) {
       round.nextRun = Nanos.after(round.began, interval);
-    } else if (outcome instanceof Outcome.Ok) {
+    } else if (outcome instanceof TaskResult.Ok) {
       round.nextRun = Nanos.NEVER;
     } else {
       long pause = Math.min(Nanos.of(interval), Nanos.of(PROVING_INTERVAL));
@@ -239,7 +239,7 @@ final class MonitorSet {
     /** Failed checks in a row since the service came up. */
     long failures;
 
-    @Nullable Outcome last;
+    @Nullable TaskResult last;
 
     Round(Monitor monitor, long firstRun) {
       this.monitor = monitor;
@@ -269,24 +269,24 @@ final class MonitorSet {
     }
 
     /** Adds the URL or port to a failure. Credentials and the query stay out of beats and mails. */
-    Outcome withTarget(Outcome outcome) {
-      if (!(outcome instanceof Outcome.Failed failed) || failed.removed()) {
+    TaskResult withTarget(TaskResult outcome) {
+      if (!(outcome instanceof TaskResult.Failed failed) || failed.removed()) {
         return outcome;
       }
       return switch (monitor.check()) {
         case Monitor.Check.Http http ->
-            new Outcome.Failed(
+            new TaskResult.Failed(
                 failed.detail()
                     + " at "
                     + http.url().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//"));
         case Monitor.Check.Tcp tcp ->
-            new Outcome.Failed(failed.detail() + " at " + tcp.host() + ":" + tcp.port());
+            new TaskResult.Failed(failed.detail() + " at " + tcp.host() + ":" + tcp.port());
         default -> outcome;
       };
     }
 
-    Outcome tooLate() {
-      return new Outcome.Failed("no answer within " + Nanos.inWords(monitor.timeout()));
+    TaskResult tooLate() {
+      return new TaskResult.Failed("no answer within " + Nanos.describe(monitor.timeout()));
     }
   }
 }

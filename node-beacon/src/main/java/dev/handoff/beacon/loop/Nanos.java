@@ -32,7 +32,7 @@ final class Nanos {
   }
 
   /** A duration as the spec would write it, for people: {@code 250ms}, {@code 3s}, {@code 1.5s}. */
-  static String inWords(Duration duration) {
+  static String describe(Duration duration) {
     long millis = duration.toMillis();
     if (millis % 1000 == 0) {
       return millis / 1000 + "s";

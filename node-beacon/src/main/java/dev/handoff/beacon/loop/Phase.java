@@ -78,8 +78,8 @@ sealed interface Phase {
     }
 
     @Override
-    public Inspecting without(Standstill standstill, Service spec) {
-      return new Inspecting(task, Nanos.after(deadline, standstill.atMost()));
+    public Inspecting without(Pause pause, Service spec) {
+      return new Inspecting(task, Nanos.after(deadline, pause.atMost()));
     }
   }
 
@@ -114,9 +114,9 @@ sealed interface Phase {
     }
 
     @Override
-    public Launching without(Standstill standstill, Service spec) {
-      long length = killed ? standstill.surely() : standstill.atMost();
-      boolean mayHaveRunOut = disturbed || standstill.ranOut(spec.startTimeout());
+    public Launching without(Pause pause, Service spec) {
+      long length = killed ? pause.surely() : pause.atMost();
+      boolean mayHaveRunOut = disturbed || pause.ranOut(spec.startTimeout());
       return new Launching(task, Nanos.after(deadline, length), killed, mayHaveRunOut, putBack);
     }
   }
@@ -133,8 +133,8 @@ sealed interface Phase {
     }
 
     @Override
-    public Proving without(Standstill standstill, Service spec) {
-      return new Proving(instance, Nanos.after(deadline, standstill.atMost()));
+    public Proving without(Pause pause, Service spec) {
+      return new Proving(instance, Nanos.after(deadline, pause.atMost()));
     }
   }
 
@@ -167,8 +167,8 @@ sealed interface Phase {
 
     /** Others may be waiting for the end of a stop, so it gets no more than what is sure. */
     @Override
-    public Stopping without(Standstill standstill, Service spec) {
-      return new Stopping(task, Nanos.after(deadline, standstill.surely()), failure);
+    public Stopping without(Pause pause, Service spec) {
+      return new Stopping(task, Nanos.after(deadline, pause.surely()), failure);
     }
   }
 
@@ -187,7 +187,7 @@ sealed interface Phase {
     Duration limit(Service spec);
 
     /** The same with the time of the standstill left out. */
-    Timed without(Standstill standstill, Service spec);
+    Timed without(Pause pause, Service spec);
 
     /**
      * When to look again: soon, because the time until then counts even if the machine stands still

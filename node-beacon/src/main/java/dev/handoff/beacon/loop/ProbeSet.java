@@ -146,7 +146,7 @@ final class ProbeSet {
     void advance(long now, Outbox out) {
       if (task != 0 && now >= deadline) {
         abandon(out);
-        String patience = Nanos.inWords(probe.timing().timeout());
+        String patience = Nanos.describe(probe.timing().timeout());
         conclude(new Measurement.Unknown("no result within " + patience), now, out);
       }
       if (candidate != null && now >= candidateDue) {
@@ -182,7 +182,7 @@ final class ProbeSet {
         case Measurement.Level level -> {
           trouble = null;
           String before = hasMeasured ? published : null;
-          take(Steps.attribute(probe, level.percent(), before), now, false);
+          take(LevelBuckets.attribute(probe, level.percent(), before), now, false);
         }
         case Measurement.Unknown unknown -> {
           if (!unknown.detail().equals(trouble)) {

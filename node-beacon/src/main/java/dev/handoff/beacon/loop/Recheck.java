@@ -89,8 +89,8 @@ final class Recheck {
   }
 
   /** Takes over what an inspection says about obstacles to a start. */
-  void note(Finding finding) {
-    obstacle = finding instanceof Finding.IsStopped stopped ? stopped.obstacle() : null;
+  void note(InspectionResult finding) {
+    obstacle = finding instanceof InspectionResult.IsStopped stopped ? stopped.obstacle() : null;
   }
 
   /** Returns why the service could not be started at its last inspection; null: it could. */

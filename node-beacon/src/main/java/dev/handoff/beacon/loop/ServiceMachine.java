@@ -41,7 +41,7 @@ final class ServiceMachine {
     return spec;
   }
 
-  Faults faults() {
+  FailureTracker faults() {
     return health.faults();
   }
 
@@ -189,44 +189,44 @@ final class ServiceMachine {
     phase = new Phase.Launching(launch, Nanos.after(now, Phase.KILL_LIMIT), true, false, false);
   }
 
-  void inspected(long task, Finding finding, long now, Outbox out) {
+  void inspected(long task, InspectionResult finding, long now, Outbox out) {
     if (phase instanceof Phase.Inspecting p && p.task() == task) {
       recheck.note(finding);
       learn(task, finding, now);
-    } else if (recheck.accept(task) && !(finding instanceof Finding.Unclear)) {
+    } else if (recheck.accept(task) && !(finding instanceof InspectionResult.Unclear)) {
       recheck.note(finding);
       if (!isDown()) {
         learn(task, finding, now);
-      } else if (!(finding instanceof Finding.IsStopped)) {
+      } else if (!(finding instanceof InspectionResult.IsStopped)) {
         recheck.foundStarted(spec, now, out);
         learn(task, finding, now);
       }
     }
   }
 
-  private void learn(long task, Finding finding, long now) {
+  private void learn(long task, InspectionResult finding, long now) {
     switch (finding) {
-      case Finding.Runs _ -> {
+      case InspectionResult.Runs _ -> {
         phase = new Phase.Running(task, now);
         health.recovered();
         health.monitors().beginWatching(spec.monitors(), now);
       }
-      case Finding.IsStopped _ -> {
+      case InspectionResult.IsStopped _ -> {
         down();
         health.recovered();
       }
-      case Finding.InTransition _ -> phase = new Phase.InTransition();
-      case Finding.Unclear f -> unclear(f.detail(), now);
+      case InspectionResult.InTransition _ -> phase = new Phase.InTransition();
+      case InspectionResult.Unclear f -> unclear(f.detail(), now);
     }
   }
 
-  void startEnded(long task, Outcome outcome, long now, Outbox out) {
+  void startEnded(long task, TaskResult outcome, long now, Outbox out) {
     if (!(phase instanceof Phase.Launching p) || p.task() != task) {
       return;
     }
     if (p.killed()) {
       broken();
-    } else if (outcome instanceof Outcome.Ok) {
+    } else if (outcome instanceof TaskResult.Ok) {
       phase = new Phase.Proving(task, p.deadline());
       health.monitors().beginProving(spec.monitors(), now);
       proveIfAllOk(now);
@@ -240,18 +240,18 @@ final class ServiceMachine {
     }
   }
 
-  void stopEnded(long task, Outcome outcome, long now, Outbox out) {
+  void stopEnded(long task, TaskResult outcome, long now, Outbox out) {
     if (!(phase instanceof Phase.Stopping p) || p.task() != task) {
       return;
     }
-    if (outcome instanceof Outcome.Ok) {
+    if (outcome instanceof TaskResult.Ok) {
       down();
     } else {
       notStopped(p, outcome.detail(), now, out);
     }
   }
 
-  void monitored(long task, Outcome outcome, long now, Outbox out) {
+  void monitored(long task, TaskResult outcome, long now, Outbox out) {
     String known = health.monitors().warning();
     MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, now);
     String warning = health.monitors().warning();
@@ -320,7 +320,7 @@ final class ServiceMachine {
   }
 
   private void tookTooLong(Phase.Timed late, long now, Outbox out) {
-    String limit = Nanos.inWords(late.limit(spec));
+    String limit = Nanos.describe(late.limit(spec));
     switch (late) {
       case Phase.Inspecting p -> {
         out.add(new Action.Abandon(p.task()));
@@ -341,11 +341,11 @@ final class ServiceMachine {
   }
 
   /** The beacon could watch nothing for a while: that time counts for no start, stop or monitor. */
-  void stoodStill(Standstill standstill) {
-    if (phase instanceof Phase.Timed p && standstill.matters(p.limit(spec))) {
-      phase = p.without(standstill, spec);
+  void stoodStill(Pause pause) {
+    if (phase instanceof Phase.Timed p && pause.matters(p.limit(spec))) {
+      phase = p.without(pause, spec);
     }
-    health.monitors().stoodStill(standstill);
+    health.monitors().stoodStill(pause);
   }
 
   /** The beacon was frozen: what is true has to be learned anew, and that takes its time. */
@@ -380,7 +380,7 @@ final class ServiceMachine {
     if (phase instanceof Phase.Proving) {
       proveIfAllOk(now);
     } else if (phase instanceof Phase.Running p
-        && verdict.outcome() instanceof Outcome.Failed failed) {
+        && verdict.outcome() instanceof TaskResult.Failed failed) {
       long ranFor = now - p.since();
       if (failed.removed() && faults().removed(failed.detail(), ranFor)) {
         out.log("%s: %s, and is put back".formatted(spec.name(), failed.detail()));

@@ -48,11 +48,11 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
     if (health.exit() != null) {
       return health.exit();
     }
-    Outcome.Failed failure = health.monitors().failure();
+    TaskResult.Failed failure = health.monitors().failure();
     if (failure != null) {
       return failure.detail();
     }
-    Outcome.Unknown unknown = health.monitors().unknown();
+    TaskResult.Unknown unknown = health.monitors().unknown();
     String problem = unknown == null ? health.faults().detail() : unknown.detail();
     if (problem != null) {
       return problem;

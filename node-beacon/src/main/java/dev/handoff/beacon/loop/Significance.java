@@ -4,7 +4,7 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

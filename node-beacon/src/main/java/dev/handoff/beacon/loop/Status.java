@@ -3,7 +3,7 @@ package dev.handoff.beacon.loop;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 

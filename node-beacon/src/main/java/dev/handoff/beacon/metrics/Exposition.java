@@ -6,7 +6,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -4,13 +4,13 @@ import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.beacon.loop.Identity;
-import dev.handoff.beacon.loop.Outcome;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.loop.Status;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.beacon.metrics.ServiceCount.MonitorCount;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +167,7 @@ public final class Meter {
           Action.Inspect _,
           Action.Stop _,
           Action.Kill _,
-          Action.Lend _,
+          Action.RenewLease _,
           Action.RunProbe _,
           Action.Remember _,
           Action.Reboot _,
@@ -211,7 +211,7 @@ public final class Meter {
     peers.putAll(seen);
   }
 
-  private void ended(long task, Outcome outcome, long now) {
+  private void ended(long task, TaskResult outcome, long now) {
     Run run = runs.remove(task);
     if (run != null) {
       run.count().ended(outcome, now - run.began());
@@ -222,7 +222,7 @@ public final class Meter {
   private void abandoned(long task, long now) {
     Run run = runs.remove(task);
     if (run != null && now - run.began() >= run.timeout()) {
-      run.count().ended(new Outcome.Failed("too late"), now - run.began());
+      run.count().ended(new TaskResult.Failed("too late"), now - run.began());
     }
   }
 

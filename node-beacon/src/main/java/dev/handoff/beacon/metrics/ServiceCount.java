@@ -1,6 +1,6 @@
 package dev.handoff.beacon.metrics;
 
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -42,11 +42,11 @@ final class ServiceCount {
       this.check = check;
     }
 
-    void ended(Outcome outcome, long took) {
+    void ended(TaskResult outcome, long took) {
       switch (outcome) {
-        case Outcome.Ok _ -> ok++;
-        case Outcome.Failed _ -> failed++;
-        case Outcome.Unknown _ -> unknown++;
+        case TaskResult.Ok _ -> ok++;
+        case TaskResult.Failed _ -> failed++;
+        case TaskResult.Unknown _ -> unknown++;
       }
       last = took;
     }

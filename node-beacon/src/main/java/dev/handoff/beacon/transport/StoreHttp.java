@@ -18,16 +18,16 @@ public final class StoreHttp {
   /** Where there is another way, the first one has less time. */
   private static final Duration TIMEOUT_OF_SEVERAL = Duration.ofSeconds(1);
 
-  private final @Nullable Paths paths;
-  private final OneKeyShare tls =
-      new OneKeyShare(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+  private final @Nullable InterfaceFailover paths;
+  private final X25519FirstSocketFactory tls =
+      new X25519FirstSocketFactory(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
   private final Map<String, SSLSocketFactory> sockets = new ConcurrentHashMap<>();
 
   /**
    * @param interfaces by which calls are tried, in order; none: as the machine's routing has it
    */
   public StoreHttp(List<String> interfaces) {
-    this.paths = interfaces.isEmpty() ? null : new Paths(interfaces, System::nanoTime);
+    this.paths = interfaces.isEmpty() ? null : new InterfaceFailover(interfaces, System::nanoTime);
   }
 
   /**

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -44,26 +44,26 @@ class AddressDriverTest {
 
   @Test
   void anAddressIsPutOnLoopbackAndTakenAway() throws Exception {
-    assertEquals(new Finding.IsStopped(), driver.inspect(VIP, new Task(1)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(1)));
 
-    assertEquals(Outcome.OK, driver.start(VIP, new Task(2)));
-    assertEquals(new Finding.Runs(), driver.inspect(VIP, new Task(3)));
-    assertEquals(Outcome.OK, driver.check(VIP, new Task(4)));
+    assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(VIP, new Task(3)));
+    assertEquals(TaskResult.OK, driver.check(VIP, new Task(4)));
 
-    assertEquals(Outcome.OK, driver.stop(VIP, new Task(5)));
-    assertEquals(new Finding.IsStopped(), driver.inspect(VIP, new Task(6)));
+    assertEquals(TaskResult.OK, driver.stop(VIP, new Task(5)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(6)));
   }
 
   @Test
   void anAddressThatIsThereAlreadyIsLeftThere() throws Exception {
-    assertEquals(Outcome.OK, driver.start(VIP, new Task(1)));
+    assertEquals(TaskResult.OK, driver.start(VIP, new Task(1)));
 
-    assertEquals(Outcome.OK, driver.start(VIP, new Task(2)));
+    assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
   }
 
   @Test
   void anAddressThatIsGoneNeedNotBeTakenAway() throws Exception {
-    assertEquals(Outcome.OK, driver.stop(VIP, new Task(1)));
+    assertEquals(TaskResult.OK, driver.stop(VIP, new Task(1)));
   }
 
   @Test
@@ -73,7 +73,8 @@ class AddressDriverTest {
     CommandRun.run(List.of("ip", "addr", "del", "127.77.0.2/32", "dev", "lo"), new Task(2));
 
     assertEquals(
-        new Outcome.Failed("127.77.0.2 is on no interface", true), driver.check(VIP, new Task(3)));
+        new TaskResult.Failed("127.77.0.2 is on no interface", true),
+        driver.check(VIP, new Task(3)));
   }
 
   @Test
@@ -106,8 +107,8 @@ class AddressDriverTest {
     driver.start(VIP, new Task(1));
     CommandRun.run(List.of("ip", "addr", "add", "127.77.0.2/24", "dev", "lo"), new Task(2));
 
-    assertEquals(Outcome.OK, driver.stop(VIP, new Task(3)));
-    assertEquals(new Finding.IsStopped(), driver.inspect(VIP, new Task(4)));
+    assertEquals(TaskResult.OK, driver.stop(VIP, new Task(3)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(4)));
   }
 
   /** As those of containers do. The name and the address are of this test only. */
@@ -137,8 +138,8 @@ class AddressDriverTest {
   void theInterfaceThatIsConfiguredIsTaken() throws Exception {
     Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
 
-    assertEquals(Outcome.OK, new AddressDriver("lo", null, _ -> {}).start(other, new Task(1)));
-    assertEquals(new Finding.Runs(), driver.inspect(other, new Task(2)));
+    assertEquals(TaskResult.OK, new AddressDriver("lo", null, _ -> {}).start(other, new Task(1)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(other, new Task(2)));
   }
 
   @Test
@@ -146,7 +147,7 @@ class AddressDriverTest {
     Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "no interface of this machine is in the network of 127.77.0.2: name one as"
                 + " 'interface' in beacon.yaml"),
         new AddressDriver("nothing0", null, _ -> {}).start(other, new Task(1)));

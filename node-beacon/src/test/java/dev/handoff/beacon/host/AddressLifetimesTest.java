@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.loop.Action;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class AddressLifetimesTest {
         "root".equals(System.getProperty("user.name")), "skipped: only root may add addresses");
     Assumptions.assumeTrue(
         Programs.find("ip", null).isPresent(), "skipped: there is no program ip");
-    assertEquals(Outcome.OK, driver.start(VIP, new Task(1)));
+    assertEquals(TaskResult.OK, driver.start(VIP, new Task(1)));
   }
 
   @AfterEach
@@ -46,13 +46,13 @@ class AddressLifetimesTest {
   @Test
   void anAddressThatIsNotLentAgainIsTakenAwayByTheKernel() throws Exception {
     lifetimes.set(lend(Duration.ofMillis(1900)));
-    assertTrue(shown().contains("valid_lft 1sec"), this::shown);
+    assertTrue(displayName().contains("valid_lft 1sec"), this::displayName);
 
-    while (driver.inspect(VIP, new Task(2)) instanceof Finding.Runs) {
+    while (driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs) {
       Thread.sleep(20);
     }
 
-    assertEquals("", shown());
+    assertEquals("", displayName());
   }
 
   @Test
@@ -61,16 +61,16 @@ class AddressLifetimesTest {
 
     lifetimes.set(lend(Duration.ofMinutes(10)));
 
-    assertTrue(shown().contains("valid_lft 600sec preferred_lft 600sec"), this::shown);
+    assertTrue(displayName().contains("valid_lft 600sec preferred_lft 600sec"), this::displayName);
   }
 
   @Test
   void anAddressCanBeThereForGoodAgain() throws Exception {
     lifetimes.set(lend(Duration.ofMinutes(10)));
 
-    lifetimes.set(new Action.Lend(VIP, FOR_GOOD));
+    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
-    assertTrue(shown().contains("valid_lft forever"), this::shown);
+    assertTrue(displayName().contains("valid_lft forever"), this::displayName);
   }
 
   @Test
@@ -78,9 +78,9 @@ class AddressLifetimesTest {
     driver.stop(VIP, new Task(2));
 
     lifetimes.set(lend(Duration.ofMinutes(10)));
-    lifetimes.set(new Action.Lend(VIP, FOR_GOOD));
+    lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
-    assertEquals("", shown());
+    assertEquals("", displayName());
   }
 
   @Test
@@ -90,15 +90,15 @@ class AddressLifetimesTest {
     lifetimes.set(lend(Duration.ofMillis(900)));
     lifetimes.set(lend(Duration.ofHours(-1)));
 
-    assertTrue(shown().contains("valid_lft 600sec"), this::shown);
+    assertTrue(displayName().contains("valid_lft 600sec"), this::displayName);
   }
 
-  private static Action.Lend lend(Duration left) {
-    return new Action.Lend(VIP, NOW + left.toNanos());
+  private static Action.RenewLease lend(Duration left) {
+    return new Action.RenewLease(VIP, NOW + left.toNanos());
   }
 
   /** What ip(8) tells of the address; nothing: it is not there. */
-  private String shown() {
+  private String displayName() {
     try {
       Process ip =
           new ProcessBuilder(List.of("ip", "addr", "show", "to", "127.77.0.3/32"))

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -41,22 +41,23 @@ class CommandDriverTest {
   @Test
   void startsFindsChecksAndStops() throws Exception {
     Service service = flag();
-    assertEquals(new Finding.IsStopped(), driver.inspect(service, new Task(1)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, new Task(1)));
 
-    assertEquals(Outcome.OK, driver.start(service, new Task(2)));
+    assertEquals(TaskResult.OK, driver.start(service, new Task(2)));
     assertTrue(Files.exists(folder.resolve("flag")));
-    assertEquals(Outcome.OK, driver.check(service, new Task(3)));
-    assertEquals(new Finding.Runs(), driver.inspect(service, new Task(4)));
+    assertEquals(TaskResult.OK, driver.check(service, new Task(3)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(service, new Task(4)));
 
-    assertEquals(Outcome.OK, driver.stop(service, new Task(5)));
-    assertEquals(new Outcome.Failed("monitor exited with 7"), driver.check(service, new Task(6)));
+    assertEquals(TaskResult.OK, driver.stop(service, new Task(5)));
+    assertEquals(
+        new TaskResult.Failed("monitor exited with 7"), driver.check(service, new Task(6)));
   }
 
   @Test
   void doesNotWaitForADaemonThatHoldsTheOutput() throws Exception {
     Service service = commands("sleep 1000 & echo $! > " + folder + "/pid", "true", "true");
 
-    assertEquals(Outcome.OK, driver.start(service, new Task(1)));
+    assertEquals(TaskResult.OK, driver.start(service, new Task(1)));
 
     long pid = Long.parseLong(Files.readString(folder.resolve("pid")).strip());
     ProcessHandle daemon = ProcessHandle.of(pid).orElseThrow();
@@ -69,7 +70,7 @@ class CommandDriverTest {
     Service service = commands("echo no licence; exit 5", "true", "true");
 
     assertEquals(
-        new Outcome.Failed("exited with 5: no licence"), driver.start(service, new Task(1)));
+        new TaskResult.Failed("exited with 5: no licence"), driver.start(service, new Task(1)));
   }
 
   @Test
@@ -77,8 +78,8 @@ class CommandDriverTest {
     Service stopped = commands("true", "exit 1", "exit 7");
     Service running = commands("true", "exit 1", "exit 0");
 
-    assertEquals(Outcome.OK, driver.stop(stopped, new Task(1)));
-    assertEquals(new Outcome.Failed("exited with 1"), driver.stop(running, new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(stopped, new Task(1)));
+    assertEquals(new TaskResult.Failed("exited with 1"), driver.stop(running, new Task(2)));
   }
 
   @Test
@@ -87,10 +88,10 @@ class CommandDriverTest {
         Plans.service(
             "web", new Kind.Command(List.of("true"), List.of("true"), List.of("/no/such/monitor")));
 
-    Finding.Unclear unclear =
-        assertInstanceOf(Finding.Unclear.class, driver.inspect(service, new Task(1)));
+    InspectionResult.Unclear unclear =
+        assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(service, new Task(1)));
     assertTrue(unclear.detail().contains("no program /no/such/monitor"), unclear::detail);
-    assertInstanceOf(Outcome.Unknown.class, driver.check(service, new Task(2)));
+    assertInstanceOf(TaskResult.Unknown.class, driver.check(service, new Task(2)));
   }
 
   @Test
@@ -99,7 +100,7 @@ class CommandDriverTest {
     task.kill();
 
     assertEquals(
-        new Outcome.Failed("killed by SIGKILL"),
+        new TaskResult.Failed("killed by SIGKILL"),
         driver.start(commands("exec sleep 1000", "true", "true"), task));
   }
 

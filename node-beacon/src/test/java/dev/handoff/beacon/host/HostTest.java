@@ -9,7 +9,7 @@ import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
@@ -44,7 +44,7 @@ final class HostTest {
 
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
       assertEquals(7, monitored.task());
-      var unknown = assertInstanceOf(Outcome.Unknown.class, monitored.outcome());
+      var unknown = assertInstanceOf(TaskResult.Unknown.class, monitored.outcome());
       assertTrue(unknown.detail().startsWith("a fault of the beacon: "), unknown::detail);
       assertInstanceOf(IllegalArgumentException.class, faults.poll(10, TimeUnit.SECONDS));
     }
@@ -75,7 +75,7 @@ final class HostTest {
 
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
       assertEquals(
-          new Outcome.Unknown(
+          new TaskResult.Unknown(
               "a fault of the beacon: java.lang.NoClassDefFoundError: javax/Missing"),
           monitored.outcome());
       assertInstanceOf(NoClassDefFoundError.class, faults.poll(10, TimeUnit.SECONDS));

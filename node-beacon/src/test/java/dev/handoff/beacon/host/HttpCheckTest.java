@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.StatusRange;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class HttpCheckTest {
   void isContentWithAStatusThatIsAskedFor(int answered) {
     status = answered;
 
-    assertEquals(Outcome.OK, run(http(statuses(200, 299, 304, 304), null)));
+    assertEquals(TaskResult.OK, run(http(statuses(200, 299, 304, 304), null)));
   }
 
   @ParameterizedTest
@@ -75,7 +75,7 @@ class HttpCheckTest {
     status = answered;
 
     assertEquals(
-        new Outcome.Failed("answered status " + answered),
+        new TaskResult.Failed("answered status " + answered),
         run(http(statuses(200, 299, 304, 304), null)));
   }
 
@@ -83,7 +83,7 @@ class HttpCheckTest {
   void followsNoRedirectButTakesItForTheAnswer() {
     status = 302;
 
-    assertEquals(Outcome.OK, run(http(statuses(302, 302), null)));
+    assertEquals(TaskResult.OK, run(http(statuses(302, 302), null)));
   }
 
   @ParameterizedTest
@@ -91,14 +91,14 @@ class HttpCheckTest {
   void findsTheEndOfAStatusPage(String page) {
     body = page;
 
-    assertEquals(Outcome.OK, run(http(List.of(), STATUS_PAGE)));
+    assertEquals(TaskResult.OK, run(http(List.of(), STATUS_PAGE)));
   }
 
   @Test
   void findsTheScoreboardOfTheStatusForPrograms() {
     body = "Total Accesses: 1\nBusyWorkers: 1\nScoreboard: _W__....\n";
 
-    assertEquals(Outcome.OK, run(http(List.of(), "(?m)^Scoreboard:")));
+    assertEquals(TaskResult.OK, run(http(List.of(), "(?m)^Scoreboard:")));
   }
 
   @Test
@@ -106,7 +106,7 @@ class HttpCheckTest {
     body = "It works!";
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "answered status 200, but its body has nothing that matches " + STATUS_PAGE),
         run(http(List.of(), STATUS_PAGE)));
   }
@@ -116,31 +116,31 @@ class HttpCheckTest {
     status = 503;
     body = "down for maintenance";
 
-    assertEquals(Outcome.OK, run(http(statuses(503, 503), "maintenance")));
+    assertEquals(TaskResult.OK, run(http(statuses(503, 503), "maintenance")));
   }
 
   @Test
   void searchesNoFurtherThanTheBeginningOfALargeBody() {
     body = "x".repeat(HttpCheck.MOST_BODY - 3) + "end" + "beyond";
 
-    assertEquals(Outcome.OK, run(http(List.of(), "end")));
-    assertInstanceOf(Outcome.Failed.class, run(http(List.of(), "beyond")));
+    assertEquals(TaskResult.OK, run(http(List.of(), "end")));
+    assertInstanceOf(TaskResult.Failed.class, run(http(List.of(), "beyond")));
   }
 
   @Test
   void cannotTellWhereTheSearchWouldTakeForEver() {
     body = "a".repeat(60) + "!";
 
-    Outcome outcome =
+    TaskResult outcome =
         new HttpCheck(http(List.of(), "(?:(?:a+)+)+b"), Duration.ofMillis(400), new Task(1)).run();
 
     assertEquals(
-        new Outcome.Unknown("the search for (?:(?:a+)+)+b in its body took too long"), outcome);
+        new TaskResult.Unknown("the search for (?:(?:a+)+)+b in its body took too long"), outcome);
   }
 
   @Test
   void cannotTellWithAPatternThatIsNone() {
-    assertInstanceOf(Outcome.Unknown.class, run(http(List.of(), "(")));
+    assertInstanceOf(TaskResult.Unknown.class, run(http(List.of(), "(")));
   }
 
   @Test
@@ -163,27 +163,27 @@ class HttpCheckTest {
   @Test
   void asksForTheHostThatTheSpecNames() {
     assertEquals(
-        Outcome.OK, run(new Check.Http(url(), List.of(), null, "www.example.com:81", null)));
+        TaskResult.OK, run(new Check.Http(url(), List.of(), null, "www.example.com:81", null)));
 
     assertEquals("www.example.com:81", askedFor);
   }
 
   @Test
   void asksForTheHostOfTheUrlOtherwise() {
-    assertEquals(Outcome.OK, run(new Check.Http(url())));
+    assertEquals(TaskResult.OK, run(new Check.Http(url())));
 
     assertTrue(url().contains("//" + askedFor + "/"), () -> "asked for " + askedFor);
   }
 
   @Test
   void readsNoCertificatesWhereNoneAreNeeded() {
-    Outcome outcome =
+    TaskResult outcome =
         new HttpCheck(new Check.Http(url()), TIMEOUT, new Task(1))
             .run(() -> {
               throw new AssertionError("they cost 5 MB");
             });
 
-    assertEquals(Outcome.OK, outcome);
+    assertEquals(TaskResult.OK, outcome);
   }
 
   private Check.Http http(List<StatusRange> statuses, @Nullable String pattern) {
@@ -198,7 +198,7 @@ class HttpCheckTest {
     return List.of(new StatusRange(from, to), new StatusRange(otherFrom, otherTo));
   }
 
-  private static Outcome run(Check.Http check) {
+  private static TaskResult run(Check.Http check) {
     return new HttpCheck(check, TIMEOUT, new Task(1)).run();
   }
 

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import dev.handoff.beacon.SelfSigned;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.Tls;
 import java.io.IOException;
@@ -70,9 +70,9 @@ class HttpsCheckTest {
 
   @Test
   void cannotTellWhereTheCertificateIsNotTrusted() {
-    Outcome.Unknown unknown =
+    TaskResult.Unknown unknown =
         assertInstanceOf(
-            Outcome.Unknown.class, new HttpCheck(check(null, null), TIMEOUT, new Task(1)).run());
+            TaskResult.Unknown.class, new HttpCheck(check(null, null), TIMEOUT, new Task(1)).run());
 
     assertTrue(unknown.detail().contains("certification path"), unknown::detail);
   }
@@ -80,31 +80,32 @@ class HttpsCheckTest {
   @Test
   void takesAnyCertificateWhereTheSpecSaysSo() {
     assertEquals(
-        Outcome.OK, new HttpCheck(check(null, new Tls(false, null)), TIMEOUT, new Task(1)).run());
+        TaskResult.OK,
+        new HttpCheck(check(null, new Tls(false, null)), TIMEOUT, new Task(1)).run());
   }
 
   @Test
   void cannotTellWhereTheCertificateIsForAnotherName() throws Exception {
-    Outcome.Unknown unknown =
-        assertInstanceOf(Outcome.Unknown.class, trusting(null, new Tls(true, null)));
+    TaskResult.Unknown unknown =
+        assertInstanceOf(TaskResult.Unknown.class, trusting(null, new Tls(true, null)));
 
     assertTrue(unknown.detail().contains("127.0.0.1"), unknown::detail);
-    assertInstanceOf(Outcome.Unknown.class, trusting(null, new Tls(true, "other.example.test")));
+    assertInstanceOf(TaskResult.Unknown.class, trusting(null, new Tls(true, "other.example.test")));
   }
 
   @Test
   void asksForTheNameOfTheServerThatTheSpecGives() throws Exception {
-    assertEquals(Outcome.OK, trusting(null, new Tls(true, NAME)));
+    assertEquals(TaskResult.OK, trusting(null, new Tls(true, NAME)));
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }
 
   @Test
   void asksForTheHostOfTheRequestOtherwise() throws Exception {
-    assertEquals(Outcome.OK, trusting(NAME + ":443", null));
+    assertEquals(TaskResult.OK, trusting(NAME + ":443", null));
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }
 
-  private static Outcome trusting(@Nullable String host, @Nullable Tls tls)
+  private static TaskResult trusting(@Nullable String host, @Nullable Tls tls)
       throws GeneralSecurityException {
     SSLSocketFactory factory = trusting;
     if (factory == null) {

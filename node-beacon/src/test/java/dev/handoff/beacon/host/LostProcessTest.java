@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class LostProcessTest {
     String detail = exits.await().detail();
     driver.stop(DAEMON, new Task(2));
 
-    assertEquals(new Outcome.Failed(detail), driver.start(DAEMON, new Task(3)));
+    assertEquals(new TaskResult.Failed(detail), driver.start(DAEMON, new Task(3)));
   }
 
   @Test
@@ -75,9 +75,9 @@ class LostProcessTest {
     Files.createDirectories(folder.resolve("services/web.pid/in-the-way"));
     Files.createDirectories(folder.resolve("logs/web.log"));
 
-    assertEquals(Outcome.OK, driver.start(SLEEP, new Task(1)));
-    assertEquals(Outcome.OK, driver.check(SLEEP, new Task(2)));
-    assertEquals(Outcome.OK, driver.stop(SLEEP, new Task(3)));
+    assertEquals(TaskResult.OK, driver.start(SLEEP, new Task(1)));
+    assertEquals(TaskResult.OK, driver.check(SLEEP, new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(SLEEP, new Task(3)));
   }
 
   @Test
@@ -92,7 +92,7 @@ class LostProcessTest {
     state.close();
     startsABeacon();
 
-    assertEquals(new Finding.Runs(), driver.inspect(SLEEP, new Task(2)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(SLEEP, new Task(2)));
     assertEquals(started, state.running("web"));
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
@@ -32,23 +32,23 @@ class MonitorRunTest {
   @ParameterizedTest
   @ValueSource(ints = {200, 204, 301, 399})
   void isContentWithASuccessOrARedirect(int status) throws Exception {
-    assertEquals(Outcome.OK, answering(status));
+    assertEquals(TaskResult.OK, answering(status));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 500, 503})
   void isNotContentWithAnError(int status) throws Exception {
-    assertEquals(new Outcome.Failed("answered status " + status), answering(status));
+    assertEquals(new TaskResult.Failed("answered status " + status), answering(status));
   }
 
   @Test
   void takesARefusedConnectionForAFailure() throws Exception {
     int port = freePort();
 
-    Outcome.Failed http =
-        assertInstanceOf(Outcome.Failed.class, run(new Check.Http(local(port)), TIMEOUT));
-    Outcome.Failed tcp =
-        assertInstanceOf(Outcome.Failed.class, run(new Check.Tcp("127.0.0.1", port), TIMEOUT));
+    TaskResult.Failed http =
+        assertInstanceOf(TaskResult.Failed.class, run(new Check.Http(local(port)), TIMEOUT));
+    TaskResult.Failed tcp =
+        assertInstanceOf(TaskResult.Failed.class, run(new Check.Tcp("127.0.0.1", port), TIMEOUT));
 
     assertTrue(http.detail().contains("refused"), http::detail);
     assertTrue(tcp.detail().contains("refused"), tcp::detail);
@@ -59,7 +59,7 @@ class MonitorRunTest {
     try (ServerSocket mute = listen()) {
       Check check = new Check.Http(local(mute.getLocalPort()));
 
-      assertEquals(new Outcome.Failed("no answer within 400ms"), run(check, TIMEOUT));
+      assertEquals(new TaskResult.Failed("no answer within 400ms"), run(check, TIMEOUT));
     }
   }
 
@@ -69,7 +69,7 @@ class MonitorRunTest {
       Thread.startVirtualThread(() -> hangUp(rude));
 
       assertInstanceOf(
-          Outcome.Failed.class,
+          TaskResult.Failed.class,
           run(new Check.Http(local(rude.getLocalPort())), Duration.ofSeconds(5)));
     }
   }
@@ -77,44 +77,45 @@ class MonitorRunTest {
   @Test
   void isContentWithAnAcceptedTcpConnection() throws Exception {
     try (ServerSocket server = listen()) {
-      assertEquals(Outcome.OK, run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT));
+      assertEquals(TaskResult.OK, run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT));
     }
   }
 
   @Test
   void cannotTellWhereANameDoesNotResolve() throws Exception {
-    assertInstanceOf(Outcome.Unknown.class, run(new Check.Http("http://no..name/"), TIMEOUT));
-    assertInstanceOf(Outcome.Unknown.class, run(new Check.Tcp("no..name", 80), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http("http://no..name/"), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Tcp("no..name", 80), TIMEOUT));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ftp://127.0.0.1/", "not a url", "http//127.0.0.1"})
   void cannotTellWithoutAWebAddress(String url) throws Exception {
-    assertInstanceOf(Outcome.Unknown.class, run(new Check.Http(url), TIMEOUT));
+    assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http(url), TIMEOUT));
   }
 
   @Test
   void judgesACommandByItsExitCode() throws Exception {
-    assertEquals(Outcome.OK, run(sh("exit 0"), TIMEOUT));
-    assertEquals(new Outcome.Failed("exited with 7"), run(sh("exit 7"), TIMEOUT));
+    assertEquals(TaskResult.OK, run(sh("exit 0"), TIMEOUT));
+    assertEquals(new TaskResult.Failed("exited with 7"), run(sh("exit 7"), TIMEOUT));
     assertEquals(
-        new Outcome.Failed("exited with 1: disk full"), run(sh("echo disk full; exit 1"), TIMEOUT));
+        new TaskResult.Failed("exited with 1: disk full"),
+        run(sh("echo disk full; exit 1"), TIMEOUT));
   }
 
   @Test
   void cannotTellWhenTheCommandCannotBeRun() throws Exception {
-    Outcome.Unknown unknown =
+    TaskResult.Unknown unknown =
         assertInstanceOf(
-            Outcome.Unknown.class, run(new Check.Command(List.of("/no/such/check")), TIMEOUT));
+            TaskResult.Unknown.class, run(new Check.Command(List.of("/no/such/check")), TIMEOUT));
 
     assertTrue(unknown.detail().contains("no program"), unknown::detail);
   }
 
   @Test
   void keepsOnlyTheEndOfALongOutput() throws Exception {
-    Outcome.Failed failed =
+    TaskResult.Failed failed =
         assertInstanceOf(
-            Outcome.Failed.class,
+            TaskResult.Failed.class,
             run(sh("for i in $(seq 20000); do echo line $i; done; exit 1"), TIMEOUT));
 
     assertEquals("exited with 1: line 19998 | line 19999 | line 20000", failed.detail());
@@ -154,13 +155,13 @@ class MonitorRunTest {
 
   @Test
   void asksTheKindForItsOwnCheck() throws Exception {
-    Outcome odd = new Outcome.Unknown("odd");
+    TaskResult odd = new TaskResult.Unknown("odd");
     Monitor monitor = monitor(new Check.Own(), TIMEOUT);
 
     assertEquals(odd, MonitorRun.run(monitor, task -> odd, new Task(1)));
   }
 
-  private static Outcome answering(int status) throws Exception {
+  private static TaskResult answering(int status) throws Exception {
     HttpServer server = HttpServer.create(loopback(), 0);
     server.createContext(
         "/",
@@ -176,13 +177,13 @@ class MonitorRunTest {
     }
   }
 
-  private static Outcome run(Check check, Duration timeout) throws InterruptedException {
-    return MonitorRun.run(monitor(check, timeout), task -> Outcome.OK, new Task(1));
+  private static TaskResult run(Check check, Duration timeout) throws InterruptedException {
+    return MonitorRun.run(monitor(check, timeout), task -> TaskResult.OK, new Task(1));
   }
 
-  private static Outcome run(Check check, Task task) {
+  private static TaskResult run(Check check, Task task) {
     try {
-      return MonitorRun.run(monitor(check, TIMEOUT), own -> Outcome.OK, task);
+      return MonitorRun.run(monitor(check, TIMEOUT), own -> TaskResult.OK, task);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -110,15 +110,15 @@ class OcfDriverTest {
   void anAgentThatTheMachineDoesNotAllowIsNotRun() throws Exception {
     OcfDriver strict = new OcfDriver(state, allowing("a:b"));
 
-    Outcome outcome = strict.start(service(), new Task(1));
+    TaskResult outcome = strict.start(service(), new Task(1));
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "the beacon.yaml of this machine does not allow agent test:agent: add it to 'agents'"
                 + " of 'allow'"),
         outcome);
-    assertInstanceOf(Outcome.Unknown.class, strict.check(service(), new Task(2)));
-    assertInstanceOf(Finding.Unclear.class, strict.inspect(service(), new Task(3)));
+    assertInstanceOf(TaskResult.Unknown.class, strict.check(service(), new Task(2)));
+    assertInstanceOf(InspectionResult.Unclear.class, strict.inspect(service(), new Task(3)));
     assertFalse(Files.exists(folder.resolve("environment-start")));
     assertFalse(Files.exists(folder.resolve("environment-monitor")));
   }
@@ -129,7 +129,7 @@ class OcfDriverTest {
     OcfDriver strict = new OcfDriver(state, allowing(AGENT, others));
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "the beacon.yaml of this machine does not let web set folder: add folder to"
                 + " 'parameters' of 'allow'"),
         strict.start(service(), new Task(1)));
@@ -150,8 +150,8 @@ class OcfDriverTest {
   void promotedAndDegradedWorkToo(int code) throws Exception {
     exits("monitor", code);
 
-    assertEquals(Outcome.OK, driver.check(service(), new Task(1)));
-    assertEquals(new Finding.Runs(), driver.inspect(service(), new Task(2)));
+    assertEquals(TaskResult.OK, driver.check(service(), new Task(1)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(service(), new Task(2)));
   }
 
   @ParameterizedTest
@@ -159,7 +159,7 @@ class OcfDriverTest {
   void everyOtherAnswerOfAMonitorIsAFailure(int code) throws Exception {
     exits("monitor", code);
 
-    assertInstanceOf(Outcome.Failed.class, driver.check(service(), new Task(1)));
+    assertInstanceOf(TaskResult.Failed.class, driver.check(service(), new Task(1)));
   }
 
   @ParameterizedTest
@@ -167,7 +167,7 @@ class OcfDriverTest {
   void whatIsNotRunningOrNotInstalledIsStopped(int code) throws Exception {
     exits("monitor", code);
 
-    assertEquals(new Finding.IsStopped(), driver.inspect(service(), new Task(1)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service(), new Task(1)));
   }
 
   @ParameterizedTest
@@ -175,7 +175,7 @@ class OcfDriverTest {
   void whatHasFailedMayRunAllTheSame(int code) throws Exception {
     exits("monitor", code);
 
-    assertEquals(new Finding.Runs(), driver.inspect(service(), new Task(1)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(service(), new Task(1)));
   }
 
   @ParameterizedTest
@@ -183,7 +183,7 @@ class OcfDriverTest {
   void anAgentThatCannotDoItsWorkSaysNothing(int code) throws Exception {
     exits("monitor", code);
 
-    assertInstanceOf(Finding.Unclear.class, driver.inspect(service(), new Task(1)));
+    assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(service(), new Task(1)));
   }
 
   @Test
@@ -191,7 +191,7 @@ class OcfDriverTest {
     exits("stop", 1);
     exits("monitor", 7);
 
-    assertEquals(Outcome.OK, driver.stop(service(), new Task(1)));
+    assertEquals(TaskResult.OK, driver.stop(service(), new Task(1)));
   }
 
   @Test
@@ -200,7 +200,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-stop"), "it holds on\n");
 
     assertEquals(
-        new Outcome.Failed("test:agent failed (1): it holds on"),
+        new TaskResult.Failed("test:agent failed (1): it holds on"),
         driver.stop(service(), new Task(1)));
   }
 
@@ -211,7 +211,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-monitor"), words);
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "test:agent says that the service does not run (7): No process state file found"),
         driver.check(service(), new Task(1)));
   }
@@ -222,7 +222,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-start"), "ocf-exit-reason:no configfile\n");
 
     assertEquals(
-        new Outcome.Failed("test:agent is not configured as it needs to be (6): no configfile"),
+        new TaskResult.Failed("test:agent is not configured as it needs to be (6): no configfile"),
         driver.start(service(), new Task(1)));
   }
 
@@ -230,9 +230,9 @@ class OcfDriverTest {
   void anAgentThatIsNotThereSaysNothingOfTheService() throws Exception {
     Files.delete(folder.resolve("ocf/resource.d/test/agent"));
 
-    assertInstanceOf(Outcome.Unknown.class, driver.check(service(), new Task(1)));
-    assertInstanceOf(Finding.Unclear.class, driver.inspect(service(), new Task(2)));
-    assertInstanceOf(Outcome.Failed.class, driver.start(service(), new Task(3)));
+    assertInstanceOf(TaskResult.Unknown.class, driver.check(service(), new Task(1)));
+    assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(service(), new Task(2)));
+    assertInstanceOf(TaskResult.Failed.class, driver.start(service(), new Task(3)));
   }
 
   private void exits(String action, int code) throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Monitor.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,8 +43,8 @@ class ProcessCheckTest {
 
   @Test
   void isContentWithALiveProcess() throws Exception {
-    assertEquals(Outcome.OK, pidFile(sleeper().pid() + "\n", null));
-    assertEquals(Outcome.OK, pidFile(" " + sleeper().pid() + "\nand more\n/run/x\n", null));
+    assertEquals(TaskResult.OK, pidFile(sleeper().pid() + "\n", null));
+    assertEquals(TaskResult.OK, pidFile(" " + sleeper().pid() + "\nand more\n/run/x\n", null));
   }
 
   @Test
@@ -52,7 +52,7 @@ class ProcessCheckTest {
     Path file = folder.resolve("gone.pid");
 
     assertEquals(
-        new Outcome.Failed("there is no " + file),
+        new TaskResult.Failed("there is no " + file),
         ProcessCheck.pidFile(new Check.PidFile(file.toString(), null)));
   }
 
@@ -60,7 +60,7 @@ class ProcessCheckTest {
   @ValueSource(
       strings = {"", "\n", "no number\n", "-1\n", "0\n", "12345678901234567890\n", "12x\n"})
   void failsWhereTheFileNamesNoProcess(String content) throws Exception {
-    Outcome.Failed failed = assertInstanceOf(Outcome.Failed.class, pidFile(content, null));
+    TaskResult.Failed failed = assertInstanceOf(TaskResult.Failed.class, pidFile(content, null));
 
     assertTrue(failed.detail().contains("names no process"), failed::detail);
   }
@@ -71,7 +71,7 @@ class ProcessCheckTest {
     process.destroyForcibly().waitFor();
 
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "process %d of %s is gone: the file is stale".formatted(process.pid(), file())),
         pidFile(process.pid() + "\n", null));
   }
@@ -80,7 +80,8 @@ class ProcessCheckTest {
   void failsWhereTheProcessIsAZombie() throws Exception {
     long zombie = zombie();
 
-    Outcome.Failed failed = assertInstanceOf(Outcome.Failed.class, pidFile(zombie + "\n", null));
+    TaskResult.Failed failed =
+        assertInstanceOf(TaskResult.Failed.class, pidFile(zombie + "\n", null));
 
     assertTrue(failed.detail().contains("zombie"), failed::detail);
   }
@@ -91,7 +92,7 @@ class ProcessCheckTest {
     Files.writeString(file(), pid + "\n");
     Files.setLastModifiedTime(file(), FileTime.from(Instant.now().minusSeconds(3600)));
 
-    Outcome.Failed failed = assertInstanceOf(Outcome.Failed.class, pidFile(null));
+    TaskResult.Failed failed = assertInstanceOf(TaskResult.Failed.class, pidFile(null));
 
     assertEquals(
         "process %d of %s is another one (sleep), which started after the file was written"
@@ -103,9 +104,9 @@ class ProcessCheckTest {
   void failsWhereTheProcessHasAnotherName() throws Exception {
     long pid = sleeper().pid();
 
-    assertEquals(Outcome.OK, pidFile(pid + "\n", "sleep"));
+    assertEquals(TaskResult.OK, pidFile(pid + "\n", "sleep"));
     assertEquals(
-        new Outcome.Failed(
+        new TaskResult.Failed(
             "process %d of %s is another one: it is called sleep, not haproxy"
                 .formatted(pid, file())),
         pidFile(pid + "\n", "haproxy"));
@@ -116,17 +117,18 @@ class ProcessCheckTest {
     Files.writeString(file(), sleeper().pid() + "\n");
     Files.setLastModifiedTime(file(), FileTime.from(Instant.now().minusSeconds(3600)));
 
-    assertEquals(Outcome.OK, pidFile("sleep"));
+    assertEquals(TaskResult.OK, pidFile("sleep"));
   }
 
   @Test
   void cannotTellWhereTheFileCannotBeRead() {
     assertInstanceOf(
-        Outcome.Unknown.class,
+        TaskResult.Unknown.class,
         ProcessCheck.pidFile(new Check.PidFile(folder.toString(), null)),
         "a folder");
     assertInstanceOf(
-        Outcome.Unknown.class, ProcessCheck.pidFile(new Check.PidFile("/proc/self/mem\0", null)));
+        TaskResult.Unknown.class,
+        ProcessCheck.pidFile(new Check.PidFile("/proc/self/mem\0", null)));
   }
 
   @Test
@@ -135,10 +137,10 @@ class ProcessCheckTest {
     run(program);
     run(program);
 
-    assertEquals(Outcome.OK, processes("hf-counted", 1));
-    assertEquals(Outcome.OK, processes("hf-counted", 2));
+    assertEquals(TaskResult.OK, processes("hf-counted", 1));
+    assertEquals(TaskResult.OK, processes("hf-counted", 2));
     assertEquals(
-        new Outcome.Failed("2 processes are called hf-counted, at least 3 should be"),
+        new TaskResult.Failed("2 processes are called hf-counted, at least 3 should be"),
         processes("hf-counted", 3));
   }
 
@@ -146,7 +148,7 @@ class ProcessCheckTest {
   void knowsALongNameByTheProgram() throws Exception {
     run(program("hf-a-name-longer-than-the-kernel-keeps"));
 
-    assertEquals(Outcome.OK, processes("hf-a-name-longer-than-the-kernel-keeps", 1));
+    assertEquals(TaskResult.OK, processes("hf-a-name-longer-than-the-kernel-keeps", 1));
   }
 
   @Test
@@ -155,13 +157,14 @@ class ProcessCheckTest {
     run(program);
     Files.delete(program);
 
-    assertEquals(Outcome.OK, processes("hf-a-name-that-is-upgraded", 1));
+    assertEquals(TaskResult.OK, processes("hf-a-name-that-is-upgraded", 1));
   }
 
   @Test
   void failsWithoutAnyProcessOfTheName() {
-    assertEquals(new Outcome.Failed("no process is called hf-nobody"), processes("hf-nobody", 1));
-    assertInstanceOf(Outcome.Failed.class, processes("hf-nob", 1));
+    assertEquals(
+        new TaskResult.Failed("no process is called hf-nobody"), processes("hf-nobody", 1));
+    assertInstanceOf(TaskResult.Failed.class, processes("hf-nob", 1));
   }
 
   @Test
@@ -173,7 +176,7 @@ class ProcessCheckTest {
     }
 
     assertEquals(
-        new Outcome.Failed("no process is called hf-zombie (and 1 that died: zombies)"),
+        new TaskResult.Failed("no process is called hf-zombie (and 1 that died: zombies)"),
         processes("hf-zombie", 1));
   }
 
@@ -183,7 +186,8 @@ class ProcessCheckTest {
     String former = Files.readString(name);
     Files.writeString(name, "hf-itself");
     try {
-      assertEquals(new Outcome.Failed("no process is called hf-itself"), processes("hf-itself", 1));
+      assertEquals(
+          new TaskResult.Failed("no process is called hf-itself"), processes("hf-itself", 1));
     } finally {
       Files.writeString(name, former);
     }
@@ -201,16 +205,16 @@ class ProcessCheckTest {
     return folder.resolve("service.pid");
   }
 
-  private Outcome pidFile(String content, @Nullable String name) throws IOException {
+  private TaskResult pidFile(String content, @Nullable String name) throws IOException {
     Files.writeString(file(), content);
     return pidFile(name);
   }
 
-  private Outcome pidFile(@Nullable String name) {
+  private TaskResult pidFile(@Nullable String name) {
     return ProcessCheck.pidFile(new Check.PidFile(file().toString(), name));
   }
 
-  private static Outcome processes(String name, int atLeast) {
+  private static TaskResult processes(String name, int atLeast) {
     return ProcessCheck.processes(new Check.Processes(name, atLeast));
   }
 

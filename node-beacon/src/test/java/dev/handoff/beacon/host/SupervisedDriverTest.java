@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -48,11 +48,11 @@ class SupervisedDriverTest {
 
   @Test
   void startsAProcessAndWritesItsPidDown() throws Exception {
-    assertEquals(Outcome.OK, start(sh("exec sleep 1000")));
+    assertEquals(TaskResult.OK, start(sh("exec sleep 1000")));
 
     SupervisedPid pid = state.running("web").orElseThrow();
     assertTrue(pid.isAlive());
-    assertEquals(Outcome.OK, driver.check(sh(""), new Task(2)));
+    assertEquals(TaskResult.OK, driver.check(sh(""), new Task(2)));
     String file = Files.readString(folder.resolve("state/services/web.pid"));
     assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
   }
@@ -61,9 +61,9 @@ class SupervisedDriverTest {
   void saysWhyAProcessCannotBeStarted() throws Exception {
     Service missing = Plans.process("web", List.of("/no/such/program"));
 
-    assertEquals(new Outcome.Failed("there is no program /no/such/program"), start(missing));
+    assertEquals(new TaskResult.Failed("there is no program /no/such/program"), start(missing));
     assertEquals(
-        new Outcome.Failed("there is no program nosuchprogram"),
+        new TaskResult.Failed("there is no program nosuchprogram"),
         start(Plans.process("web", List.of("nosuchprogram"))));
   }
 
@@ -72,7 +72,7 @@ class SupervisedDriverTest {
     start(sh("echo one; echo two >&2; echo three; echo four; exit 3"));
 
     assertEquals(new Exits.Exit(1, "exited with 3: two | three | four"), exits.await());
-    assertEquals(new Outcome.Failed("not running"), driver.check(sh(""), new Task(2)));
+    assertEquals(new TaskResult.Failed("not running"), driver.check(sh(""), new Task(2)));
   }
 
   @Test
@@ -109,11 +109,11 @@ class SupervisedDriverTest {
     start(sh("trap 'echo bye > " + farewell + "; exit 0' TERM; while :; do sleep 0.05; done"));
     waitUntil("the trap is set", () -> hasStarted(1));
 
-    assertEquals(Outcome.OK, driver.stop(sh(""), new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
     assertTrue(Files.exists(farewell));
     assertTrue(state.running("web").isEmpty());
-    assertEquals(new Finding.IsStopped(), driver.inspect(sh(""), new Task(3)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(3)));
   }
 
   @Test
@@ -122,14 +122,14 @@ class SupervisedDriverTest {
     waitUntil("the trap is set", () -> hasStarted(1));
     SupervisedPid pid = state.running("web").orElseThrow();
     Task stop = new Task(2);
-    AtomicReference<@Nullable Outcome> outcome = new AtomicReference<>();
+    AtomicReference<@Nullable TaskResult> outcome = new AtomicReference<>();
     Thread stopping = Thread.startVirtualThread(() -> outcome.set(stopped(stop)));
     waitUntil("the stop has been asked for", () -> stopping.getState() != Thread.State.NEW);
 
     stop.kill();
     stopping.join();
 
-    assertEquals(Outcome.OK, outcome.get());
+    assertEquals(TaskResult.OK, outcome.get());
     assertFalse(pid.isAlive());
   }
 
@@ -141,7 +141,7 @@ class SupervisedDriverTest {
     Task stop = new Task(2);
     stop.kill();
 
-    assertEquals(Outcome.OK, driver.stop(sh(""), stop));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), stop));
 
     assertFalse(pid.isAlive());
   }
@@ -152,7 +152,7 @@ class SupervisedDriverTest {
     waitUntil("the child has started", () -> childPid() > 0);
     SupervisedPid child = SupervisedPid.of(childPid());
 
-    assertEquals(Outcome.OK, driver.stop(sh(""), new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
     assertFalse(child.isAlive());
   }
@@ -167,7 +167,7 @@ class SupervisedDriverTest {
     SupervisedPid child = SupervisedPid.of(childPid());
     assertTrue(child.isAlive());
 
-    assertEquals(Outcome.OK, driver.stop(sh(""), new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
     assertFalse(child.isAlive());
   }
@@ -178,7 +178,7 @@ class SupervisedDriverTest {
     SupervisedDriver next =
         new SupervisedDriver(state, new AllowedCommands(Allowed.EVERYTHING), exits);
 
-    assertEquals(new Finding.Runs(), next.inspect(sh(""), new Task(7)));
+    assertEquals(new InspectionResult.Runs(), next.inspect(sh(""), new Task(7)));
 
     kill("KILL", state.running("web").orElseThrow().pid());
     List<Exits.Exit> both = List.of(exits.await(), exits.await());
@@ -190,8 +190,8 @@ class SupervisedDriverTest {
     long own = ProcessHandle.current().pid();
     state.running("web", new SupervisedPid(own, 1));
 
-    assertEquals(new Finding.IsStopped(), driver.inspect(sh(""), new Task(7)));
-    assertEquals(Outcome.OK, driver.stop(sh(""), new Task(8)));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(7)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(8)));
     assertTrue(state.running("web").isEmpty());
   }
 
@@ -210,15 +210,15 @@ class SupervisedDriverTest {
 
   @Test
   void stopsNothingThatNeverRan() throws Exception {
-    assertEquals(Outcome.OK, driver.stop(sh(""), new Task(1)));
-    assertInstanceOf(Finding.IsStopped.class, driver.inspect(sh(""), new Task(2)));
+    assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(1)));
+    assertInstanceOf(InspectionResult.IsStopped.class, driver.inspect(sh(""), new Task(2)));
   }
 
-  private Outcome start(Service service) throws InterruptedException {
+  private TaskResult start(Service service) throws InterruptedException {
     return driver.start(service, new Task(1));
   }
 
-  private Outcome stopped(Task task) {
+  private TaskResult stopped(Task task) {
     try {
       return driver.stop(sh(""), task);
     } catch (InterruptedException e) {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
@@ -40,8 +40,8 @@ class SystemdDriverTest {
   void takesAnActiveUnitForRunning(String state) throws Exception {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
-    assertEquals(Outcome.OK, driver.check(HTTPD, new Task(1)));
-    assertEquals(new Finding.Runs(), driver.inspect(HTTPD, new Task(2)));
+    assertEquals(TaskResult.OK, driver.check(HTTPD, new Task(1)));
+    assertEquals(new InspectionResult.Runs(), driver.inspect(HTTPD, new Task(2)));
   }
 
   @ParameterizedTest
@@ -49,9 +49,9 @@ class SystemdDriverTest {
   void takesAnyOtherStateForAFailure(String state, boolean down) throws Exception {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
-    assertEquals(new Outcome.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
+    assertEquals(new TaskResult.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
     assertEquals(
-        down ? new Finding.IsStopped() : new Finding.InTransition(),
+        down ? new InspectionResult.IsStopped() : new InspectionResult.InTransition(),
         driver.inspect(HTTPD, new Task(2)));
   }
 
@@ -63,7 +63,8 @@ class SystemdDriverTest {
                 + " *) echo failed; exit 3;; esac");
 
     assertEquals(
-        new Outcome.Failed("unit is failed, result signal, its main process was killed by SIGKILL"),
+        new TaskResult.Failed(
+            "unit is failed, result signal, its main process was killed by SIGKILL"),
         driver.check(HTTPD, new Task(1)));
   }
 
@@ -71,15 +72,15 @@ class SystemdDriverTest {
   void rechecksAtTheSameMomentShareACall() throws Exception {
     SystemdDriver driver =
         systemctl("echo >> " + folder + "/calls; shift 2; for u; do echo inactive; done");
-    List<Callable<Finding>> rechecks = new ArrayList<>();
+    List<Callable<InspectionResult>> rechecks = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       Service unit = Plans.service("s" + i, new Kind.Systemd("u" + i));
       rechecks.add(() -> driver.recheck(unit, new Task(1)));
     }
 
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Finding> found : threads.invokeAll(rechecks)) {
-        assertEquals(new Finding.IsStopped(), found.get());
+      for (Future<InspectionResult> found : threads.invokeAll(rechecks)) {
+        assertEquals(new InspectionResult.IsStopped(), found.get());
       }
     }
 
@@ -138,16 +139,16 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Failed to connect to bus >&2; exit 1");
 
     assertEquals(
-        new Outcome.Unknown("systemctl show exited with 1: Failed to connect to bus"),
+        new TaskResult.Unknown("systemctl show exited with 1: Failed to connect to bus"),
         driver.check(HTTPD, new Task(1)));
-    assertInstanceOf(Finding.Unclear.class, driver.inspect(HTTPD, new Task(2)));
+    assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(HTTPD, new Task(2)));
   }
 
   @Test
   void cannotTellWithoutSystemctl() throws Exception {
     SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), task -> {});
 
-    assertInstanceOf(Outcome.Unknown.class, driver.check(HTTPD, new Task(1)));
+    assertInstanceOf(TaskResult.Unknown.class, driver.check(HTTPD, new Task(1)));
   }
 
   @Test
@@ -155,8 +156,8 @@ class SystemdDriverTest {
     // Whoever watches the unit only asks.
     SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
 
-    assertEquals(Outcome.OK, driver.start(HTTPD, new Task(1)));
-    assertEquals(Outcome.OK, driver.stop(HTTPD, new Task(2)));
+    assertEquals(TaskResult.OK, driver.start(HTTPD, new Task(1)));
+    assertEquals(TaskResult.OK, driver.stop(HTTPD, new Task(2)));
 
     assertEquals("start -- httpd\nstop -- httpd\n", Files.readString(folder.resolve("calls")));
   }
@@ -166,7 +167,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
 
     assertEquals(
-        new Outcome.Failed("exited with 5: Unit httpd.service not found."),
+        new TaskResult.Failed("exited with 5: Unit httpd.service not found."),
         driver.start(HTTPD, new Task(1)));
   }
 
@@ -179,7 +180,7 @@ class SystemdDriverTest {
     Task task = new Task(1);
     task.kill();
 
-    assertEquals(Outcome.OK, driver.stop(HTTPD, task));
+    assertEquals(TaskResult.OK, driver.stop(HTTPD, task));
 
     assertEquals("kill --signal=SIGKILL -- httpd\n", Files.readString(folder.resolve("killed")));
   }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.config.Allowed;
-import dev.handoff.beacon.loop.Finding;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
@@ -61,11 +61,11 @@ class UpstreamAgentsTest {
   void dummyTellsWhyItFailed() throws Exception {
     needs("Dummy");
     Service dummy = dummy();
-    assertEquals(Outcome.OK, driver.start(dummy, task()));
+    assertEquals(TaskResult.OK, driver.start(dummy, task()));
 
     Files.delete(folder.resolve("dummy.state"));
 
-    Outcome crashed = assertInstanceOf(Outcome.Failed.class, driver.check(dummy, task()));
+    TaskResult crashed = assertInstanceOf(TaskResult.Failed.class, driver.check(dummy, task()));
     assertEquals(
         "heartbeat:Dummy says that the service does not run (7): No process state file found",
         crashed.detail());
@@ -87,7 +87,7 @@ class UpstreamAgentsTest {
   void apacheThatWasKilledHasFailed() throws Exception {
     needs("apache", "apache2", "curl");
     Service apache = apache();
-    assertEquals(Outcome.OK, driver.start(apache, task()));
+    assertEquals(TaskResult.OK, driver.start(apache, task()));
     long pid = Long.parseLong(Files.readString(folder.resolve("apache.pid")).strip());
 
     List<ProcessHandle> all = ProcessHandle.of(pid).orElseThrow().descendants().toList();
@@ -98,9 +98,9 @@ class UpstreamAgentsTest {
       Thread.onSpinWait();
     }
 
-    Outcome crashed = assertInstanceOf(Outcome.Failed.class, driver.check(apache, task()));
+    TaskResult crashed = assertInstanceOf(TaskResult.Failed.class, driver.check(apache, task()));
     assertTrue(crashed.detail().startsWith("heartbeat:apache "), crashed.detail());
-    assertEquals(Outcome.OK, driver.stop(apache, task()));
+    assertEquals(TaskResult.OK, driver.stop(apache, task()));
   }
 
   @Test
@@ -110,26 +110,26 @@ class UpstreamAgentsTest {
         Map.of("ip", "127.77.0.1", "cidr_netmask", "32", "nic", "lo", "arp_bg", "false");
     Service address = service("address", "heartbeat:IPaddr2", parameters);
     try {
-      assertEquals(new Finding.IsStopped(), driver.inspect(address, task()));
-      assertEquals(Outcome.OK, driver.start(address, task()));
+      assertEquals(new InspectionResult.IsStopped(), driver.inspect(address, task()));
+      assertEquals(TaskResult.OK, driver.start(address, task()));
       assertTrue(isOnLoopback("127.77.0.1"));
-      assertEquals(Outcome.OK, driver.check(address, task()));
+      assertEquals(TaskResult.OK, driver.check(address, task()));
     } finally {
-      assertEquals(Outcome.OK, driver.stop(address, task()));
+      assertEquals(TaskResult.OK, driver.stop(address, task()));
     }
-    assertEquals(new Finding.IsStopped(), driver.inspect(address, task()));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(address, task()));
   }
 
   private void livesAndEnds(Service service) throws InterruptedException {
-    assertEquals(new Finding.IsStopped(), driver.inspect(service, task()));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, task()));
     try {
-      assertEquals(Outcome.OK, driver.start(service, task()));
-      assertEquals(new Finding.Runs(), driver.inspect(service, task()));
-      assertEquals(Outcome.OK, driver.check(service, task()));
+      assertEquals(TaskResult.OK, driver.start(service, task()));
+      assertEquals(new InspectionResult.Runs(), driver.inspect(service, task()));
+      assertEquals(TaskResult.OK, driver.check(service, task()));
     } finally {
-      assertEquals(Outcome.OK, driver.stop(service, task()));
+      assertEquals(TaskResult.OK, driver.stop(service, task()));
     }
-    assertEquals(new Finding.IsStopped(), driver.inspect(service, task()));
+    assertEquals(new InspectionResult.IsStopped(), driver.inspect(service, task()));
   }
 
   private Service dummy() {

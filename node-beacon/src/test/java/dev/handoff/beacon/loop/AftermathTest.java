@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What the controller learns of the reactions that failures have asked for. */
 class AftermathTest {
 
-  private static final Outcome BAD = new Outcome.Failed("status 500");
+  private static final TaskResult BAD = new TaskResult.Failed("status 500");
   private static final Service DB = Plans.process("db", List.of("db"), Plans.http());
 
   private static Plan plan(OnFail onFail) {
@@ -36,7 +36,7 @@ class AftermathTest {
     world.run(Duration.ofSeconds(5));
     assertEquals(new OnFailAction(onFail, 1), world.report("web").aftermath());
 
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
     world.order(1, Role.ACTIVE, Map.of("web", 1L));
     world.run(Duration.ofSeconds(5));
 

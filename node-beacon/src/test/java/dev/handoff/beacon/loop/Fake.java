@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 final class Fake {
 
   boolean runs;
-  Outcome start = Outcome.OK;
-  Outcome health = Outcome.OK;
+  TaskResult start = TaskResult.OK;
+  TaskResult health = TaskResult.OK;
 
   /** What a check says when it does not run. */
-  Outcome down = new Outcome.Failed("connection refused");
+  TaskResult down = new TaskResult.Failed("connection refused");
 
-  @Nullable Finding finding;
+  @Nullable InspectionResult finding;
   Duration startDelay = World.STEP;
   Duration inspectionDelay = World.STEP;
   Duration stopDelay = World.STEP;

@@ -44,8 +44,8 @@ class FallTest {
   }
 
   private void failFor(Duration time) {
-    world.service("web").health = new Outcome.Failed("status 503");
+    world.service("web").health = new TaskResult.Failed("status 503");
     world.run(time);
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
   }
 }

@@ -182,7 +182,7 @@ class FreezeTest {
 
   @Test
   void looksOutForFreezesFourTimesInTheShortestTimeout() {
-    FreezeWatch watch = new FreezeWatch(0);
+    PauseDetector watch = new PauseDetector(0);
     watch.follow(Plans.of("1", WEB));
     long second = Duration.ofSeconds(1).toNanos();
 

@@ -49,7 +49,7 @@ class GroupTest {
   @Test
   void startsALaterMemberOnlyOnceTheMonitorsOfTheEarlierOneAgree() {
     World world = World.standby(THREE);
-    world.service("db").health = new Outcome.Failed("warming up");
+    world.service("db").health = new TaskResult.Failed("warming up");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(4));
@@ -57,7 +57,7 @@ class GroupTest {
     assertEquals(State.STARTING, world.report("db").state());
     assertEquals("warming up at http://127.0.0.1/", world.report("db").detail());
 
-    world.service("db").health = Outcome.OK;
+    world.service("db").health = TaskResult.OK;
     world.run(Duration.ofSeconds(2));
     assertEquals("start db, start app, start web", world.steps());
   }
@@ -202,7 +202,7 @@ class GroupTest {
   @Test
   void isNotActiveWhileAnEverywhereServiceOfItIsDown() {
     World world = World.standby(Plans.of("1", everywhere(WEB)));
-    world.service("web").health = new Outcome.Failed("status 500");
+    world.service("web").health = new TaskResult.Failed("status 500");
     world.run(Duration.ofSeconds(6));
     world.order(1, Role.ACTIVE);
 
@@ -272,7 +272,7 @@ class GroupTest {
   void looksAgainWhileItCannotTellWhetherAServiceRuns() {
     World world = new World();
     world.plan = THREE;
-    world.service("db").finding = new Finding.Unclear("no such command");
+    world.service("db").finding = new InspectionResult.Unclear("no such command");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5));
     assertEquals("", world.steps());
@@ -289,7 +289,7 @@ class GroupTest {
   void stopsOnStandbyWhatItCannotTellTheStateOf() {
     World world = new World();
     world.plan = Plans.of("1", DB);
-    world.service("db").finding = new Finding.Unclear("no such command");
+    world.service("db").finding = new InspectionResult.Unclear("no such command");
     world.order(1, Role.STANDBY);
 
     world.run(Duration.ofSeconds(5));

@@ -69,7 +69,7 @@ class InspectionTest {
   void aRecheckWithoutAResultChangesNothing() {
     World world = World.standby(PLAN);
 
-    world.service("db").finding = new Finding.Unclear("no bus");
+    world.service("db").finding = new InspectionResult.Unclear("no bus");
     world.run(ofSeconds(60));
 
     assertEquals("", world.steps());
@@ -92,7 +92,7 @@ class InspectionTest {
   @Test
   void aStandbyStopsAUnitThatIsStillStarting() {
     World world = booting(PLAN, Role.STANDBY);
-    world.service("db").finding = new Finding.InTransition();
+    world.service("db").finding = new InspectionResult.InTransition();
 
     world.run(ofSeconds(3));
 
@@ -102,7 +102,7 @@ class InspectionTest {
   @Test
   void anOwnerCompletesAStartThatIsUnderWay() {
     World world = booting(PLAN, Role.ACTIVE);
-    world.service("db").finding = new Finding.InTransition();
+    world.service("db").finding = new InspectionResult.InTransition();
 
     world.run(ofSeconds(3));
 
@@ -158,7 +158,7 @@ class InspectionTest {
     world.run(ofSeconds(2));
 
     long stop = world.actions(Action.Stop.class).getLast().task();
-    world.feed(new Event.StopEnded(stop, new Outcome.Failed("the disk is busy")));
+    world.feed(new Event.StopEnded(stop, new TaskResult.Failed("the disk is busy")));
     world.run(ofSeconds(4));
 
     assertEquals("the disk is busy", world.report("db").detail());
@@ -167,7 +167,7 @@ class InspectionTest {
   @Test
   void reportsTheWarningOfAGoodCheck() {
     World world = booting(PLAN, Role.ACTIVE);
-    world.service("db").health = new Outcome.Ok("has no process");
+    world.service("db").health = new TaskResult.Ok("has no process");
 
     world.run(ofSeconds(3));
 
@@ -179,7 +179,7 @@ class InspectionTest {
   void reportsAnObstacleUntilARecheckFindsNone() {
     World world = World.standby(PLAN);
 
-    world.service("db").finding = new Finding.IsStopped("unit db is masked");
+    world.service("db").finding = new InspectionResult.IsStopped("unit db is masked");
     world.run(Recheck.INTERVAL);
     assertEquals("unit db is masked", world.report("db").obstacle());
 

@@ -194,7 +194,7 @@ class IsolationTest {
   void stopsABlockedGroupAllTheSame() {
     Service blocked = process("web", List.of(), Plans.http(OnFail.BLOCK));
     World world = World.active(plan(Isolation.Action.STOP, DB, blocked));
-    world.service("web").health = new Outcome.Failed("status 500");
+    world.service("web").health = new TaskResult.Failed("status 500");
     world.run(Duration.ofSeconds(10));
     world.done.clear();
     world.storeAway = true;

@@ -81,11 +81,11 @@ class LoopPropertyTest {
           world.order(epoch, role);
         }
         case 2, 3 -> crash();
-        case 4 -> fake.health = new Outcome.Failed("bad");
-        case 5 -> fake.health = new Outcome.Unknown("odd");
-        case 6 -> fake.health = Outcome.OK;
-        case 7 -> fake.start = new Outcome.Failed("no");
-        case 8 -> fake.start = Outcome.OK;
+        case 4 -> fake.health = new TaskResult.Failed("bad");
+        case 5 -> fake.health = new TaskResult.Unknown("odd");
+        case 6 -> fake.health = TaskResult.OK;
+        case 7 -> fake.start = new TaskResult.Failed("no");
+        case 8 -> fake.start = TaskResult.OK;
         case 9 -> fake.stopDelay = Duration.ofMillis(random.nextInt(5000));
         case 10 -> fake.startDelay = Duration.ofMillis(random.nextInt(12000));
         case 11 -> fake.ignoresStop = random.nextBoolean();
@@ -121,8 +121,8 @@ class LoopPropertyTest {
       world.storeAway = false;
       for (String name : names) {
         Fake fake = world.service(name);
-        fake.health = Outcome.OK;
-        fake.start = Outcome.OK;
+        fake.health = TaskResult.OK;
+        fake.start = TaskResult.OK;
         fake.startDelay = World.STEP;
         fake.stopDelay = World.STEP;
         fake.ignoresStop = false;

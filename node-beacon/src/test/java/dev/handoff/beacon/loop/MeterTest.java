@@ -118,7 +118,7 @@ class MeterTest {
   @Test
   void aFailedStartIsNotAMillionFailures() {
     World world = World.standby(PLAN);
-    world.service("httpd").start = new Outcome.Failed("no");
+    world.service("httpd").start = new TaskResult.Failed("no");
 
     world.order(1, Role.ACTIVE);
     world.run(SECOND.multipliedBy(3));
@@ -134,7 +134,7 @@ class MeterTest {
     double ok = runs(world, "ok");
     assertTrue(ok >= 1);
     assertEquals(0.01, duration(world), 1e-9);
-    world.service("httpd").health = new Outcome.Unknown("no such program");
+    world.service("httpd").health = new TaskResult.Unknown("no such program");
 
     world.run(SECOND.multipliedBy(5));
 

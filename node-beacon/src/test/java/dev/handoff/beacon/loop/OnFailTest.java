@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What a monitor's on-fail asks for. */
 class OnFailTest {
 
-  private static final Outcome.Failed BAD = new Outcome.Failed("status 500");
+  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
 
   @Test
@@ -42,7 +42,7 @@ class OnFailTest {
     World world = World.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STOP))));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(60));
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
     assertEquals("start db, start web, stop web", world.steps());
     assertEquals("FAILED 1", world.progress());
     assertEquals(1, world.report("web").failures());
@@ -58,7 +58,7 @@ class OnFailTest {
     World world = World.active(withOnFail(OnFail.STOP));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(10));
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
     world.restartBeacon();
 
     world.run(Duration.ofSeconds(10));

@@ -24,7 +24,7 @@ class OrdersTest {
 
   private static final Plan PLAN = Plans.of("1", process("web", List.of("web")));
 
-  private final StandingOrders standing = new StandingOrders(World.BOOT);
+  private final AcceptedOrders standing = new AcceptedOrders(World.BOOT);
   private final Outbox out = new Outbox();
 
   @Test

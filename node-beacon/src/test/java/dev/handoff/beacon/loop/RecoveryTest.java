@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
 
   private static final int INFINITY = 1_000_000;
-  private static final Outcome.Failed BAD = new Outcome.Failed("status 500");
+  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
   private static final Service WEB = process("web", List.of("web"), Plans.http());
   private static final Service BARE = process("web", List.of("web"));
@@ -134,7 +134,7 @@ class RecoveryTest {
   @Test
   void countsAServiceAsUpWhoseChecksCannotBeMade() {
     World world = World.standby(Plans.of("1", WEB));
-    world.service("web").health = new Outcome.Unknown("no such command");
+    world.service("web").health = new TaskResult.Unknown("no such command");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(12));
@@ -147,13 +147,13 @@ class RecoveryTest {
   @Test
   void neverCountsAnUnknownOutcome() {
     World world = World.active(Plans.of("1", 1, WEB));
-    world.service("web").health = new Outcome.Unknown("too many open files");
+    world.service("web").health = new TaskResult.Unknown("too many open files");
 
     world.run(Duration.ofMinutes(10));
 
     assertEquals("ACTIVE 1", world.progress());
     assertEquals(State.UNKNOWN, world.report("web").state());
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
     world.run(Duration.ofSeconds(7));
     assertEquals(new ResourceReport("web", State.RUNNING, 0, null), world.report("web"));
   }
@@ -270,7 +270,7 @@ class RecoveryTest {
   @Test
   void cutsALongDetailShort() {
     World world = World.active(Plans.of("1", 1, WEB));
-    world.service("web").health = new Outcome.Failed("x".repeat(500));
+    world.service("web").health = new TaskResult.Failed("x".repeat(500));
 
     world.run(Duration.ofSeconds(8));
 

@@ -80,14 +80,14 @@ class RemovedAddressTest {
     world.remove("vip");
     world.run(Duration.ofMillis(100));
 
-    assertTrue(at(world, Action.Lend.class) > at(world, Action.Start.class));
+    assertTrue(at(world, Action.RenewLease.class) > at(world, Action.Start.class));
   }
 
   @Test
   void aProgramThatRemovesItAgainAndAgainIsAFailure() {
     World world = active();
 
-    for (int i = 0; i <= Faults.MOST_REMOVALS; i++) {
+    for (int i = 0; i <= FailureTracker.MOST_REMOVALS; i++) {
       assertEquals(0, world.remembered("vip").failures());
       world.remove("vip");
       world.run(Duration.ofSeconds(1));
@@ -100,7 +100,7 @@ class RemovedAddressTest {
   @Test
   void oneThatCannotBePutBackHasFailedOnceLikeAnythingElseThatRan() {
     World world = active();
-    world.service("vip").start = new Outcome.Failed("the cloud does not lead it here");
+    world.service("vip").start = new TaskResult.Failed("the cloud does not lead it here");
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));
@@ -113,7 +113,7 @@ class RemovedAddressTest {
   void aRemovalADayIsNeverAFailure() {
     World world = active();
 
-    for (int i = 0; i < 3 * Faults.MOST_REMOVALS; i++) {
+    for (int i = 0; i < 3 * FailureTracker.MOST_REMOVALS; i++) {
       world.remove("vip");
       world.run(Duration.ofDays(1));
     }

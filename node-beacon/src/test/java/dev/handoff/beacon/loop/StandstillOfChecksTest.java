@@ -20,12 +20,12 @@ class StandstillOfChecksTest {
     World world = checking();
 
     world.freeze(Duration.ofMillis(900));
-    answer(world, new Outcome.Failed("no answer within 2000ms"));
+    answer(world, new TaskResult.Failed("no answer within 2000ms"));
     assertEquals(1, world.actions(Action.RunMonitor.class).size());
     world.run(Duration.ofSeconds(3));
 
     assertEquals(0, world.remembered("web").failures());
-    StandstillTest.assertServes(world);
+    PauseTest.assertServes(world);
   }
 
   @Test
@@ -33,9 +33,9 @@ class StandstillOfChecksTest {
     World world = checking();
 
     world.freeze(Duration.ofMillis(900));
-    answer(world, new Outcome.Failed("no answer within 2000ms"));
+    answer(world, new TaskResult.Failed("no answer within 2000ms"));
     world.freeze(Duration.ofMillis(900));
-    answer(world, new Outcome.Failed("no answer within 2000ms"));
+    answer(world, new TaskResult.Failed("no answer within 2000ms"));
 
     assertEquals(1, world.remembered("web").failures());
   }
@@ -44,10 +44,10 @@ class StandstillOfChecksTest {
   void aLaterCheckThatFailsByItselfCountsAtOnce() {
     World world = checking();
     world.freeze(Duration.ofMillis(900));
-    answer(world, Outcome.OK);
-    StandstillTest.untilA(world, Action.RunMonitor.class);
+    answer(world, TaskResult.OK);
+    PauseTest.untilA(world, Action.RunMonitor.class);
 
-    answer(world, new Outcome.Failed("answered status 503"));
+    answer(world, new TaskResult.Failed("answered status 503"));
 
     assertEquals(1, world.remembered("web").failures());
   }
@@ -57,7 +57,7 @@ class StandstillOfChecksTest {
     World world = checking();
 
     world.freeze(Duration.ofMillis(900));
-    answer(world, Outcome.OK);
+    answer(world, TaskResult.OK);
 
     assertEquals(0, world.actions(Action.RunMonitor.class).size());
   }
@@ -67,7 +67,7 @@ class StandstillOfChecksTest {
     World world = checking();
     world.service("web").monitorDelay = Duration.ofMillis(1900 + 900);
     world.run(Duration.ofMillis(20));
-    StandstillTest.untilA(world, Action.RunMonitor.class);
+    PauseTest.untilA(world, Action.RunMonitor.class);
 
     world.freeze(Duration.ofMillis(900));
     world.feed(new Event.Tick());
@@ -80,12 +80,12 @@ class StandstillOfChecksTest {
   /** A world in which a check of the running service has just begun. */
   private static World checking() {
     World world = World.active(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
-    StandstillTest.untilA(world, Action.RunMonitor.class);
+    PauseTest.untilA(world, Action.RunMonitor.class);
     return world;
   }
 
   /** The newest check ends. */
-  private static void answer(World world, Outcome outcome) {
+  private static void answer(World world, TaskResult outcome) {
     long task = world.actions(Action.RunMonitor.class).getLast().task();
     world.done.clear();
     world.feed(new Event.Monitored(task, outcome));

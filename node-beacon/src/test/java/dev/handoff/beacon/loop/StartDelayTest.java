@@ -19,7 +19,7 @@ class StartDelayTest {
 
   private static final Duration DELAY = Duration.ofSeconds(7);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final Outcome.Failed BAD = new Outcome.Failed("status 500");
+  private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");
   private static final Monitor DELAYED = monitor(new Check.Http("http://127.0.0.1/"), DELAY);
   private static final Monitor PROMPT = monitor(new Check.Tcp("127.0.0.1", 80), null);
   private static final Service WEB = process("web", List.of("web"), DELAYED);
@@ -82,7 +82,7 @@ class StartDelayTest {
 
     world.run(Duration.ofSeconds(9));
     assertEquals("STARTING 1", world.progress());
-    world.service("web").health = Outcome.OK;
+    world.service("web").health = TaskResult.OK;
     world.run(Duration.ofSeconds(1));
 
     assertEquals("ACTIVE 1", world.progress());

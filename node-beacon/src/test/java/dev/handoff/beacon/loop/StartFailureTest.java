@@ -20,7 +20,7 @@ class StartFailureTest {
   void triesAFailedStartAgainUntilTheThresholdWhereThatIsNotFatal() {
     World world = new World();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = new Outcome.Failed("no such file");
+    world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(60));
@@ -34,7 +34,7 @@ class StartFailureTest {
   void servesWhenASecondStartSucceedsWhereTheFirstFailureIsNotFatal() {
     World world = new World();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = new Outcome.Failed("no such file");
+    world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
     while (world.actions(Action.Start.class).isEmpty()) {
       world.wake();
@@ -42,7 +42,7 @@ class StartFailureTest {
     }
 
     world.run(Duration.ofMillis(20));
-    world.service("web").start = Outcome.OK;
+    world.service("web").start = TaskResult.OK;
     world.run(Duration.ofSeconds(30));
 
     assertEquals("ACTIVE 1", world.progress());

@@ -100,7 +100,7 @@ class ThresholdTest {
   @Test
   void leavesForAFailedStartWithThresholdInfinity() {
     World world = World.standby(Plans.of("1", INFINITY, DB, WEB));
-    world.service("web").start = new Outcome.Failed("no such file");
+    world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(2));
@@ -115,11 +115,11 @@ class ThresholdTest {
   @Test
   void triesAFailedStartAgainAndAgainWithThresholdZero() {
     World world = World.standby(Plans.of("1", 0, WEB));
-    world.service("web").start = new Outcome.Failed("no such file");
+    world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(20));
 
-    world.service("web").start = Outcome.OK;
+    world.service("web").start = TaskResult.OK;
     world.run(Duration.ofSeconds(40));
 
     assertEquals("ACTIVE 1", world.progress());

@@ -79,7 +79,7 @@ class WentDownTest {
 
     world.feed(new Event.WentDown(world.service("web").instance));
     world.service("web").runs = false;
-    world.feed(new Event.Monitored(asked, Outcome.OK));
+    world.feed(new Event.Monitored(asked, TaskResult.OK));
     world.run(Duration.ofMillis(100));
 
     assertEquals("stop web, start web", world.steps());

@@ -137,7 +137,7 @@ final class World {
   void remove(String name) {
     Fake fake = service(name);
     fake.runs = false;
-    fake.down = new Outcome.Failed("10.0.0.9 is on no interface", true);
+    fake.down = new TaskResult.Failed("10.0.0.9 is on no interface", true);
     feed(new Event.WentDown(fake.instance));
   }
 
@@ -246,7 +246,7 @@ final class World {
       case Action.RunProbe a -> probe(a);
       case Action.Remember a -> disk = a.failures();
       case Action.Exit _ -> exited = true;
-      case Action.Lend _, Action.Reboot _, Action.Log _ -> {}
+      case Action.RenewLease _, Action.Reboot _, Action.Log _ -> {}
     }
   }
 
@@ -269,7 +269,8 @@ final class World {
     if (fake.finding == null && fake.runs) {
       fake.instance = action.task();
     }
-    Finding seen = fake.runs ? new Finding.Runs() : new Finding.IsStopped();
+    InspectionResult seen =
+        fake.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
     answer(
         fake.inspectionDelay,
         new Event.Inspected(action.task(), fake.finding == null ? seen : fake.finding));
@@ -282,7 +283,7 @@ final class World {
     fake.runs = true;
     Runnable end =
         () -> {
-          if (!(fake.start instanceof Outcome.Ok)) {
+          if (!(fake.start instanceof TaskResult.Ok)) {
             fake.runs = false;
           }
           feed(new Event.StartEnded(task, fake.start));
@@ -296,7 +297,7 @@ final class World {
     Runnable gone =
         () -> {
           fake.runs = false;
-          feed(new Event.StopEnded(task, Outcome.OK));
+          feed(new Event.StopEnded(task, TaskResult.OK));
         };
     Runnable forced = fake.immortal ? () -> {} : gone;
     if (fake.ignoresStop || fake.immortal) {
@@ -351,8 +352,8 @@ final class World {
     }
   }
 
-  private static Outcome killed() {
-    return new Outcome.Failed("killed by SIGKILL");
+  private static TaskResult killed() {
+    return new TaskResult.Failed("killed by SIGKILL");
   }
 
   // What tests ask.

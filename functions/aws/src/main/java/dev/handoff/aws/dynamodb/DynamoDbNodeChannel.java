@@ -3,7 +3,7 @@ package dev.handoff.aws.dynamodb;
 import static dev.handoff.aws.dynamodb.Items.number;
 import static dev.handoff.aws.dynamodb.Items.text;
 
-import dev.handoff.aws.AwsSettings;
+import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.NodeItems.ItemKey;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;

@@ -45,7 +45,7 @@ interface AddressKind<A extends Address> {
    * Puts an outcome into the caller's terms. Where an attempt was left without an answer, the cloud
    * is asked whether it happened.
    */
-  default Moved conclude(ClusterSpec spec, A address, Destination to, Outcome outcome) {
+  default Moved conclude(ClusterSpec spec, A address, Destination to, Ec2Result outcome) {
     return conclude(address, outcome, () -> isThere(spec, address, to));
   }
 
@@ -54,18 +54,18 @@ interface AddressKind<A extends Address> {
    *
    * @param happened asks the cloud whether an attempt without an answer was carried out
    */
-  default Moved conclude(A address, Outcome outcome, BooleanSupplier happened) {
+  default Moved conclude(A address, Ec2Result outcome, BooleanSupplier happened) {
     return switch (outcome) {
-      case Outcome.Done done -> new Moved.Accepted(address);
-      case Outcome.Refused refused ->
+      case Ec2Result.Done done -> new Moved.Accepted(address);
+      case Ec2Result.Refused refused ->
           refused.doubtful() && happened.getAsBoolean()
               ? new Moved.Accepted(address)
               : new Moved.Refused(address, refused.detail());
-      case Outcome.GivenUp givenUp ->
+      case Ec2Result.GivenUp givenUp ->
           givenUp.doubtful() && happened.getAsBoolean()
               ? new Moved.Accepted(address)
               : new Moved.Unknown(address, givenUp.detail());
-      case Outcome.NotCurrent stopped ->
+      case Ec2Result.NotCurrent stopped ->
           stopped.doubtful()
               ? new Moved.Unknown(
                   address, "no answer to the first try; then a newer evaluation took over")

@@ -72,7 +72,7 @@ public final class DryRuns {
         .filter(item -> !AddressKind.nodeAt(spec, item.text("networkInterfaceId")).isEmpty())
         .map(item -> Map.of("AssociationId", item.text("associationId")))
         .map(association ->
-            ruled(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.shown(), association)))
+            ruled(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.displayName(), association)))
         .map(tried ->
             tried.ruling() == Ruling.REFUSED
                 ? new Permission(tried.call(), tried.on(), Ruling.RELEASE_REFUSED, tried.detail())
@@ -85,7 +85,8 @@ public final class DryRuns {
     String kind = PrivateIps.isV6(ip) ? "Ipv6Addresses" : "PrivateIpAddresses";
     return Stream.of("Assign" + kind, "Unassign" + kind)
         .map(call ->
-            new Permission(call, ip.shown(), Ruling.NOT_TRIED, "EC2 has no dry run for this call"));
+            new Permission(
+                call, ip.displayName(), Ruling.NOT_TRIED, "EC2 has no dry run for this call"));
   }
 
   private static void add(List<Trial> trials, ClusterSpec spec, Address address) {
@@ -116,7 +117,7 @@ public final class DryRuns {
   /** Permission hangs on the table alone, so any interface will do. */
   private static void addRoute(
       List<Trial> trials, ClusterSpec spec, Address.Route route, String table) {
-    String on = route.shown() + " in " + table;
+    String on = route.displayName() + " in " + table;
     Map<String, String> destination =
         Map.of("RouteTableId", table, Routes.destinationParameter(route), route.destination());
     trials.add(new Trial(DryRunCall.DELETE_ROUTE, on, destination));
@@ -144,7 +145,7 @@ public final class DryRuns {
         trials.add(
             new Trial(
                 call,
-                address.shown() + " and " + eni + " of " + node.name(),
+                address.displayName() + " and " + eni + " of " + node.name(),
                 with(parameters, "NetworkInterfaceId", eni)));
       }
     }
@@ -168,7 +169,7 @@ public final class DryRuns {
               action,
               trial.on,
               failure.code().equals("UnauthorizedOperation") ? Ruling.REFUSED : Ruling.UNCLEAR,
-              failure.inWords(action));
+              failure.describe(action));
       case Reply.Silence silence ->
           new Permission(action, trial.on, Ruling.UNCLEAR, silence.detail());
       case Reply.Success _ ->

@@ -21,12 +21,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class Ec2Addresses implements Addresses {
 
-  private final Limits limits;
+  private final Ec2Timeouts limits;
   private final ElasticIps elasticIps;
   private final Routes routes;
   private final PrivateIps privateIps;
 
-  public Ec2Addresses(Ec2Query query, Limits limits, Time time) {
+  public Ec2Addresses(Ec2Query query, Ec2Timeouts limits, Time time) {
     this.limits = limits;
     Ec2Calls calls = new Ec2Calls(query, limits, time);
     elasticIps = new ElasticIps(calls);
@@ -74,7 +74,7 @@ public final class Ec2Addresses implements Addresses {
             return move(spec, address, target, current);
           } catch (RuntimeException e) {
             // Most likely nobody could say who is current; the other addresses go their own way.
-            return new Moved.Unknown(address, address.shown() + ": " + e);
+            return new Moved.Unknown(address, address.displayName() + ": " + e);
           }
         });
   }
@@ -106,7 +106,7 @@ public final class Ec2Addresses implements Addresses {
             return release(spec, address, current);
           } catch (RuntimeException e) {
             // As above: the other addresses go their own way.
-            return new Moved.Unknown(address, address.shown() + ": " + e);
+            return new Moved.Unknown(address, address.displayName() + ": " + e);
           }
         });
   }

@@ -23,39 +23,39 @@ final class Ec2Calls {
   private static final int MAX_PAGES = 100;
 
   private final Ec2Query query;
-  private final Limits limits;
+  private final Ec2Timeouts limits;
   private final Time time;
 
-  Ec2Calls(Ec2Query query, Limits limits, Time time) {
+  Ec2Calls(Ec2Query query, Ec2Timeouts limits, Time time) {
     this.query = query;
     this.limits = limits;
     this.time = time;
   }
 
   /** Changes something; {@code current} is asked before each attempt. */
-  Outcome change(String action, Map<String, String> parameters, BooleanSupplier current) {
+  Ec2Result change(String action, Map<String, String> parameters, BooleanSupplier current) {
     return repeat(action, parameters, limits.change(), current);
   }
 
-  private Outcome repeat(
+  private Ec2Result repeat(
       String action, Map<String, String> parameters, Duration limit, BooleanSupplier current) {
     long start = time.nanos();
     boolean doubtful = false;
     for (int attempt = 1; ; attempt++) {
       if (!current.getAsBoolean()) {
-        return new Outcome.NotCurrent(doubtful);
+        return new Ec2Result.NotCurrent(doubtful);
       }
       String detail;
       switch (query.call(action, parameters)) {
         case Reply.Success success -> {
-          return new Outcome.Done(success.body());
+          return new Ec2Result.Done(success.body());
         }
         case Reply.Failure failure when !failure.isTemporary() -> {
-          return new Outcome.Refused(failure.code(), failure.inWords(action), doubtful);
+          return new Ec2Result.Refused(failure.code(), failure.describe(action), doubtful);
         }
         case Reply.Failure failure -> {
           doubtful |= !failure.isDefinite();
-          detail = failure.inWords(action);
+          detail = failure.describe(action);
         }
         case Reply.Silence silence -> {
           doubtful = true;
@@ -64,7 +64,7 @@ final class Ec2Calls {
       }
       Duration delay = BACKOFF.computeDelay(attempt);
       if (time.nanos() - start + delay.toNanos() >= limit.toNanos()) {
-        return new Outcome.GivenUp(detail + ", after " + attempt + " attempts", doubtful);
+        return new Ec2Result.GivenUp(detail + ", after " + attempt + " attempts", doubtful);
       }
       time.pause(delay);
     }
@@ -82,19 +82,19 @@ final class Ec2Calls {
     for (List<Filter> chunk : chunks(filters)) {
       Map<String, String> parameters = new HashMap<>(Filter.parameters(chunk));
       for (int page = 0; ; page++) {
-        Outcome outcome = repeat(action, parameters, limit, () -> true);
+        Ec2Result outcome = repeat(action, parameters, limit, () -> true);
         switch (outcome) {
-          case Outcome.Done done -> {
+          case Ec2Result.Done done -> {
             found.addAll(done.body().items(set));
             parameters.put("NextToken", done.body().text("nextToken"));
           }
-          case Outcome.Refused refused -> {
+          case Ec2Result.Refused refused -> {
             return new Listing.Unreadable(refused.detail());
           }
-          case Outcome.GivenUp givenUp -> {
+          case Ec2Result.GivenUp givenUp -> {
             return new Listing.Unreadable(givenUp.detail());
           }
-          case Outcome.NotCurrent notCurrent ->
+          case Ec2Result.NotCurrent notCurrent ->
               throw new IllegalStateException("reading does not ask who is current");
         }
         if (parameters.get("NextToken").isEmpty()) {

@@ -21,7 +21,7 @@ public final class Ec2Fence implements Fence {
 
   private final Ec2Calls calls;
 
-  public Ec2Fence(Ec2Query query, Limits limits, Time time) {
+  public Ec2Fence(Ec2Query query, Ec2Timeouts limits, Time time) {
     calls = new Ec2Calls(query, limits, time);
   }
 
@@ -38,15 +38,15 @@ public final class Ec2Fence implements Fence {
   private Fenced stop(String instance, String way) {
     Map<String, String> parameters = Map.of("InstanceId.1", instance, way, "true");
     return switch (calls.change("StopInstances", parameters, () -> true)) {
-      case Outcome.Done(Xml body) when way.equals(SKIP_SHUTDOWN) && wasStopping(body) ->
+      case Ec2Result.Done(Xml body) when way.equals(SKIP_SHUTDOWN) && wasStopping(body) ->
           stop(instance, FORCE);
       // The reply shows the state at the moment of the call, which is stopping at best.
-      case Outcome.Done done -> stateOf(instance);
-      case Outcome.Refused refused when refused.code().equals("IncorrectInstanceState") ->
+      case Ec2Result.Done done -> stateOf(instance);
+      case Ec2Result.Refused refused when refused.code().equals("IncorrectInstanceState") ->
           stateOf(instance);
-      case Outcome.Refused refused -> new Fenced.Refused(refused.detail());
-      case Outcome.GivenUp givenUp -> new Fenced.NotYet(givenUp.detail());
-      case Outcome.NotCurrent stopped ->
+      case Ec2Result.Refused refused -> new Fenced.Refused(refused.detail());
+      case Ec2Result.GivenUp givenUp -> new Fenced.NotYet(givenUp.detail());
+      case Ec2Result.NotCurrent stopped ->
           throw new IllegalStateException("fencing does not ask who is current");
     };
   }

@@ -1,7 +1,7 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.AwsClients;
-import dev.handoff.aws.AwsSettings;
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

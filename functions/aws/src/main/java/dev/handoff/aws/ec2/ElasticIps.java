@@ -108,9 +108,9 @@ final class ElasticIps implements AddressKind<ElasticIp> {
   /** An association that is gone by now was removed by another call for the same release. */
   private Moved disassociate(
       ClusterSpec spec, ElasticIp address, String association, BooleanSupplier current) {
-    Outcome outcome =
+    Ec2Result outcome =
         calls.change("DisassociateAddress", Map.of("AssociationId", association), current);
-    if (outcome instanceof Outcome.Refused(String code, String detail, _)) {
+    if (outcome instanceof Ec2Result.Refused(String code, String detail, _)) {
       if (code.equals("InvalidAssociationID.NotFound")) {
         return new Moved.Accepted(address);
       }

@@ -153,8 +153,8 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     if (there || isV6(address)) {
       List<String> others = at.stream().filter(e -> !e.equals(to.networkInterface())).toList();
       for (String other : others) {
-        Outcome taken = take(address, other, current);
-        if (!(taken instanceof Outcome.Done)) {
+        Ec2Result taken = take(address, other, current);
+        if (!(taken instanceof Ec2Result.Done)) {
           return conclude(spec, address, to, taken);
         }
       }
@@ -181,8 +181,8 @@ final class PrivateIps implements AddressKind<PrivateIp> {
       case Holders.Known(List<String> interfaces, _) -> {
         for (String holder : interfaces) {
           if (!AddressKind.nodeAt(spec, holder).isEmpty()) {
-            Outcome taken = take(address, holder, current);
-            if (!(taken instanceof Outcome.Done)) {
+            Ec2Result taken = take(address, holder, current);
+            if (!(taken instanceof Ec2Result.Done)) {
               yield conclude(address, taken, () -> isNowhere(spec, address));
             }
           }
@@ -192,7 +192,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     };
   }
 
-  private Outcome take(PrivateIp address, String from, BooleanSupplier current) {
+  private Ec2Result take(PrivateIp address, String from, BooleanSupplier current) {
     return isV6(address)
         ? calls.change(
             "UnassignIpv6Addresses",
@@ -204,7 +204,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
             current);
   }
 
-  private Outcome give(PrivateIp address, String to, BooleanSupplier current) {
+  private Ec2Result give(PrivateIp address, String to, BooleanSupplier current) {
     return isV6(address)
         ? calls.change(
             "AssignIpv6Addresses",

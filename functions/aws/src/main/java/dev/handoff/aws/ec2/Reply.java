@@ -39,7 +39,7 @@ public sealed interface Reply {
     }
 
     /** What EC2 objected to, with a hint where its own words hide the reason. */
-    public String inWords(String action) {
+    public String describe(String action) {
       int encoded = message.indexOf(ENCODED);
       String shortened = encoded < 0 ? message : message.substring(0, encoded).strip();
       String hint =

@@ -128,14 +128,14 @@ final class Routes implements AddressKind<Route> {
   private Moved doubtful(ClusterSpec spec, Route route, Destination to, List<TableResult> results) {
     return glance(spec, route).equals(new Place.AtNode(to.node().name()))
         ? new Moved.Accepted(route)
-        : new Moved.Unknown(route, TableResult.inWords(results));
+        : new Moved.Unknown(route, TableResult.describe(results));
   }
 
-  private Outcome moveIn(
+  private Ec2Result moveIn(
       String id, @Nullable Xml table, Route route, Destination to, BooleanSupplier current) {
     Optional<Xml> entry = Optional.ofNullable(table).flatMap(t -> entry(route, t));
     if (entry.isPresent() && target(entry.get()).equals(to.networkInterface())) {
-      return new Outcome.Done(entry.get());
+      return new Ec2Result.Done(entry.get());
     }
     Map<String, String> parameters =
         Map.of(
@@ -147,16 +147,16 @@ final class Routes implements AddressKind<Route> {
             to.networkInterface());
     boolean known = table != null;
     if (known && entry.isEmpty()) {
-      Outcome created = calls.change("CreateRoute", parameters, current);
-      return created instanceof Outcome.Refused(String code, _, _)
+      Ec2Result created = calls.change("CreateRoute", parameters, current);
+      return created instanceof Ec2Result.Refused(String code, _, _)
               && code.equals("RouteAlreadyExists")
           ? calls.change("ReplaceRoute", parameters, current)
           : created;
     }
-    Outcome replaced = calls.change("ReplaceRoute", parameters, current);
+    Ec2Result replaced = calls.change("ReplaceRoute", parameters, current);
     // EC2 says either code for a destination that the table does not have.
     return !known
-            && replaced instanceof Outcome.Refused(String code, _, _)
+            && replaced instanceof Ec2Result.Refused(String code, _, _)
             && (code.equals("InvalidRoute.NotFound") || code.equals("InvalidParameterValue"))
         ? calls.change("CreateRoute", parameters, current)
         : replaced;
@@ -177,29 +177,29 @@ final class Routes implements AddressKind<Route> {
             .orElseGet(() ->
                 isNowhere(spec, route)
                     ? new Moved.Accepted(route)
-                    : new Moved.Unknown(route, TableResult.inWords(results)));
+                    : new Moved.Unknown(route, TableResult.describe(results)));
       }
     };
   }
 
-  private Outcome deleteIn(
+  private Ec2Result deleteIn(
       ClusterSpec spec, String id, @Nullable Xml table, Route route, BooleanSupplier current) {
     if (table == null) {
-      return new Outcome.Refused("InvalidRouteTableID.NotFound", id + HIDDEN, false);
+      return new Ec2Result.Refused("InvalidRouteTableID.NotFound", id + HIDDEN, false);
     }
     Optional<Xml> ours =
         entry(route, table).filter(e -> !AddressKind.nodeAt(spec, target(e)).isEmpty());
     if (ours.isEmpty()) {
-      return new Outcome.Done(table);
+      return new Ec2Result.Done(table);
     }
-    Outcome deleted =
+    Ec2Result deleted =
         calls.change(
             "DeleteRoute",
             Map.of("RouteTableId", id, destinationParameter(route), route.destination()),
             current);
-    return deleted instanceof Outcome.Refused(String code, _, _)
+    return deleted instanceof Ec2Result.Refused(String code, _, _)
             && code.equals("InvalidRoute.NotFound")
-        ? new Outcome.Done(table)
+        ? new Ec2Result.Done(table)
         : deleted;
   }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What switching a route in one table came to. */
-record TableResult(String table, Outcome outcome) {
+record TableResult(String table, Ec2Result outcome) {
 
   /**
    * Sums the tables up: one refusal is a refusal, whatever became of the others.
@@ -15,45 +15,45 @@ record TableResult(String table, Outcome outcome) {
    * @return empty if the tables themselves must be asked
    */
   static Optional<Moved> together(Route route, List<TableResult> results) {
-    if (all(results, Outcome.Done.class)) {
+    if (all(results, Ec2Result.Done.class)) {
       return Optional.of(new Moved.Accepted(route));
     }
     boolean doubtful = results.stream().anyMatch(TableResult::isDoubtful);
-    if (!doubtful && all(results, Outcome.NotCurrent.class)) {
+    if (!doubtful && all(results, Ec2Result.NotCurrent.class)) {
       return Optional.of(new Moved.NotCurrent(route));
     }
-    if (!doubtful && results.stream().anyMatch(r -> r.outcome instanceof Outcome.Refused)) {
-      return Optional.of(new Moved.Refused(route, inWords(results)));
+    if (!doubtful && results.stream().anyMatch(r -> r.outcome instanceof Ec2Result.Refused)) {
+      return Optional.of(new Moved.Refused(route, describe(results)));
     }
-    return doubtful ? Optional.empty() : Optional.of(new Moved.Unknown(route, inWords(results)));
+    return doubtful ? Optional.empty() : Optional.of(new Moved.Unknown(route, describe(results)));
   }
 
-  private static boolean all(List<TableResult> results, Class<? extends Outcome> type) {
+  private static boolean all(List<TableResult> results, Class<? extends Ec2Result> type) {
     return results.stream().allMatch(result -> type.isInstance(result.outcome));
   }
 
   private boolean isDoubtful() {
     return switch (outcome) {
-      case Outcome.Done done -> false;
-      case Outcome.Refused refused -> refused.doubtful();
-      case Outcome.GivenUp givenUp -> givenUp.doubtful();
-      case Outcome.NotCurrent stopped -> stopped.doubtful();
+      case Ec2Result.Done done -> false;
+      case Ec2Result.Refused refused -> refused.doubtful();
+      case Ec2Result.GivenUp givenUp -> givenUp.doubtful();
+      case Ec2Result.NotCurrent stopped -> stopped.doubtful();
     };
   }
 
   /** Each table with what became of it. */
-  static String inWords(List<TableResult> results) {
+  static String describe(List<TableResult> results) {
     return results.stream()
-        .map(result -> result.table + ": " + inWords(result.outcome))
+        .map(result -> result.table + ": " + describe(result.outcome))
         .collect(Collectors.joining("; "));
   }
 
-  private static String inWords(Outcome outcome) {
+  private static String describe(Ec2Result outcome) {
     return switch (outcome) {
-      case Outcome.Done done -> "done";
-      case Outcome.Refused refused -> refused.detail();
-      case Outcome.GivenUp givenUp -> givenUp.detail();
-      case Outcome.NotCurrent stopped -> "stopped, a newer evaluation has taken over";
+      case Ec2Result.Done done -> "done";
+      case Ec2Result.Refused refused -> refused.detail();
+      case Ec2Result.GivenUp givenUp -> givenUp.detail();
+      case Ec2Result.NotCurrent stopped -> "stopped, a newer evaluation has taken over";
     };
   }
 }

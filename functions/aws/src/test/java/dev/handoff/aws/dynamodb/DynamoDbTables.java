@@ -1,7 +1,7 @@
 package dev.handoff.aws.dynamodb;
 
-import dev.handoff.aws.AwsClients;
-import dev.handoff.aws.AwsSettings;
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Beat;

@@ -51,7 +51,7 @@ class DryRunsTest {
       new Ec2Query(
           Ec2World.settings(front.endpoint()),
           DynamoDbLocalServer.CREDENTIALS,
-          Limits.DEFAULT.attempt());
+          Ec2Timeouts.DEFAULT.attempt());
   private final DryRuns dryRuns = new DryRuns(query);
 
   @BeforeEach

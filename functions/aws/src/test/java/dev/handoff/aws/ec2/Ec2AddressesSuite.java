@@ -34,8 +34,10 @@ abstract class Ec2AddressesSuite extends AddressesContract {
     world = new Ec2World(server);
     query =
         new Ec2Query(
-            Ec2World.settings(server), DynamoDbLocalServer.CREDENTIALS, Limits.DEFAULT.attempt());
-    addresses = new Ec2Addresses(query, Limits.DEFAULT, new SystemTime());
+            Ec2World.settings(server),
+            DynamoDbLocalServer.CREDENTIALS,
+            Ec2Timeouts.DEFAULT.attempt());
+    addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());
   }
 
   @AfterEach

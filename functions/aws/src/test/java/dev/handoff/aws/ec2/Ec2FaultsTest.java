@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
 class Ec2FaultsTest {
 
-  private static final Limits BRIEF =
-      new Limits(
+  private static final Ec2Timeouts BRIEF =
+      new Ec2Timeouts(
           Duration.ofSeconds(2),
           Duration.ofSeconds(3),
           Duration.ofSeconds(1),

@@ -37,8 +37,8 @@ class Ec2FenceTest extends FenceContract {
         new Ec2Query(
             Ec2World.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
-            Limits.DEFAULT.attempt());
-    fence = new Ec2Fence(query, Limits.DEFAULT, new SystemTime());
+            Ec2Timeouts.DEFAULT.attempt());
+    fence = new Ec2Fence(query, Ec2Timeouts.DEFAULT, new SystemTime());
   }
 
   @AfterEach

@@ -1,7 +1,7 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.AwsSettings;
-import dev.handoff.aws.AwsSettings.Endpoints;
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
@@ -106,7 +106,7 @@ public final class Ec2World implements AutoCloseable {
   Xml call(String action, Map<String, String> parameters) {
     return switch (ec2.call(action, parameters)) {
       case Reply.Success success -> success.body();
-      case Reply.Failure failure -> throw new IllegalStateException(failure.inWords(action));
+      case Reply.Failure failure -> throw new IllegalStateException(failure.describe(action));
       case Reply.Silence silence -> throw new IllegalStateException(silence.detail());
     };
   }

@@ -34,8 +34,8 @@ class PrivateIpHoldersTest {
         new Ec2Query(
             Ec2World.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
-            Limits.DEFAULT.attempt());
-    addresses = new Ec2Addresses(query, Limits.DEFAULT, new SystemTime());
+            Ec2Timeouts.DEFAULT.attempt());
+    addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());
   }
 
   @AfterEach

@@ -34,7 +34,7 @@ class ReleaseDryRunTest {
         new Ec2Query(
             Ec2World.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
-            Limits.DEFAULT.attempt());
+            Ec2Timeouts.DEFAULT.attempt());
   }
 
   @AfterEach
@@ -75,7 +75,7 @@ class ReleaseDryRunTest {
   }
 
   private void atNode() {
-    new Ec2Addresses(query, Limits.DEFAULT, new SystemTime())
+    new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime())
         .move(world.spec, List.of(world.eip()), Samples.node(world.spec, "n1"), () -> true);
   }
 

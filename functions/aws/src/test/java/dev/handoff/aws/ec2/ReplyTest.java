@@ -57,7 +57,7 @@ class ReplyTest {
                 400,
                 "InvalidAllocationID.NotFound",
                 "The allocation ID 'eipalloc-1' does not exist")
-            .inWords("AssociateAddress"));
+            .describe("AssociateAddress"));
   }
 
   @Test
@@ -68,7 +68,7 @@ class ReplyTest {
                 "UnauthorizedOperation",
                 "You are not authorized. Encoded authorization failure message: "
                     + "x".repeat(2_000))
-            .inWords("ReplaceRoute");
+            .describe("ReplaceRoute");
 
     assertTrue(words.contains("You are not authorized."), words);
     assertFalse(words.contains("xxx"), words);

@@ -42,7 +42,7 @@ class XmlFuzzTest {
             assertTrue(reply.items("addressesSet").size() <= text.length());
             String code = reply.text("Errors", "Error", "Code");
             new Reply.Failure(400, code, reply.text("Errors", "Error", "Message"), "")
-                .inWords("Try");
+                .describe("Try");
           } catch (XMLStreamException e) {
             assertTrue(!String.valueOf(e.getMessage()).isEmpty());
           }

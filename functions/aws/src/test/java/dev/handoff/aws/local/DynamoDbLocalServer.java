@@ -2,9 +2,9 @@ package dev.handoff.aws.local;
 
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBRequestHandler;
 import com.amazonaws.services.dynamodbv2.local.server.LocalDynamoDBServerHandler;
-import dev.handoff.aws.AwsClients;
-import dev.handoff.aws.AwsSettings;
-import dev.handoff.aws.AwsSettings.Endpoints;
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.events.requests.AwsRequestRecorder;
 import java.net.InetAddress;

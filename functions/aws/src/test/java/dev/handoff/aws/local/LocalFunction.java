@@ -1,7 +1,7 @@
 package dev.handoff.aws.local;
 
-import dev.handoff.aws.AwsSettings;
-import dev.handoff.aws.AwsSettings.Endpoints;
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.AwsSettings.Endpoints;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.events.spec.ClusterSpec;

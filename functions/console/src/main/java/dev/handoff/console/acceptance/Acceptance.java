@@ -1,14 +1,14 @@
 package dev.handoff.console.acceptance;
 
 import com.google.gson.JsonObject;
-import dev.handoff.console.acceptance.Result.Outcome;
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.console.acceptance.Run.Phase;
 import dev.handoff.console.acceptance.terraform.OwnResources;
 import dev.handoff.console.acceptance.terraform.Terraform;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.scenario.Times;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +68,7 @@ public final class Acceptance {
    *
    * @throws Failure if something could not be removed
    */
-  public Run toItsEnd() throws Failure {
+  public Run toItsEnd() throws ClusterClientException {
     try {
       if (run.phase() == Phase.CREATING) {
         create();
@@ -76,12 +76,13 @@ public final class Acceptance {
       if (run.phase() == Phase.TESTING) {
         test();
       }
-    } catch (Failure | RuntimeException e) {
+    } catch (ClusterClientException | RuntimeException e) {
       if (Thread.interrupted()) {
         progress.accept("interrupted: everything is being removed");
       } else {
-        Check check = run.phase() == Phase.CREATING ? Check.CREATION : Check.START;
-        note(Result.failed(check, String.valueOf(e.getMessage())));
+        AcceptanceCheck check =
+            run.phase() == Phase.CREATING ? AcceptanceCheck.CREATION : AcceptanceCheck.START;
+        note(CheckResult.failed(check, String.valueOf(e.getMessage())));
       }
     }
     return remove();
@@ -92,22 +93,22 @@ public final class Acceptance {
     folder.write(run);
   }
 
-  private void note(Result result) {
+  private void note(CheckResult result) {
     boolean simulated = result.outcome() == Outcome.PASSED && !site.standIns().isEmpty();
-    Result noted =
-        simulated ? new Result(result.check(), Outcome.SIMULATED, result.detail()) : result;
+    CheckResult noted =
+        simulated ? new CheckResult(result.check(), Outcome.SIMULATED, result.detail()) : result;
     run = run.with(noted);
     folder.write(run);
     progress.accept(ReportText.line(noted));
   }
 
-  private void create() throws Failure {
+  private void create() throws ClusterClientException {
     Instant begin = time.now();
     progress.accept("creating everything with Terraform");
     boolean wasKilled = recover();
     try {
       terraform.apply();
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       if (!wasKilled) {
         throw e;
       }
@@ -118,15 +119,16 @@ public final class Acceptance {
     }
     stopIfInterrupted();
     note(
-        new Result(
-            Check.CREATION,
+        new CheckResult(
+            AcceptanceCheck.CREATION,
             Outcome.PASSED,
-            "%d resources in %s".formatted(terraform.state().size(), Times.inWords(since(begin)))));
+            "%d resources in %s"
+                .formatted(terraform.state().size(), DurationFormat.describe(since(begin)))));
     enter(Phase.TESTING);
   }
 
   /** Terraform may be at work still, or may have been killed before it could save its state. */
-  private boolean recover() throws Failure {
+  private boolean recover() throws ClusterClientException {
     terraform.awaitFormer();
     boolean stateWasLost = terraform.restoreState();
     terraform.init();
@@ -143,7 +145,7 @@ public final class Acceptance {
     return Duration.between(begin, time.now());
   }
 
-  private void test() throws Failure {
+  private void test() throws ClusterClientException {
     JsonObject outputs = terraform.outputs();
     try (Testbed testbed = site.open(outputs, progress)) {
       new Checks(testbed, time, progress, this::note).run(run, this::measured);
@@ -160,7 +162,7 @@ public final class Acceptance {
    *
    * @throws Failure if something is left; the message says what to do
    */
-  public Run remove() throws Failure {
+  public Run remove() throws ClusterClientException {
     if (run.phase() == Phase.REMOVED) {
       return run;
     }
@@ -174,7 +176,7 @@ public final class Acceptance {
     recover();
     try {
       destroy();
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       if (e.isRefused()) {
         throw e;
       }
@@ -185,10 +187,10 @@ public final class Acceptance {
     left.addAll(site.remains(run.id()));
     if (!left.isEmpty()) {
       String what = "still there: " + String.join(", ", left);
-      note(Result.failed(Check.REMOVAL, what));
-      throw new Failure(what, true);
+      note(CheckResult.failed(AcceptanceCheck.REMOVAL, what));
+      throw new ClusterClientException(what, true);
     }
-    note(new Result(Check.REMOVAL, Outcome.PASSED, "nothing is left"));
+    note(new CheckResult(AcceptanceCheck.REMOVAL, Outcome.PASSED, "nothing is left"));
     return over();
   }
 
@@ -198,12 +200,12 @@ public final class Acceptance {
     return run;
   }
 
-  private void destroy() throws Failure {
+  private void destroy() throws ClusterClientException {
     site.prepareRemoval(run, terraform.outputs());
     JsonObject plan = terraform.plan("-destroy");
     List<String> foreign = new OwnResources(Run.TAG, run.id()).foreign(plan);
     if (!foreign.isEmpty()) {
-      throw new Failure(
+      throw new ClusterClientException(
           ("nothing was removed: %s lost the tag %s=%s, so this run may not have created them;"
                   + " give the tag back and say --destroy, or remove them yourself")
               .formatted(String.join(", ", foreign), Run.TAG, run.id()),

@@ -1,8 +1,8 @@
 package dev.handoff.console.acceptance;
 
-import dev.handoff.console.report.Html;
-import dev.handoff.console.scenario.Times;
-import dev.handoff.console.story.Moments;
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.Timestamps;
+import dev.handoff.status.report.Html;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,8 +21,8 @@ public final class AcceptancePage {
         List.of(
             List.of("Run", run.id()),
             List.of("Where", run.target().describe()),
-            List.of("Begun", Moments.iso(run.begun())),
-            List.of("Ended", run.ended() == null ? "not over" : Moments.iso(run.ended()))));
+            List.of("Begun", Timestamps.iso(run.begun())),
+            List.of("Ended", run.ended() == null ? "not over" : Timestamps.iso(run.ended()))));
     if (!report.standIns().isEmpty()) {
       html.element("h2", "Simulated");
       html.element("p", "This run had no account. These stood in for the cloud:");
@@ -57,11 +57,11 @@ public final class AcceptancePage {
             List.of(
                 failover.check().title(),
                 arrival.address(),
-                Times.inWords(failover.noticed()),
-                Times.inWords(failover.decided()),
+                DurationFormat.describe(failover.noticed()),
+                DurationFormat.describe(failover.decided()),
                 ReportText.known(arrival.accepted()),
-                Times.inWords(arrival.seen()),
-                Times.inWords(arrival.waited()) + ", " + arrival.client()));
+                DurationFormat.describe(arrival.seen()),
+                DurationFormat.describe(arrival.waited()) + ", " + arrival.client()));
       }
     }
     html.table(

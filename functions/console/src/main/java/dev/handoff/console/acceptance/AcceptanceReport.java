@@ -1,6 +1,6 @@
 package dev.handoff.console.acceptance;
 
-import dev.handoff.console.acceptance.Result.Outcome;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,10 +9,10 @@ import java.util.List;
  * The report of a run. Text, JSON and HTML show the same list of results.
  *
  * @param standIns what was not the cloud itself, a line each; none on a real account
- * @param results in the order of {@link Check}
+ * @param results in the order of {@link AcceptanceCheck}
  */
 public record AcceptanceReport(
-    Run run, List<String> standIns, List<Result> results, boolean passed) {
+    Run run, List<String> standIns, List<CheckResult> results, boolean passed) {
 
   public AcceptanceReport {
     standIns = List.copyOf(standIns);
@@ -21,9 +21,9 @@ public record AcceptanceReport(
 
   /** Puts it together from a run that is over. */
   public static AcceptanceReport of(Run run, Site site) {
-    List<Result> results = new ArrayList<>(run.results());
+    List<CheckResult> results = new ArrayList<>(run.results());
     results.addAll(site.forPeople(run));
-    results.sort(Comparator.comparing(Result::check));
+    results.sort(Comparator.comparing(CheckResult::check));
     return new AcceptanceReport(run, site.standIns(), results, run.isPassed());
   }
 

@@ -1,9 +1,9 @@
 package dev.handoff.console.acceptance;
 
-import dev.handoff.console.acceptance.Result.Outcome;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.scenario.Times;
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,8 +14,12 @@ import java.util.function.Consumer;
 /** Makes the checks of a cluster that runs, one after the other. */
 final class Checks {
 
-  private static final List<Check> FAILOVERS =
-      List.of(Check.OPERATOR_MOVE, Check.SERVICE_KILLED, Check.STORE_CUT_OFF, Check.NODE_STOPPED);
+  private static final List<AcceptanceCheck> FAILOVERS =
+      List.of(
+          AcceptanceCheck.OPERATOR_MOVE,
+          AcceptanceCheck.SERVICE_KILLED,
+          AcceptanceCheck.STORE_CUT_OFF,
+          AcceptanceCheck.NODE_STOPPED);
 
   /** Machines boot, fetch the package and install it. */
   private static final Duration BOOT = Duration.ofMinutes(10);
@@ -25,18 +29,18 @@ final class Checks {
 
   private final Testbed testbed;
   private final FailoverPlayer player;
-  private final Waiting waiting;
+  private final Poller waiting;
   private final Time time;
   private final Consumer<String> progress;
-  private final Consumer<Result> results;
+  private final Consumer<CheckResult> results;
   private final List<Failover> failovers = new ArrayList<>();
   private boolean alertMissing;
 
-  Checks(Testbed testbed, Time time, Consumer<String> progress, Consumer<Result> results) {
+  Checks(Testbed testbed, Time time, Consumer<String> progress, Consumer<CheckResult> results) {
     this.testbed = testbed;
     this.time = time;
     this.player = new FailoverPlayer(testbed, time);
-    this.waiting = new Waiting(time);
+    this.waiting = new Poller(time);
     this.progress = progress;
     this.results = results;
   }
@@ -47,16 +51,18 @@ final class Checks {
    * @param measured receives all failovers whenever there is a new one
    * @throws Failure if the cluster does not start
    */
-  void run(Run run, Consumer<List<Failover>> measured) throws Failure {
+  void run(Run run, Consumer<List<Failover>> measured) throws ClusterClientException {
     failovers.addAll(run.failovers());
-    alertMissing = run.hasFailed(Check.ALERTS);
+    alertMissing = run.hasFailed(AcceptanceCheck.ALERTS);
     progress.accept("waiting until the cluster is healthy");
     Instant begin = time.now();
     player.ready(BOOT);
-    if (!run.has(Check.START)) {
-      pass(Check.START, "after " + Times.inWords(Duration.between(begin, time.now())));
+    if (!run.has(AcceptanceCheck.START)) {
+      pass(
+          AcceptanceCheck.START,
+          "after " + DurationFormat.describe(Duration.between(begin, time.now())));
     }
-    for (Check check : FAILOVERS) {
+    for (AcceptanceCheck check : FAILOVERS) {
       if (!run.has(check)) {
         failover(check);
         measured.accept(failovers);
@@ -68,11 +74,11 @@ final class Checks {
     measured.accept(failovers.stream().map(failover -> failover.accepting(calls)).toList());
   }
 
-  private void pass(Check check, String detail) {
-    results.accept(new Result(check, Outcome.PASSED, detail));
+  private void pass(AcceptanceCheck check, String detail) {
+    results.accept(new CheckResult(check, Outcome.PASSED, detail));
   }
 
-  private void failover(Check check) {
+  private void failover(AcceptanceCheck check) {
     progress.accept(check.title() + " ...");
     try {
       // What has arrived by now is about something else.
@@ -82,12 +88,13 @@ final class Checks {
       pass(
           check,
           "%s -> %s, clients waited %s at most"
-              .formatted(failover.from(), failover.to(), Times.inWords(failover.waited())));
-      if (mailbox && check != Check.OPERATOR_MOVE) {
+              .formatted(
+                  failover.from(), failover.to(), DurationFormat.describe(failover.waited())));
+      if (mailbox && check != AcceptanceCheck.OPERATOR_MOVE) {
         alert(failover);
       }
-    } catch (Failure e) {
-      results.accept(Result.failed(check, String.valueOf(e.getMessage())));
+    } catch (ClusterClientException e) {
+      results.accept(CheckResult.failed(check, String.valueOf(e.getMessage())));
     }
   }
 
@@ -95,7 +102,7 @@ final class Checks {
   private Failover.AcceptedCalls acceptedCalls() {
     try {
       return testbed.acceptedCalls();
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       progress.accept("not known when the cloud accepted the calls: " + e.getMessage());
       return (address, from, until) -> Optional.empty();
     }
@@ -103,21 +110,21 @@ final class Checks {
 
   private void urgent() {
     failovers.stream()
-        .filter(failover -> failover.check() == Check.SERVICE_KILLED)
+        .filter(failover -> failover.check() == AcceptanceCheck.SERVICE_KILLED)
         .findFirst()
         .ifPresentOrElse(
             failover -> {
-              String detail = "decided after " + Times.inWords(failover.reported());
+              String detail = "decided after " + DurationFormat.describe(failover.reported());
               if (failover.reported().compareTo(URGENT) <= 0) {
-                pass(Check.URGENT_HEARTBEAT, detail);
+                pass(AcceptanceCheck.URGENT_HEARTBEAT, detail);
               } else {
-                results.accept(Result.failed(Check.URGENT_HEARTBEAT, detail));
+                results.accept(CheckResult.failed(AcceptanceCheck.URGENT_HEARTBEAT, detail));
               }
             },
             () ->
                 results.accept(
-                    new Result(
-                        Check.URGENT_HEARTBEAT,
+                    new CheckResult(
+                        AcceptanceCheck.URGENT_HEARTBEAT,
                         Outcome.NOT_CHECKED,
                         "there was no failover of a killed service")));
   }
@@ -130,22 +137,23 @@ final class Checks {
     try {
       String subject =
           waiting.until("an alert names the failover", MAIL, () -> alertAbout(failover));
-      pass(Check.ALERTS, "for example: " + subject);
-    } catch (Failure e) {
+      pass(AcceptanceCheck.ALERTS, "for example: " + subject);
+    } catch (ClusterClientException e) {
       alertMissing = true;
       results.accept(
-          Result.failed(
-              Check.ALERTS, "%s: %s".formatted(failover.check().title(), e.getMessage())));
+          CheckResult.failed(
+              AcceptanceCheck.ALERTS,
+              "%s: %s".formatted(failover.check().title(), e.getMessage())));
     }
   }
 
   /** For example: {@code front moved node-a -> node-b}. */
-  private Waiting.Look<String> alertAbout(Failover failover) throws Failure {
+  private Poller.Look<String> alertAbout(Failover failover) throws ClusterClientException {
     List<String> arrived = testbed.alerts().orElse(List.of());
     return arrived.stream()
         .filter(subject -> subject.contains("-> " + failover.to()))
         .findFirst()
-        .map(Waiting.Look::found)
-        .orElseGet(() -> Waiting.Look.missing("arrived: " + arrived));
+        .map(Poller.Look::found)
+        .orElseGet(() -> Poller.Look.missing("arrived: " + arrived));
   }
 }

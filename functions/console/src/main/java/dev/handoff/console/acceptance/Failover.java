@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param reported from the failure until the decision, as the node and the controller measured it
  */
 public record Failover(
-    Check check,
+    AcceptanceCheck check,
     String from,
     String to,
     Instant at,

@@ -2,15 +2,15 @@ package dev.handoff.console.acceptance;
 
 import dev.handoff.console.acceptance.Failover.Arrival;
 import dev.handoff.console.acceptance.Testbed.Client;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.status.ClusterView;
-import dev.handoff.console.status.ClusterView.AddressView;
-import dev.handoff.console.status.ClusterView.GroupView;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ClusterView.AddressView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,13 +33,13 @@ final class FailoverPlayer {
   private static final int ENTRIES = 50;
 
   private final Testbed testbed;
-  private final Waiting waiting;
+  private final Poller waiting;
   private final Time time;
 
   FailoverPlayer(Testbed testbed, Time time) {
     this.testbed = testbed;
     this.time = time;
-    this.waiting = new Waiting(time);
+    this.waiting = new Poller(time);
   }
 
   /**
@@ -48,22 +48,22 @@ final class FailoverPlayer {
    * @return the group
    * @throws Failure if that takes too long; the message says what is missing
    */
-  GroupView ready(Duration timeout) throws Failure {
+  GroupView ready(Duration timeout) throws ClusterClientException {
     return waiting.until("the cluster is healthy", timeout, this::healthy);
   }
 
-  private Waiting.Look<GroupView> healthy() throws Failure {
+  private Poller.Look<GroupView> healthy() throws ClusterClientException {
     ClusterView view = testbed.contact().status();
     GroupView group = view.groups().getFirst();
     if (!group.state().equals("active") || group.owner() == null) {
-      return Waiting.Look.missing(group.name() + " is " + group.state());
+      return Poller.Look.missing(group.name() + " is " + group.state());
     }
     if (group.reserve().isEmpty()) {
-      return Waiting.Look.missing("no other node could take over " + group.barred());
+      return Poller.Look.missing("no other node could take over " + group.barred());
     }
     for (AddressView address : view.addresses()) {
       if (!group.owner().equals(address.node())) {
-        return Waiting.Look.missing(address.name() + " is " + address.place());
+        return Poller.Look.missing(address.name() + " is " + address.place());
       }
     }
     return served(group);
@@ -74,7 +74,7 @@ final class FailoverPlayer {
    *
    * @throws Failure if it cannot be caused, or the group does not move
    */
-  Failover play(Check check) throws Failure {
+  Failover play(AcceptanceCheck check) throws ClusterClientException {
     GroupView group = ready(TIMEOUT);
     String owner = Objects.requireNonNull(group.owner());
     long last = newest();
@@ -84,7 +84,7 @@ final class FailoverPlayer {
     Failover failover;
     try {
       failover = measured(check, cause(check, group, owner), group, last);
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       repairAfter(e, check, group, owner);
       throw e;
     }
@@ -93,16 +93,18 @@ final class FailoverPlayer {
   }
 
   /** The first failure is the one to report. */
-  private void repairAfter(Failure first, Check check, GroupView group, String owner) {
+  private void repairAfter(
+      ClusterClientException first, AcceptanceCheck check, GroupView group, String owner) {
     try {
       repair(check, group, owner);
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       first.addSuppressed(e);
     }
   }
 
-  private Instant cause(Check check, GroupView group, String owner) throws Failure {
-    if (check != Check.OPERATOR_MOVE) {
+  private Instant cause(AcceptanceCheck check, GroupView group, String owner)
+      throws ClusterClientException {
+    if (check != AcceptanceCheck.OPERATOR_MOVE) {
       return testbed.cause(check, owner);
     }
     Instant now = time.now();
@@ -112,8 +114,9 @@ final class FailoverPlayer {
     return now;
   }
 
-  private void repair(Check check, GroupView group, String owner) throws Failure {
-    if (check == Check.OPERATOR_MOVE) {
+  private void repair(AcceptanceCheck check, GroupView group, String owner)
+      throws ClusterClientException {
+    if (check == AcceptanceCheck.OPERATOR_MOVE) {
       testbed.contact().operate(new OperatorCommand.Clear(group.name(), null));
       return;
     }
@@ -121,11 +124,12 @@ final class FailoverPlayer {
     testbed.contact().operate(new OperatorCommand.Cleanup(group.name(), null));
   }
 
-  private long newest() throws Failure {
+  private long newest() throws ClusterClientException {
     return testbed.contact().history(1).stream().mapToLong(JournalEntry::number).max().orElse(0);
   }
 
-  private Failover measured(Check check, Instant at, GroupView group, long last) throws Failure {
+  private Failover measured(AcceptanceCheck check, Instant at, GroupView group, long last)
+      throws ClusterClientException {
     Map<String, Instant> seen = new HashMap<>();
     String owner = Objects.requireNonNull(group.owner());
     JournalEntry end =
@@ -161,8 +165,9 @@ final class FailoverPlayer {
     return between.isNegative() ? Duration.ZERO : between;
   }
 
-  private Waiting.Look<JournalEntry> moved(
-      GroupView group, String former, long last, Map<String, Instant> seen) throws Failure {
+  private Poller.Look<JournalEntry> moved(
+      GroupView group, String former, long last, Map<String, Instant> seen)
+      throws ClusterClientException {
     ClusterView view = testbed.contact().status();
     for (AddressView address : view.addresses()) {
       if (address.node() != null && !address.node().equals(former)) {
@@ -170,7 +175,7 @@ final class FailoverPlayer {
       }
     }
     if (seen.size() < view.addresses().size()) {
-      return Waiting.Look.missing("only " + seen.keySet() + " have moved");
+      return Poller.Look.missing("only " + seen.keySet() + " have moved");
     }
     return testbed.contact().history(ENTRIES).stream()
         .filter(entry -> entry.number() > last)
@@ -179,21 +184,22 @@ final class FailoverPlayer {
                 && changed.group().equals(group.name())
                 && !changed.to().equals(former))
         .findFirst()
-        .map(Waiting.Look::found)
-        .orElseGet(() -> Waiting.Look.missing("the handover is not complete"));
+        .map(Poller.Look::found)
+        .orElseGet(() -> Poller.Look.missing("the handover is not complete"));
   }
 
   /** Finds the group if all clients get answers. */
-  private Waiting.Look<GroupView> served(GroupView group) throws Failure {
+  private Poller.Look<GroupView> served(GroupView group) throws ClusterClientException {
     for (Map.Entry<String, Client> client : testbed.clients().entrySet()) {
       if (!client.getValue().isServed()) {
-        return Waiting.Look.missing("the client of " + client.getKey() + " gets no steady answers");
+        return Poller.Look.missing("the client of " + client.getKey() + " gets no steady answers");
       }
     }
-    return Waiting.Look.found(group);
+    return Poller.Look.found(group);
   }
 
-  private List<Arrival> arrivals(Instant at, Map<String, Instant> seen) throws Failure {
+  private List<Arrival> arrivals(Instant at, Map<String, Instant> seen)
+      throws ClusterClientException {
     List<Arrival> arrivals = new ArrayList<>();
     for (AddressView address : testbed.contact().status().addresses()) {
       Client client = Objects.requireNonNull(testbed.clients().get(address.name()));

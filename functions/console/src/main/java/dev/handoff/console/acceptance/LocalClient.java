@@ -1,11 +1,11 @@
 package dev.handoff.console.acceptance;
 
 import dev.handoff.console.acceptance.Testbed.Client;
-import dev.handoff.console.lab.net.Gaps;
+import dev.handoff.lab.net.OutageLog;
 import java.time.Duration;
 
 /** A client in this process. */
-public record LocalClient(Gaps gaps) implements Client {
+public record LocalClient(OutageLog gaps) implements Client {
 
   private static final Duration STEADY = Duration.ofSeconds(1);
 

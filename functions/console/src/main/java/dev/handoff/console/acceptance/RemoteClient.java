@@ -7,7 +7,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.handoff.console.acceptance.Testbed.Client;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 
 /**
@@ -28,7 +28,7 @@ public final class RemoteClient implements Client {
   /** Reads the file of the client. */
   @FunctionalInterface
   public interface Source {
-    String read() throws Failure;
+    String read() throws ClusterClientException;
   }
 
   /**
@@ -40,12 +40,12 @@ public final class RemoteClient implements Client {
   }
 
   @Override
-  public void mark() throws Failure {
+  public void mark() throws ClusterClientException {
     marked = read().get("now").getAsDouble();
   }
 
   @Override
-  public boolean isServed() throws Failure {
+  public boolean isServed() throws ClusterClientException {
     JsonObject all = read();
     JsonObject seen = seen(all);
     if (!(seen.get("last") instanceof JsonPrimitive last)) {
@@ -60,7 +60,7 @@ public final class RemoteClient implements Client {
   }
 
   @Override
-  public Duration waited() throws Failure {
+  public Duration waited() throws ClusterClientException {
     double longest = 0;
     for (JsonElement gap : seen(read()).getAsJsonArray("gaps")) {
       if (end(gap) >= marked) {
@@ -75,20 +75,20 @@ public final class RemoteClient implements Client {
     return pair.get(1).getAsDouble();
   }
 
-  private JsonObject read() throws Failure {
+  private JsonObject read() throws ClusterClientException {
     String text = source.read();
     try {
       return JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new Failure("the client instance has written no JSON: " + text, false);
+      throw new ClusterClientException("the client instance has written no JSON: " + text, false);
     }
   }
 
-  private JsonObject seen(JsonObject all) throws Failure {
+  private JsonObject seen(JsonObject all) throws ClusterClientException {
     if (all.getAsJsonObject("urls").get(url) instanceof JsonObject seen) {
       return seen;
     }
-    throw new Failure("the client instance does not ask " + url + ": " + all, false);
+    throw new ClusterClientException("the client instance does not ask " + url + ": " + all, false);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.handoff.console.acceptance;
 
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.Timestamps;
 import dev.handoff.console.acceptance.Failover.Arrival;
-import dev.handoff.console.scenario.Times;
-import dev.handoff.console.story.Moments;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +24,12 @@ public final class ReportText {
   private ReportText() {}
 
   /** A result as one line. */
-  static String line(Result result) {
+  static String line(CheckResult result) {
     return "%-12s  %s: %s"
         .formatted(words(result.outcome()), result.check().title(), result.detail());
   }
 
-  static String words(Result.Outcome outcome) {
+  static String words(CheckResult.Outcome outcome) {
     return Kebab.of(outcome).replace('-', ' ');
   }
 
@@ -41,8 +41,8 @@ public final class ReportText {
     lines.add(
         "from %s to %s"
             .formatted(
-                Moments.iso(run.begun()),
-                run.ended() == null ? "(not over)" : Moments.iso(run.ended())));
+                Timestamps.iso(run.begun()),
+                run.ended() == null ? "(not over)" : Timestamps.iso(run.ended())));
     if (!report.standIns().isEmpty()) {
       lines.add("");
       lines.add("SIMULATED. These stood in for the cloud:");
@@ -69,22 +69,22 @@ public final class ReportText {
                 failover.check().title(),
                 failover.from(),
                 failover.to(),
-                Times.inWords(failover.noticed()),
-                Times.inWords(failover.decided())));
+                DurationFormat.describe(failover.noticed()),
+                DurationFormat.describe(failover.decided())));
     for (Arrival arrival : failover.arrivals()) {
       lines.add(
           "  %-11s  accepted %-8s  seen %-8s  waited %-8s  client: %s"
               .formatted(
                   arrival.address(),
                   known(arrival.accepted()),
-                  Times.inWords(arrival.seen()),
-                  Times.inWords(arrival.waited()),
+                  DurationFormat.describe(arrival.seen()),
+                  DurationFormat.describe(arrival.waited()),
                   arrival.client()));
     }
     return lines;
   }
 
   static String known(@Nullable Duration duration) {
-    return duration == null ? "unknown" : Times.inWords(duration);
+    return duration == null ? "unknown" : DurationFormat.describe(duration);
   }
 }

@@ -24,7 +24,7 @@ public record Run(
     Phase phase,
     Instant begun,
     @Nullable Instant ended,
-    List<Result> results,
+    List<CheckResult> results,
     List<Failover> failovers) {
 
   /** Everything that can have tags has this one. */
@@ -86,8 +86,8 @@ public record Run(
   }
 
   /** Adds a result; an earlier one of the same check is replaced. */
-  Run with(Result result) {
-    List<Result> all = new ArrayList<>(results);
+  Run with(CheckResult result) {
+    List<CheckResult> all = new ArrayList<>(results);
     all.removeIf(former -> former.check() == result.check());
     all.add(result);
     return new Run(id, target, variables, phase, begun, ended, all, failovers);
@@ -101,17 +101,17 @@ public record Run(
     return new Run(id, target, variables, Phase.REMOVED, begun, moment, results, failovers);
   }
 
-  boolean has(Check check) {
+  boolean has(AcceptanceCheck check) {
     return results.stream().anyMatch(result -> result.check() == check);
   }
 
-  boolean hasFailed(Check check) {
+  boolean hasFailed(AcceptanceCheck check) {
     return results.stream()
-        .anyMatch(r -> r.check() == check && r.outcome() == Result.Outcome.FAILED);
+        .anyMatch(r -> r.check() == check && r.outcome() == CheckResult.Outcome.FAILED);
   }
 
   /** Whether no check has failed. */
   public boolean isPassed() {
-    return results.stream().noneMatch(result -> result.outcome() == Result.Outcome.FAILED);
+    return results.stream().noneMatch(result -> result.outcome() == CheckResult.Outcome.FAILED);
   }
 }

@@ -1,9 +1,9 @@
 package dev.handoff.console.acceptance;
 
-import dev.handoff.console.operator.OperatorVerb.BadInput;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.cli.InvalidInput;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -35,28 +35,28 @@ public final class RunFolder implements AutoCloseable {
   /**
    * Opens it for this process alone; creates it if it is not there.
    *
-   * @throws BadInput if it cannot be used, holds other files than a run's, or another process uses
-   *     it
+   * @throws InvalidInput if it cannot be used, holds other files than a run's, or another process
+   *     uses it
    */
-  public static RunFolder open(Path folder) throws BadInput {
+  public static RunFolder open(Path folder) throws InvalidInput {
     FileChannel channel = null;
     try {
       Files.createDirectories(folder);
       Path lock = folder.resolve("lock");
       if (!Files.exists(lock) && !Files.exists(folder.resolve("run.json")) && !isEmpty(folder)) {
-        throw new BadInput(
+        throw new InvalidInput(
             folder + ": it holds other files than those of a run; choose a new --folder");
       }
       channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       @Nullable FileLock held = channel.tryLock();
       if (held == null) {
         channel.close();
-        throw new BadInput(
+        throw new InvalidInput(
             folder + ": another acceptance run is using it; wait, or choose another --folder");
       }
       return new RunFolder(folder.toRealPath(), channel);
     } catch (IOException e) {
-      throw new BadInput(folder + ": it cannot be used: " + e);
+      throw new InvalidInput(folder + ": it cannot be used: " + e);
     }
   }
 
@@ -69,9 +69,9 @@ public final class RunFolder implements AutoCloseable {
   /**
    * The run that it holds; empty if there is none.
    *
-   * @throws BadInput if its file cannot be understood
+   * @throws InvalidInput if its file cannot be understood
    */
-  public Optional<Run> read() throws BadInput {
+  public Optional<Run> read() throws InvalidInput {
     Path file = runFile();
     if (!Files.exists(file)) {
       return Optional.empty();
@@ -79,7 +79,7 @@ public final class RunFolder implements AutoCloseable {
     try {
       return Optional.of(Json.read(Files.readString(file), Run.class));
     } catch (IOException | MalformedEvent e) {
-      throw new BadInput(
+      throw new InvalidInput(
           "%s cannot be read: %s. Terraform's state is in %s"
               .formatted(file, e.getMessage(), modules()));
     }
@@ -102,7 +102,7 @@ public final class RunFolder implements AutoCloseable {
    *
    * @param infra the folder with the Terraform modules
    */
-  public Run begin(Run run, Site site, Path infra) throws Failure {
+  public Run begin(Run run, Site site, Path infra) throws ClusterClientException {
     copyModules(infra);
     Path files = modules().resolve("files");
     try {

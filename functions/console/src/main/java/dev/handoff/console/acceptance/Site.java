@@ -3,7 +3,7 @@ package dev.handoff.console.acceptance;
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
 import dev.handoff.console.cost.Cost;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ public interface Site {
    *
    * @throws Failure if the cloud does not say, for example because there are no credentials
    */
-  Run.Target target() throws Failure;
+  Run.Target target() throws ClusterClientException;
 
   /** Name of the root module in {@code infra/terraform/acceptance}. */
   String module();
@@ -34,7 +34,7 @@ public interface Site {
    *
    * @param files the folder with the {@link #files}
    */
-  Map<String, String> variables(Path files) throws Failure;
+  Map<String, String> variables(Path files) throws ClusterClientException;
 
   /** What is created, a line each. */
   List<String> creates();
@@ -56,18 +56,18 @@ public interface Site {
    *
    * @param outputs of the root module
    */
-  Testbed open(JsonObject outputs, Consumer<String> progress) throws Failure;
+  Testbed open(JsonObject outputs, Consumer<String> progress) throws ClusterClientException;
 
   /**
    * Makes everything ready to be removed by Terraform; called again after a crash.
    *
    * @param outputs of the root module, as far as there are any yet
    */
-  void prepareRemoval(Run run, JsonObject outputs) throws Failure;
+  void prepareRemoval(Run run, JsonObject outputs) throws ClusterClientException;
 
   /** What of a run the cloud still lists after everything was removed. */
-  List<String> remains(String run) throws Failure;
+  List<String> remains(String run) throws ClusterClientException;
 
   /** What only a person can see. */
-  List<Result> forPeople(Run run);
+  List<CheckResult> forPeople(Run run);
 }

@@ -1,7 +1,7 @@
 package dev.handoff.console.acceptance;
 
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,34 +13,34 @@ import java.util.function.Consumer;
 public interface Testbed extends AutoCloseable {
 
   /** The cluster's controller. */
-  Contact contact();
+  ClusterClient contact();
 
   /** The clients, by the name of the address that they ask for. */
   Map<String, Client> clients();
 
   /**
-   * Causes a failure on a node: {@link Check#SERVICE_KILLED}, {@link Check#STORE_CUT_OFF} or {@link
-   * Check#NODE_STOPPED}.
+   * Causes a failure on a node: {@link AcceptanceCheck#SERVICE_KILLED}, {@link
+   * AcceptanceCheck#STORE_CUT_OFF} or {@link AcceptanceCheck#NODE_STOPPED}.
    *
    * @return when it happened, on the node's clock where that can be read
    * @throws Failure if it cannot be done
    */
-  Instant cause(Check failure, String node) throws Failure;
+  Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException;
 
   /** Repairs what {@link #cause} did; does nothing if nothing was done. */
-  void repair(Check failure, String node) throws Failure;
+  void repair(AcceptanceCheck failure, String node) throws ClusterClientException;
 
   /** When the cloud accepted the calls that moved addresses, as far as that is known by now. */
-  Failover.AcceptedCalls acceptedCalls() throws Failure;
+  Failover.AcceptedCalls acceptedCalls() throws ClusterClientException;
 
   /**
    * Subjects of the alerts that have arrived since the last time; empty if this cloud delivers them
    * to people only.
    */
-  Optional<List<String>> alerts() throws Failure;
+  Optional<List<String>> alerts() throws ClusterClientException;
 
   /** Makes the checks that only this cloud has. The cluster works when it is called. */
-  void checkCloud(Consumer<Result> results) throws Failure;
+  void checkCloud(Consumer<CheckResult> results) throws ClusterClientException;
 
   @Override
   void close();
@@ -49,13 +49,13 @@ public interface Testbed extends AutoCloseable {
   interface Client {
 
     /** From now on waiting is measured anew. */
-    void mark() throws Failure;
+    void mark() throws ClusterClientException;
 
     /** Whether it has been answered for a second without a noticeable pause. */
-    boolean isServed() throws Failure;
+    boolean isServed() throws ClusterClientException;
 
     /** The longest time without an answer since {@link #mark}. */
-    Duration waited() throws Failure;
+    Duration waited() throws ClusterClientException;
 
     /** Where it runs. */
     String place();

@@ -40,7 +40,7 @@ public record Cost(List<Line> lines, String prices, String free) {
           what,
           quantity,
           price.unit(),
-          price.inWords(),
+          price.describe(),
           price.of(quantity),
           price.isCoveredForFree(quantity));
     }

@@ -19,7 +19,7 @@ interface Price {
   }
 
   /** In words, for example {@code 0.625 a million}. */
-  default String inWords() {
+  default String describe() {
     if (usd() == 0) {
       return "nothing";
     }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param area what it belongs to, a word
  * @param found what there is, in words
- * @param mend what to do about it; null: nothing has to be done
+ * @param fix what to do about it; null: nothing has to be done
  */
-public record Check(String area, Outcome outcome, String found, @Nullable String mend) {
+public record Check(String area, Outcome outcome, String found, @Nullable String fix) {
 
   /** How well it is. */
   public enum Outcome {

@@ -1,6 +1,6 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.console.deployment.Installation;
+import dev.handoff.console.installation.Installation;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -28,7 +28,7 @@ final class ClusterChecks {
   private final Installation installation;
   private final @Nullable String version;
   private final Consumer<Check> told;
-  private final Map<String, Patient> patients = new LinkedHashMap<>();
+  private final Map<String, ClusterReading> patients = new LinkedHashMap<>();
   private long readAt;
 
   /**
@@ -43,7 +43,8 @@ final class ClusterChecks {
   }
 
   /** A record as it was read. */
-  private record Patient(ClusterRecord record, long version, Map<String, NodeReading> nodes) {
+  private record ClusterReading(
+      ClusterRecord record, long version, Map<String, NodeReading> nodes) {
 
     ClusterSpec spec() {
       return record.spec();
@@ -66,7 +67,7 @@ final class ClusterChecks {
       switch (installation.store().read(name)) {
         case Reading.Found found -> {
           var nodes = installation.channel().read(found.record().spec());
-          patients.put(name, new Patient(found.record(), found.version(), nodes));
+          patients.put(name, new ClusterReading(found.record(), found.version(), nodes));
         }
         case Reading.Absent _ ->
             told.accept(
@@ -77,7 +78,7 @@ final class ClusterChecks {
       }
     }
     readAt = installation.time().nanos();
-    return patients.values().stream().map(Patient::spec).toList();
+    return patients.values().stream().map(ClusterReading::spec).toList();
   }
 
   private List<String> names(@Nullable String cluster, String viewer) {
@@ -105,23 +106,23 @@ final class ClusterChecks {
    * @param clock the server's time; null from it: it does not tell
    */
   void beats(Supplier<@Nullable Instant> clock) {
-    patients.values().forEach(patient -> beats(patient, clock));
+    patients.values().forEach(reading -> beats(reading, clock));
   }
 
-  private void beats(Patient patient, Supplier<@Nullable Instant> clock) {
-    Duration enough = patient.spec().beat().interval().plus(GRACE);
+  private void beats(ClusterReading reading, Supplier<@Nullable Instant> clock) {
+    Duration enough = reading.spec().beat().interval().plus(GRACE);
     Duration wait = enough.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : enough;
     Duration left = wait.minusNanos(installation.time().nanos() - readAt);
     if (left.isPositive()) {
       installation.time().pause(left);
     }
-    Map<String, NodeReading> again = installation.channel().read(patient.spec());
+    Map<String, NodeReading> again = installation.channel().read(reading.spec());
     Duration between = Duration.ofNanos(installation.time().nanos() - readAt);
     BeatChecks.of(
-            patient.spec(),
+            reading.spec(),
             version,
             new BeatChecks.Readings(
-                patient.nodes(), again, between, clock.get(), patient.committed()))
+                reading.nodes(), again, between, clock.get(), reading.committed()))
         .forEach(told);
   }
 }

@@ -1,9 +1,9 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.deployment.AwsInstallation;
-import dev.handoff.console.deployment.Deployment;
-import dev.handoff.console.deployment.NoCredentials;
+import dev.handoff.console.installation.AwsAccess;
+import dev.handoff.console.installation.AwsInstallation;
+import dev.handoff.console.installation.Deployment;
+import dev.handoff.console.installation.NoCredentials;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,9 +3,9 @@ package dev.handoff.console.doctor;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.console.deployment.Deployment;
-import dev.handoff.console.deployment.OperatorFunction;
-import dev.handoff.console.deployment.OperatorFunction.Unknown;
+import dev.handoff.console.installation.ControllerFunctionClient;
+import dev.handoff.console.installation.ControllerFunctionClient.Unknown;
+import dev.handoff.console.installation.Deployment;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class FunctionChecks {
   private static final int TIMEOUT_SECONDS = 150;
 
   private final Deployment deployment;
-  private final OperatorFunction function;
+  private final ControllerFunctionClient function;
   private final @Nullable String version;
 
   /**
@@ -32,7 +32,8 @@ final class FunctionChecks {
    *
    * @param version of this command line; null if it was not packaged
    */
-  FunctionChecks(Deployment deployment, OperatorFunction function, @Nullable String version) {
+  FunctionChecks(
+      Deployment deployment, ControllerFunctionClient function, @Nullable String version) {
     this.deployment = deployment;
     this.function = function;
     this.version = version;
@@ -43,8 +44,8 @@ final class FunctionChecks {
     checks.add(configuration());
     checks.add(sources());
     checks.addAll(
-        new CheckupChecks("EC2", version, LOG_GROUP + deployment.functionName(), remedy())
-            .of(function.invoke(CheckupChecks.EVENT)));
+        new SelfTestChecks("EC2", version, LOG_GROUP + deployment.functionName(), remedy())
+            .of(function.invoke(SelfTestChecks.EVENT)));
     return checks;
   }
 

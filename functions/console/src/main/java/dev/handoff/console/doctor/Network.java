@@ -134,7 +134,7 @@ record Network(Map<String, Item> items, List<String> unread) {
                       ? item.items("instancesSet").stream()
                       : Stream.of(item))
               .forEach(item -> items.put(item.text(kind.id), item(kind.name, item)));
-      case Reply.Failure failure -> unread.add(failure.inWords(action));
+      case Reply.Failure failure -> unread.add(failure.describe(action));
       case Reply.Silence silence -> unread.add(silence.detail());
     }
   }

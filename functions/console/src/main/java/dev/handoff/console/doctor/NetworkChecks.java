@@ -138,7 +138,7 @@ final class NetworkChecks {
               name(
                   "%s cannot move between %s: a private IP cannot leave its subnet%s"
                       .formatted(
-                          ip.shown(),
+                          ip.displayName(),
                           nodes.entrySet().stream()
                               .map(e -> String.join(", ", e.getValue()) + " in " + e.getKey())
                               .collect(Collectors.joining(" and ")),

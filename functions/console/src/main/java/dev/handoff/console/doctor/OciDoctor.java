@@ -1,9 +1,9 @@
 package dev.handoff.console.doctor;
 
-import dev.handoff.console.deployment.OciDeployment;
-import dev.handoff.console.deployment.OciInstallation;
+import dev.handoff.console.installation.OciDeployment;
+import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.oci.network.Finding;
+import dev.handoff.oci.network.NetworkFinding;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +43,12 @@ public final class OciDoctor {
     told.accept(Check.ok("credentials", "you are " + installation.caller()));
     ClusterChecks clusters = new ClusterChecks(installation, version, told);
     List<ClusterSpec> specs = clusters.read(cluster, "viewer, as in infra/policies/oci");
-    new CheckupChecks(
+    new SelfTestChecks(
             "Oracle Cloud",
             version,
             "of application " + deployment.name(),
             "compare the function's policy with infra/policies/oci")
-        .of(installation.invoke(CheckupChecks.EVENT))
+        .of(installation.invoke(SelfTestChecks.EVENT))
         .forEach(told);
     for (ClusterSpec spec : specs) {
       network(spec);
@@ -59,11 +59,11 @@ public final class OciDoctor {
   }
 
   private void network(ClusterSpec spec) {
-    List<Finding> findings = installation.inspection().of(spec);
+    List<NetworkFinding> findings = installation.inspection().of(spec);
     if (findings.isEmpty()) {
       told.accept(Check.ok("network", spec.cluster() + ": its addresses can be led to every node"));
     }
-    for (Finding finding : findings) {
+    for (NetworkFinding finding : findings) {
       String what = spec.cluster() + ": " + finding.what();
       told.accept(
           switch (finding.weight()) {

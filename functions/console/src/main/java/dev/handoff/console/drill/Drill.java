@@ -1,20 +1,20 @@
 package dev.handoff.console.drill;
 
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.status.ClusterView;
-import dev.handoff.console.status.ClusterView.AddressView;
-import dev.handoff.console.status.ClusterView.BarView;
-import dev.handoff.console.status.ClusterView.GroupView;
-import dev.handoff.console.status.ClusterView.NodeView;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ClusterView.AddressView;
+import dev.handoff.status.ClusterView.BarView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,14 +40,14 @@ public final class Drill {
   /** A handover and what follows it leave fewer entries than this. */
   private static final int ENTRIES = 50;
 
-  private final Contact contact;
+  private final ClusterClient client;
   private final Time time;
 
   /**
    * @param time for the pauses between two looks
    */
-  public Drill(Contact contact, Time time) {
-    this.contact = contact;
+  public Drill(ClusterClient client, Time time) {
+    this.client = client;
     this.time = time;
   }
 
@@ -76,9 +76,9 @@ public final class Drill {
    * @param node where it is to go; null: to any that could take it
    * @throws Failure if it should not be begun; the message says each reason
    */
-  public Exercise check(String named, @Nullable String node) throws Failure {
-    ClusterView view = contact.status();
-    ClusterRecord record = contact.record();
+  public Exercise check(String named, @Nullable String node) throws ClusterClientException {
+    ClusterView view = client.status();
+    ClusterRecord record = client.record();
     GroupView group = group(view, record.spec(), named);
     List<OperatorConstraint> wishes = wishes(record, group.name());
     List<String> reasons = new ArrayList<>(troubles(view, group));
@@ -97,7 +97,8 @@ public final class Drill {
       reasons.add(to + " could not take " + group.name() + barred(group, to));
     }
     if (!reasons.isEmpty()) {
-      throw new Failure("no drill, and nothing was changed: " + String.join("; ", reasons), true);
+      throw new ClusterClientException(
+          "no drill, and nothing was changed: " + String.join("; ", reasons), true);
     }
     int online = (int) view.nodes().stream().filter(n -> n.presence().equals("present")).count();
     return new Exercise(
@@ -120,15 +121,17 @@ public final class Drill {
         .toList();
   }
 
-  private static GroupView group(ClusterView view, ClusterSpec spec, String named) throws Failure {
+  private static GroupView group(ClusterView view, ClusterSpec spec, String named)
+      throws ClusterClientException {
     String name =
         spec.groupOf(named)
-            .orElseThrow(() -> new Failure("there is no group or resource '" + named + "'", true))
+            .orElseThrow(() ->
+                new ClusterClientException("there is no group or resource '" + named + "'", true))
             .name();
     return view.groups().stream()
         .filter(group -> group.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new Failure("there is no group '" + name + "'", true));
+        .orElseThrow(() -> new ClusterClientException("there is no group '" + name + "'", true));
   }
 
   /** A drill must not make worse what is not well. */
@@ -183,7 +186,8 @@ public final class Drill {
    * @return what the journal says of it
    * @throws Failure if it did not come about
    */
-  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration within) throws Failure {
+  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration within)
+      throws ClusterClientException {
     return move(exercise.group(), exercise.to(), WISH, exercise.epoch(), within);
   }
 
@@ -196,7 +200,8 @@ public final class Drill {
    * @throws Failure if it did not come about
    */
   public ClusterEvent.OwnerChanged moveBack(
-      Exercise exercise, ClusterEvent.OwnerChanged there, Duration within) throws Failure {
+      Exercise exercise, ClusterEvent.OwnerChanged there, Duration within)
+      throws ClusterClientException {
     OperatorConstraint kept = exercise.kept();
     Instant now = time.now();
     if (kept != null && !kept.isOver(now)) {
@@ -205,7 +210,7 @@ public final class Drill {
     ClusterEvent.OwnerChanged back =
         move(exercise.group(), exercise.from(), WISH, there.epoch(), within);
     // Of this node only: what bars the group from others is none of the drill's.
-    contact.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
+    client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
 
@@ -216,8 +221,9 @@ public final class Drill {
   }
 
   private ClusterEvent.OwnerChanged move(
-      String group, String to, Lifetime wish, long former, Duration within) throws Failure {
-    contact.operate(new OperatorCommand.Move(group, to, wish));
+      String group, String to, Lifetime wish, long former, Duration within)
+      throws ClusterClientException {
+    client.operate(new OperatorCommand.Move(group, to, wish));
     long end = time.nanos() + within.toNanos();
     while (true) {
       Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, former);
@@ -225,7 +231,7 @@ public final class Drill {
         return arrived.get();
       }
       if (time.nanos() >= end) {
-        throw new Failure(
+        throw new ClusterClientException(
             "%s did not arrive at %s within %s s; 'handoff status' shows how things are, 'handoff clear %s' takes the wish back"
                 .formatted(group, to, within.toSeconds(), group),
             true);
@@ -236,8 +242,8 @@ public final class Drill {
 
   /** A node that could not start it will not be asked again, so there is nothing to wait for. */
   private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long former)
-      throws Failure {
-    for (JournalEntry entry : contact.history(ENTRIES).reversed()) {
+      throws ClusterClientException {
+    for (JournalEntry entry : client.history(ENTRIES).reversed()) {
       if (entry.happening() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
           && to.equals(changed.to())
@@ -248,7 +254,7 @@ public final class Drill {
           && failed.group().equals(group)
           && to.equals(failed.node())
           && failed.epoch() > former) {
-        throw new Failure(
+        throw new ClusterClientException(
             "%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff clear %s' takes the wish back, 'handoff cleanup %s %s' lets it try again"
                 .formatted(group, to, failed.detail(), group, group, to),
             true);

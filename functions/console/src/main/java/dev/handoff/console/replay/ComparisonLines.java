@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.console.story.Moments;
+import dev.handoff.cli.text.Timestamps;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
@@ -45,7 +45,7 @@ public final class ComparisonLines {
 
   private static JsonObject event(String name, Instant at) {
     JsonObject line = new JsonObject();
-    line.addProperty("at", Moments.iso(at));
+    line.addProperty("at", Timestamps.iso(at));
     line.addProperty("event", name);
     return line;
   }

@@ -1,9 +1,10 @@
 package dev.handoff.console.replay;
 
-import dev.handoff.console.scenario.Times;
-import dev.handoff.console.status.Ago;
-import dev.handoff.console.story.Paint;
-import dev.handoff.console.story.Wrapping;
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.LineWrapper;
+import dev.handoff.cli.text.RelativeTime;
+import dev.handoff.cli.text.Table;
 import dev.handoff.simulation.replay.Balance;
 import dev.handoff.simulation.replay.Comparison;
 import dev.handoff.simulation.replay.Comparison.Row;
@@ -35,25 +36,25 @@ public record ComparisonText(
   private static final String SAME = "  ";
 
   /** The lines, without line ends, no longer than that many columns. */
-  public List<String> lines(int columns, Paint paint) {
+  public List<String> lines(int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
     String head =
         "%s to %s: %s"
             .formatted(
-                Ago.moment(past.from()),
-                Ago.moment(past.to()),
+                RelativeTime.moment(past.from()),
+                RelativeTime.moment(past.to()),
                 counted(past.occurrences().size(), "occurrence"));
-    Wrapping.lines("", "  ", head, columns).forEach(line -> lines.add(paint.bold(line)));
+    LineWrapper.lines("", "  ", head, columns).forEach(line -> lines.add(colors.bold(line)));
     lines.add("");
-    lines.addAll(rows(columns, paint));
+    lines.addAll(rows(columns, colors));
     lines.add("");
-    lines.addAll(sums(columns, paint));
+    lines.addAll(sums(columns, colors));
     lines.add("");
-    control().forEach(text -> lines.addAll(Wrapping.lines("", "  ", text, columns)));
+    control().forEach(text -> lines.addAll(LineWrapper.lines("", "  ", text, columns)));
     if (!comparison.gaps().isEmpty()) {
       lines.add("");
-      lines.add(paint.bold("What the replay cannot know:"));
-      comparison.gaps().forEach(gap -> lines.addAll(Wrapping.lines("- ", "  ", gap, columns)));
+      lines.add(colors.bold("What the replay cannot know:"));
+      comparison.gaps().forEach(gap -> lines.addAll(LineWrapper.lines("- ", "  ", gap, columns)));
     }
     return lines;
   }
@@ -62,7 +63,7 @@ public record ComparisonText(
     return number + " " + what + (number == 1 ? "" : "s");
   }
 
-  private List<String> rows(int columns, Paint paint) {
+  private List<String> rows(int columns, AnsiColors colors) {
     Table table = new Table("when (UTC)", "what befell it", "recorded", "with " + now);
     for (Row row : comparison.rows()) {
       if (onlyChanged && !isNotable(row)) {
@@ -71,31 +72,31 @@ public record ComparisonText(
       table.row(
           mark(row),
           moment(row.at()),
-          Wording.befell(row.occurrence()),
-          Wording.cameOf(row, row.recorded()),
-          Wording.changed(row));
+          OutcomeText.befell(row.occurrence()),
+          OutcomeText.cameOf(row, row.recorded()),
+          OutcomeText.changed(row));
     }
     return table.isEmpty()
         ? List.of("With " + now + " everything would have been as it was.")
-        : table.lines(columns, paint);
+        : table.lines(columns, colors);
   }
 
   private static boolean isNotable(Row row) {
-    return row.differs() || !row.isReproduced() || Wording.later(row).isPresent();
+    return row.differs() || !row.isReproduced() || OutcomeText.later(row).isPresent();
   }
 
   private static String mark(Row row) {
     if (!row.isReproduced()) {
       return NOT_REPRODUCED;
     }
-    return row.differs() || Wording.later(row).isPresent() ? DIFFERS : SAME;
+    return row.differs() || OutcomeText.later(row).isPresent() ? DIFFERS : SAME;
   }
 
   private static String moment(Instant at) {
     return MOMENT.format(at);
   }
 
-  private List<String> sums(int columns, Paint paint) {
+  private List<String> sums(int columns, AnsiColors colors) {
     Balance control = comparison.control();
     boolean checked = control != null;
     Table table =
@@ -105,7 +106,7 @@ public record ComparisonText(
     sum(table, "moves", balance -> String.valueOf(balance.moves()));
     sum(table, "restarts in place", balance -> String.valueOf(balance.restarts()));
     sum(table, "not served", ComparisonText::unserved);
-    return table.lines(columns, paint);
+    return table.lines(columns, colors);
   }
 
   private void sum(Table table, String name, Function<Balance, String> figure) {
@@ -119,9 +120,10 @@ public record ComparisonText(
 
   private static String unserved(Balance balance) {
     return balance.down().isEmpty()
-        ? Times.inWords(balance.allUnserved())
+        ? DurationFormat.describe(balance.allUnserved())
         : "%s (%s at the end)"
-            .formatted(Times.inWords(balance.allUnserved()), String.join(", ", balance.down()));
+            .formatted(
+                DurationFormat.describe(balance.allUnserved()), String.join(", ", balance.down()));
   }
 
   /** Whether the replay can be believed. */
@@ -146,9 +148,9 @@ public record ComparisonText(
             "%s %s: recorded: %s; replayed: %s"
                 .formatted(
                     moment(row.at()),
-                    Wording.befell(row.occurrence()),
-                    Wording.cameOf(row, row.recorded()),
-                    Wording.cameOf(row, row.control())));
+                    OutcomeText.befell(row.occurrence()),
+                    OutcomeText.cameOf(row, row.recorded()),
+                    OutcomeText.cameOf(row, row.control())));
       }
     }
     return lines;

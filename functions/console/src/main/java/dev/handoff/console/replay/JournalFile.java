@@ -5,14 +5,14 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.handoff.console.operator.OperatorVerb.BadInput;
-import dev.handoff.console.status.JournalFilter;
+import dev.handoff.cli.InvalidInput;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.Suggestion;
+import dev.handoff.status.JournalFilter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -57,10 +57,10 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
   /**
    * Reads a file.
    *
-   * @throws BadInput if it cannot be read, a line of it is no entry of a journal, its lines are of
-   *     several clusters, or it tells of no life of a cluster
+   * @throws InvalidInput if it cannot be read, a line of it is no entry of a journal, its lines are
+   *     of several clusters, or it tells of no life of a cluster
    */
-  public static JournalFile read(Path file) throws BadInput {
+  public static JournalFile read(Path file) throws InvalidInput {
     Reading reading = new Reading(file);
     try (BufferedReader in = Files.newBufferedReader(file)) {
       int number = 0;
@@ -71,11 +71,11 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
         }
       }
     } catch (NoSuchFileException e) {
-      throw new BadInput(file + ": there is no such file");
+      throw new InvalidInput(file + ": there is no such file");
     } catch (CharacterCodingException e) {
-      throw new BadInput(file + ": this is not UTF-8 text" + EXPORTED);
+      throw new InvalidInput(file + ": this is not UTF-8 text" + EXPORTED);
     } catch (IOException e) {
-      throw new BadInput(file + ": it cannot be read: " + e);
+      throw new InvalidInput(file + ": it cannot be read: " + e);
     }
     return reading.end();
   }
@@ -90,7 +90,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       this.file = file;
     }
 
-    void take(int number, String text) throws BadInput {
+    void take(int number, String text) throws InvalidInput {
       if (lines.size() >= MOST_LINES) {
         throw wrong(number, "more than " + MOST_LINES + " entries");
       }
@@ -103,18 +103,18 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       lines.add(new Line(number, entry(number, object, of == null ? "" : of)));
     }
 
-    JournalFile end() throws BadInput {
+    JournalFile end() throws InvalidInput {
       if (lines.isEmpty()) {
-        throw new BadInput(file + ": it has no entries" + EXPORTED);
+        throw new InvalidInput(file + ": it has no entries" + EXPORTED);
       }
       if (lines.stream()
           .allMatch(line -> line.entry().happening() instanceof ClusterEvent.ClusterDestroyed)) {
-        throw new BadInput(file + ": it only tells of the cluster's end" + EXPORTED);
+        throw new InvalidInput(file + ": it only tells of the cluster's end" + EXPORTED);
       }
       return new JournalFile(file, cluster, lines);
     }
 
-    private JsonObject object(int number, String text) throws BadInput {
+    private JsonObject object(int number, String text) throws InvalidInput {
       if (text.length() > Json.MAX_CHARS) {
         throw wrong(number, "a line of " + text.length() + " characters");
       }
@@ -128,7 +128,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       throw wrong(number, "this is no JSON object" + EXPORTED);
     }
 
-    private JournalEntry entry(int number, JsonObject object, String of) throws BadInput {
+    private JournalEntry entry(int number, JsonObject object, String of) throws InvalidInput {
       Instant at = moment(number, object);
       JsonElement counted = object.get("number");
       String kind = text(object, "event");
@@ -151,7 +151,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       }
     }
 
-    private Instant moment(int number, JsonObject object) throws BadInput {
+    private Instant moment(int number, JsonObject object) throws InvalidInput {
       String at = text(object, "at");
       if (at == null) {
         throw wrong(number, "\"at\" is missing" + EXPORTED);
@@ -171,8 +171,8 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
           : null;
     }
 
-    private BadInput wrong(int number, String what) {
-      return new BadInput(file + ":" + number + ": " + what);
+    private InvalidInput wrong(int number, String what) {
+      return new InvalidInput(file + ":" + number + ": " + what);
     }
   }
 }

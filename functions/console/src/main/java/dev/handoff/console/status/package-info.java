@@ -1,4 +1,4 @@
-/** What is where, for people and for scripts. */
+/** The commands that show a cluster: status, history, explain, failcount, dashboard, report. */
 @NullMarked
 package dev.handoff.console.status;
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.handoff.console.remote.Failure;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ final class ClientScriptTest {
 
   @TempDir private Path folder = Path.of("");
   private @Nullable Process script;
-  private final Waiting waiting = new Waiting(new SystemTime());
+  private final Poller waiting = new Poller(new SystemTime());
 
   @AfterEach
   void stop() {
@@ -76,7 +76,7 @@ final class ClientScriptTest {
     waiting.until(
         "the client is no longer served",
         TIMEOUT,
-        () -> client.isServed() ? Waiting.Look.missing("it is") : Waiting.Look.found(true));
+        () -> client.isServed() ? Poller.Look.missing("it is") : Poller.Look.found(true));
     HttpServer second = server(port);
     waiting.until("the client is served again", TIMEOUT, () -> served(client));
     second.stop(0);
@@ -86,15 +86,15 @@ final class ClientScriptTest {
     assertFalse(client.waited().isPositive(), "an interruption before the mark counts no more");
   }
 
-  private static Waiting.Look<Boolean> served(RemoteClient client) throws Failure {
-    return client.isServed() ? Waiting.Look.found(true) : Waiting.Look.missing("no answers");
+  private static Poller.Look<Boolean> served(RemoteClient client) throws ClusterClientException {
+    return client.isServed() ? Poller.Look.found(true) : Poller.Look.missing("no answers");
   }
 
-  private static String read(Path file) throws Failure {
+  private static String read(Path file) throws ClusterClientException {
     try {
       return Files.readString(file);
     } catch (IOException e) {
-      throw new Failure("nothing there yet", false);
+      throw new ClusterClientException("nothing there yet", false);
     }
   }
 }

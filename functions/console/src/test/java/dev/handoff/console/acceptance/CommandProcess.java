@@ -32,7 +32,7 @@ final class CommandProcess {
                 "-Dhandoff.home=" + root(),
                 "-cp",
                 classPath,
-                "dev.handoff.console.command.Handoff",
+                "dev.handoff.console.Handoff",
                 "acceptance",
                 "--region",
                 "eu-central-1",

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.acceptance.aws.AwsSite;
-import dev.handoff.console.remote.Failure;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class FailedPreparationTest {
       Files.writeString(module.resolve("terraform.pid"), former.pid() + " " + started);
       Acceptance acceptance = acceptance(opened);
 
-      assertThrows(Failure.class, acceptance::remove, progress::toString);
+      assertThrows(ClusterClientException.class, acceptance::remove, progress::toString);
     }
   }
 
@@ -69,7 +69,7 @@ final class FailedPreparationTest {
       Run ended = acceptance(opened).toItsEnd();
 
       assertEquals(Run.Phase.REMOVED, ended.phase());
-      assertTrue(ended.hasFailed(Check.CREATION), progress::toString);
+      assertTrue(ended.hasFailed(AcceptanceCheck.CREATION), progress::toString);
       assertTrue(ended.results().getFirst().detail().contains("no such host"), progress::toString);
       assertEquals("nothing was created", progress.getLast());
     }

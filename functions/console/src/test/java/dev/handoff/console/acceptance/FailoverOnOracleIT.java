@@ -3,16 +3,16 @@ package dev.handoff.console.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.deployment.DeployedContact;
-import dev.handoff.console.deployment.Deployments;
-import dev.handoff.console.deployment.OciAccess;
-import dev.handoff.console.deployment.OciInstallation;
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.Deployments;
+import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.console.installation.OciAccess;
+import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.oci.local.LocalInstallation;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.Principal;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,11 +73,11 @@ final class FailoverOnOracleIT {
 
   /** Nodes are processes, and one of them loses its power. */
   private final class Played implements Testbed {
-    private final Contact contact = new DeployedContact(installation, "acceptance");
+    private final ClusterClient client = new InstallationClient(installation, "acceptance");
 
     @Override
-    public Contact contact() {
-      return contact;
+    public ClusterClient contact() {
+      return client;
     }
 
     @Override
@@ -86,17 +86,17 @@ final class FailoverOnOracleIT {
     }
 
     @Override
-    public Instant cause(Check failure, String node) {
+    public Instant cause(AcceptanceCheck failure, String node) {
       site.process(node).losePower();
       return Instant.now();
     }
 
     @Override
-    public void repair(Check failure, String node) throws Failure {
+    public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
       try {
         site.process(node).boot();
       } catch (IOException e) {
-        throw new Failure("no boot: " + e, false);
+        throw new ClusterClientException("no boot: " + e, false);
       }
     }
 
@@ -111,7 +111,7 @@ final class FailoverOnOracleIT {
     }
 
     @Override
-    public void checkCloud(Consumer<Result> results) {}
+    public void checkCloud(Consumer<CheckResult> results) {}
 
     @Override
     public void close() {}
@@ -137,10 +137,10 @@ final class FailoverOnOracleIT {
     }
   }
 
-  private Failover played(FailoverPlayer player, Check check) {
+  private Failover played(FailoverPlayer player, AcceptanceCheck check) {
     try {
       return player.play(check);
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       throw new AssertionError(e.getMessage() + "\n" + site.logs(), e);
     }
   }
@@ -149,10 +149,10 @@ final class FailoverOnOracleIT {
   void aMoveAndALostNodeAreMeasured() throws Exception {
     FailoverPlayer player = new FailoverPlayer(new Played(), new SystemTime());
 
-    Failover move = played(player, Check.OPERATOR_MOVE);
+    Failover move = played(player, AcceptanceCheck.OPERATOR_MOVE);
     String owner = move.to();
     assertEquals(site.vnic(owner), site.vnicOfAddress());
-    Failover lost = played(player, Check.NODE_STOPPED);
+    Failover lost = played(player, AcceptanceCheck.NODE_STOPPED);
 
     assertEquals(owner, lost.from());
     assertEquals(site.vnic(lost.to()), site.vnicOfAddress());

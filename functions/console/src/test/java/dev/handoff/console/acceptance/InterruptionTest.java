@@ -46,14 +46,14 @@ final class InterruptionTest {
     words.addAll(List.of("--endpoint", MotoServer.shared().orElseThrow().endpoint().toString()));
     Process process =
         CommandProcess.start(folder, Map.of("PATH", folder + ":" + System.getenv("PATH")), words);
-    new Waiting(new SystemTime())
+    new Poller(new SystemTime())
         .until(
             "Terraform creates",
             Duration.ofMinutes(2),
             () ->
                 Files.exists(folder.resolve("creating"))
-                    ? Waiting.Look.found(true)
-                    : Waiting.Look.missing("it does not"));
+                    ? Poller.Look.found(true)
+                    : Poller.Look.missing("it does not"));
 
     process.destroy();
 

@@ -43,7 +43,7 @@ final class ReportTest {
 
     String html = AcceptancePage.html(report);
 
-    for (Result result : report.results()) {
+    for (CheckResult result : report.results()) {
       assertTrue(html.contains(escaped(result.check().title())), result::toString);
     }
     report.standIns().forEach(each -> assertTrue(html.contains(escaped(each)), each));

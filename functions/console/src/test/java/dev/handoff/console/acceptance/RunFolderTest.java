@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.operator.OperatorVerb.BadInput;
+import dev.handoff.cli.InvalidInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,12 +23,14 @@ final class RunFolderTest {
               new Run.Target("aws", "eu-central-1", "123456789012", null),
               Instant.parse("2026-12-20T02:00:00Z"))
           .with(Map.of("local", "false"))
-          .with(new Result(Check.CREATION, Result.Outcome.PASSED, "57 resources"));
+          .with(
+              new CheckResult(
+                  AcceptanceCheck.CREATION, CheckResult.Outcome.PASSED, "57 resources"));
 
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aRunIsReadAsItWasWritten() throws BadInput {
+  void aRunIsReadAsItWasWritten() throws InvalidInput {
     try (RunFolder first = RunFolder.open(folder)) {
       assertEquals(Optional.empty(), first.read());
       first.write(RUN);
@@ -40,10 +42,10 @@ final class RunFolderTest {
   }
 
   @Test
-  void aFileThatIsNoRunIsReportedWithWhereTheStateIs() throws BadInput, IOException {
+  void aFileThatIsNoRunIsReportedWithWhereTheStateIs() throws InvalidInput, IOException {
     Files.writeString(folder.resolve("run.json"), "{}");
     try (RunFolder opened = RunFolder.open(folder)) {
-      BadInput refused = assertThrows(BadInput.class, opened::read);
+      InvalidInput refused = assertThrows(InvalidInput.class, opened::read);
 
       assertTrue(
           String.valueOf(refused.getMessage()).contains("Terraform's state"), refused::toString);
@@ -55,7 +57,7 @@ final class RunFolderTest {
   void aFolderWithOtherFilesIsRefusedAndNothingIsWrittenThere() throws IOException {
     Files.createDirectory(folder.resolve("modules"));
 
-    assertThrows(BadInput.class, () -> RunFolder.open(folder));
+    assertThrows(InvalidInput.class, () -> RunFolder.open(folder));
 
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(folder.resolve("modules")), files.toList());

@@ -71,7 +71,7 @@ final class BeatChecksTest {
   private static void says(Outcome outcome, String words, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
     assertTrue(check.found().contains(words), check::toString);
-    assertEquals(outcome == Outcome.OK, check.mend() == null, "what is not well can be mended");
+    assertEquals(outcome == Outcome.OK, check.fix() == null, "what is not well can be mended");
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.console.deployment.Deployment;
 import dev.handoff.console.doctor.Check.Outcome;
+import dev.handoff.console.installation.Deployment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class InstallationChecksTest {
 
   private static void says(Outcome outcome, String words, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
-    assertTrue((check.found() + " " + check.mend()).contains(words), check::toString);
+    assertTrue((check.found() + " " + check.fix()).contains(words), check::toString);
   }
 
   private static JsonObject json(String text) {

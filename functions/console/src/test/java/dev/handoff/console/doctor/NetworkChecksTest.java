@@ -78,7 +78,7 @@ final class NetworkChecksTest {
     Check check = checks.getFirst();
     assertEquals(outcome, check.outcome(), checks::toString);
     assertTrue(check.found().contains(found), check::toString);
-    assertTrue(String.valueOf(check.mend()).contains(mend), check::toString);
+    assertTrue(String.valueOf(check.fix()).contains(mend), check::toString);
   }
 
   @Test

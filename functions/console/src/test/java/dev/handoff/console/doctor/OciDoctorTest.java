@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.deployment.Deployments;
-import dev.handoff.console.deployment.OciInstallation;
 import dev.handoff.console.doctor.Check.Outcome;
+import dev.handoff.console.installation.Deployments;
+import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.dispatch.DoctorReport;
@@ -264,7 +264,7 @@ final class OciDoctorTest {
   private String told(Outcome outcome, String area) {
     return checks.stream()
         .filter(check -> check.outcome() == outcome && check.area().equals(area))
-        .map(check -> check.found() + "\n" + check.mend())
+        .map(check -> check.found() + "\n" + check.fix())
         .collect(Collectors.joining("\n"));
   }
 

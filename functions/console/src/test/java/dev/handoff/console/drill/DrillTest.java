@@ -4,15 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.dashboard.Sights;
 import dev.handoff.console.drill.Drill.Exercise;
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.status.ClusterView;
-import dev.handoff.console.status.ClusterView.BarView;
-import dev.handoff.console.status.ClusterView.GroupView;
-import dev.handoff.console.status.ClusterView.NodeView;
-import dev.handoff.console.status.Pulse;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.Operations;
@@ -22,8 +14,16 @@ import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.status.BeatSnapshot;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ClusterView.BarView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.status.dashboard.SampleViews;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ class DrillTest {
 
   private static final Duration WITHIN = Duration.ofMinutes(1);
 
-  private final VirtualTime time = new VirtualTime(Sights.NOON);
+  private final VirtualTime time = new VirtualTime(SampleViews.NOON);
   private final Cluster cluster = new Cluster();
   private final Drill drill = new Drill(cluster, time);
 
@@ -77,7 +77,7 @@ class DrillTest {
     cluster.constraints =
         List.of(
             new OperatorConstraint(
-                "web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(20))));
+                "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(5));
@@ -103,7 +103,7 @@ class DrillTest {
     cluster.constraints =
         List.of(
             new OperatorConstraint(
-                "web", "a", Kind.PREFER, Sights.NOON.plus(Duration.ofMinutes(1))));
+                "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(1));
@@ -143,7 +143,8 @@ class DrillTest {
 
   @Test
   void aNodeThatHasItAlreadyIsNoDrill() {
-    Failure failure = assertThrows(Failure.class, () -> drill.check("web", "a"));
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.check("web", "a"));
 
     assertTrue(String.valueOf(failure.getMessage()).contains("on a already"));
     assertTrue(cluster.commands.isEmpty());
@@ -154,7 +155,8 @@ class DrillTest {
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
-    Failure failure = assertThrows(Failure.class, () -> drill.move(exercise, WITHIN));
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
     assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"));
     assertTrue(failure.isRefused(), "it did not come about: exit code 1");
@@ -165,13 +167,14 @@ class DrillTest {
     Exercise exercise = drill.check("web", null);
     cluster.starts = false;
 
-    Failure failure = assertThrows(Failure.class, () -> drill.move(exercise, WITHIN));
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
     String said = String.valueOf(failure.getMessage());
     assertTrue(said.startsWith("web did not start on b: httpd died"), said);
     assertTrue(said.contains("'handoff cleanup web b' lets it try again"), said);
     assertTrue(failure.isRefused(), "it did not come about: exit code 1");
-    assertEquals(Sights.NOON, time.now(), "nothing was waited for");
+    assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");
   }
 
   @Test
@@ -180,19 +183,21 @@ class DrillTest {
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
-    Failure failure = assertThrows(Failure.class, () -> drill.move(exercise, WITHIN));
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
     assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"), failure::getMessage);
   }
 
   private void refused(String why) {
-    Failure failure = assertThrows(Failure.class, () -> drill.check("web", null));
+    ClusterClientException failure =
+        assertThrows(ClusterClientException.class, () -> drill.check("web", null));
     assertTrue(String.valueOf(failure.getMessage()).contains(why), failure::getMessage);
     assertTrue(cluster.commands.isEmpty(), "nothing was changed");
   }
 
   /** A cluster that obeys at once. */
-  private static final class Cluster implements Contact {
+  private static final class Cluster implements ClusterClient {
     final List<OperatorCommand> commands = new ArrayList<>();
     final List<JournalEntry> journal = new ArrayList<>();
     String second = "present";
@@ -231,12 +236,12 @@ class DrillTest {
     }
 
     void tell(ClusterEvent happening) {
-      journal.add(new JournalEntry("shop", journal.size() + 1, Sights.NOON, happening));
+      journal.add(new JournalEntry("shop", journal.size() + 1, SampleViews.NOON, happening));
     }
 
     @Override
     public ClusterView status() {
-      ClusterView calm = Sights.calm();
+      ClusterView calm = SampleViews.calm();
       GroupView web = calm.groups().getFirst();
       GroupView group =
           new GroupView(
@@ -277,7 +282,8 @@ class DrillTest {
 
     @Override
     public ClusterRecord record() {
-      return Operations.create(Sights.SPEC, 1, Sights.NOON, null).withConstraints(constraints);
+      return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null)
+          .withConstraints(constraints);
     }
 
     @Override
@@ -286,7 +292,7 @@ class DrillTest {
     }
 
     @Override
-    public Pulse pulse() {
+    public BeatSnapshot pulse() {
       throw new AssertionError("a drill needs no pulse");
     }
 

@@ -1,7 +1,7 @@
 package dev.handoff.console.example;
 
-import dev.handoff.console.scenario.Scenario;
-import dev.handoff.console.scenario.Step;
+import dev.handoff.lab.scenario.Scenario;
+import dev.handoff.lab.scenario.ScenarioStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,16 +53,18 @@ final class Transcript {
     boolean inDeeds = false;
     for (Scenario.Placed placed : scenario.steps()) {
       switch (placed.step()) {
-        case Step.Expect _, Step.Wait _ -> {}
-        case Step.Deed deed -> {
+        case ScenarioStep.Expect _, ScenarioStep.Wait _ -> {}
+        case ScenarioStep.Action action -> {
           if (!inDeeds) {
             lines.add("");
           }
           inDeeds = true;
           lines.add(
-              deed instanceof Step.Run run ? "$ handoff " + run.line() : "# " + deed.inWords());
+              action instanceof ScenarioStep.Run run
+                  ? "$ handoff " + run.line()
+                  : "# " + action.describe());
         }
-        case Step.Show show -> {
+        case ScenarioStep.Show show -> {
           inDeeds = false;
           lines.add("");
           lines.addAll(prompt(show));
@@ -77,11 +79,11 @@ final class Transcript {
     return lines;
   }
 
-  private static List<String> prompt(Step.Show show) {
+  private static List<String> prompt(ScenarioStep.Show show) {
     return switch (show) {
-      case Step.Status status -> List.of("# " + status.title(), "$ handoff status");
-      case Step.Explain explain -> List.of("$ handoff explain " + explain.group());
-      case Step.Mail mail -> List.of("# " + mail.inWords());
+      case ScenarioStep.Status status -> List.of("# " + status.title(), "$ handoff status");
+      case ScenarioStep.Explain explain -> List.of("$ handoff explain " + explain.group());
+      case ScenarioStep.Mail mail -> List.of("# " + mail.describe());
     };
   }
 

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.example.Golden;
-import dev.handoff.console.story.Paint;
+import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.testing.Golden;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.simulation.replay.Comparison;
@@ -52,7 +52,7 @@ final class ComparisonTextTest {
     Comparison comparison = Comparison.of(PAST, recorded(), spec(old, other));
 
     for (int columns : List.of(80, 120)) {
-      check(name, columns, text(comparison, false).lines(columns, new Paint(false)));
+      check(name, columns, text(comparison, false).lines(columns, new AnsiColors(false)));
     }
   }
 
@@ -62,7 +62,7 @@ final class ComparisonTextTest {
         Comparison.of(PAST, null, spec("migration-threshold: 2", "migration-threshold: 1"));
 
     for (int columns : List.of(80, 120)) {
-      check("unchecked", columns, text(comparison, true).lines(columns, new Paint(false)));
+      check("unchecked", columns, text(comparison, true).lines(columns, new AnsiColors(false)));
     }
   }
 
@@ -71,11 +71,11 @@ final class ComparisonTextTest {
     Comparison comparison = Comparison.of(PAST, null, spec("timeout: 8s", "timeout: 4s"));
     ComparisonText text = text(comparison, false);
 
-    String coloured = String.join("\n", text.lines(80, new Paint(true)));
+    String coloured = String.join("\n", text.lines(80, new AnsiColors(true)));
 
     assertTrue(coloured.contains("\u001b["), coloured);
     assertEquals(
-        String.join("\n", text.lines(80, new Paint(false))),
+        String.join("\n", text.lines(80, new AnsiColors(false))),
         coloured.replaceAll("\u001b\\[[0-9]+m", ""));
   }
 
@@ -85,7 +85,7 @@ final class ComparisonTextTest {
 
     assertTrue(
         text(comparison, true)
-            .lines(80, new Paint(false))
+            .lines(80, new AnsiColors(false))
             .contains("With new.yaml everything would have been as it was."));
   }
 

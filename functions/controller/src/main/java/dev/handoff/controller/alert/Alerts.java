@@ -7,7 +7,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.Kebab;
+import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -66,7 +66,7 @@ final class ClusterNews {
               place + ": " + shortly(hold),
               held.group() + " stays on its node for as long as that node can run it.",
               commands(held.group(), hold))
-          .because(List.of(hold.inWords()))
+          .because(List.of(hold.describe()))
           .about(held.group(), null);
     }
     return News.of(
@@ -77,7 +77,7 @@ final class ClusterNews {
                 : held.group()
                     + " is not touched until this is over; nodes go on with what they do.",
             commands(held.group(), hold))
-        .because(List.of(hold.inWords()))
+        .because(List.of(hold.describe()))
         .orShorter(place + ": on hold")
         .about(held.group(), null);
   }
@@ -94,7 +94,7 @@ final class ClusterNews {
             place(entry, ended.group()) + ": hold ended" + after,
             "The hold has ended: groups can move again. See below for what is served.",
             STATUS)
-        .because(List.of("it was held: " + ended.hold().inWords()))
+        .because(List.of("it was held: " + ended.hold().describe()))
         .about(ended.group(), null);
   }
 
@@ -181,7 +181,7 @@ final class ClusterNews {
             "%s asked for it: %s."
                 .formatted(
                     destroyed.by() == null ? "An operator" : destroyed.by(),
-                    destroyed.disposal().inWords()),
+                    destroyed.disposal().describe()),
             new Command("apply FILE", "creates it anew"))
         .because(addresses);
   }

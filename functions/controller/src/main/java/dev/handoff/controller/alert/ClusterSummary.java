@@ -10,13 +10,13 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +94,7 @@ final class ClusterSummary {
               + ".");
     }
     if (record.hold() != null && !isHeldNews) {
-      lines.add("On hold: " + record.hold().inWords() + ".");
+      lines.add("On hold: " + record.hold().describe() + ".");
     }
     return lines;
   }
@@ -102,7 +102,7 @@ final class ClusterSummary {
   private String group(GroupSpec group, Assignment assignment, ServiceStatus status) {
     String owner = assignment.owner();
     String state =
-        status.inWords()
+        status.describe()
             + switch (assignment.phase()) {
               case Phase.Releasing _ ->
                   "; waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
@@ -118,7 +118,7 @@ final class ClusterSummary {
     if (assignment.hold() != null) {
       return state
           + "; ON HOLD"
-          + (isHeldNews ? "" : ": " + assignment.hold().inWords(group.name(), now));
+          + (isHeldNews ? "" : ": " + assignment.hold().describe(group.name(), now));
     }
     return state + (owner == null ? "" : "; " + redundancy(group, owner));
   }

@@ -36,7 +36,7 @@ final class GroupNews {
       return null;
     }
     String way = begun.from() + " -> " + begun.to();
-    String why = " (" + begun.cause().inWords() + ")";
+    String why = " (" + begun.cause().describe() + ")";
     return News.of(
             Severity.WARNING,
             place(entry, begun.group()) + ": failing over " + way + why,
@@ -64,7 +64,7 @@ final class GroupNews {
           default -> " " + changed.addresses().size() + " addresses";
         };
     String way = way(changed) + span(total(entry, changed));
-    String why = " (" + changed.cause().inWords() + ")";
+    String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return News.of(
             trouble ? Severity.WARNING : Severity.INFO,
@@ -163,13 +163,13 @@ final class GroupNews {
 
   static News stopped(JournalEntry entry, ClusterEvent.GroupStopped stopped) {
     String group = stopped.group();
-    String why = " (" + stopped.cause().inWords() + ")";
+    String why = " (" + stopped.cause().describe() + ")";
     String subject = place(entry, group) + ": stopped" + why;
     if (stopped.cause().isWantedStop()) {
       return News.of(
               Severity.INFO,
               subject,
-              "It was asked for: " + stopped.cause().inWords() + ".",
+              "It was asked for: " + stopped.cause().describe() + ".",
               new Command("explain " + group, "what would start it"))
           .about(group, null);
     }
@@ -200,7 +200,7 @@ final class GroupNews {
                 String.join(", ", incomplete.running()),
                 incomplete.node(),
                 String.join(", ", incomplete.stopped()));
-    String why = " (" + incomplete.cause().inWords() + ")";
+    String why = " (" + incomplete.cause().describe() + ")";
     News news =
         wanted
             ? News.of(
@@ -229,12 +229,12 @@ final class GroupNews {
   /** Describes the cause, including its node. */
   static String cause(Cause cause) {
     return switch (cause) {
-      case Cause.ServiceFailed failed -> cause.inWords() + " on " + failed.node();
+      case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();
       case Cause.NodeRebooted rebooted ->
           rebooted.node() + " rebooted, and nothing runs there after that before it is told to";
       case Cause.NodeLeft left -> left.node() + " said that it shuts down";
       case Cause.Drift _ -> "somebody else had led the address elsewhere";
-      default -> cause.inWords();
+      default -> cause.describe();
     };
   }
 }

@@ -7,8 +7,8 @@ import dev.handoff.controller.alert.News.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.text.Kebab;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

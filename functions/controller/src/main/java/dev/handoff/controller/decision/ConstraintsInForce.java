@@ -1,9 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.PlacementConstraint;
-import dev.handoff.controller.placement.PlacementConstraint.OnNode;
-import dev.handoff.controller.placement.PlacementConstraint.Origin;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;
@@ -16,6 +13,9 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.PlacementConstraint.OnNode;
+import dev.handoff.placement.PlacementConstraint.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.Optional;
 /**
  * The constraints for placement: those of the spec, of operators, and of nodes that are not ready.
  */
-record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
+record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
 
   List<PlacementConstraint> all() {
     List<PlacementConstraint> all = new ArrayList<>();
@@ -69,7 +69,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
   private Rule ofReadableNodes(Rule rule) {
     List<Rule> all = new ArrayList<>(List.of(rule));
     for (NodeSpec node : record.spec().nodes()) {
-      if (verdicts.get(node.name()) instanceof Verdict.Unreadable) {
+      if (verdicts.get(node.name()) instanceof LivenessVerdict.Unreadable) {
         all.add(new Rule.Compare("#uname", Rule.Operator.NE, node.name(), Rule.Type.STRING));
       }
     }
@@ -112,10 +112,10 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     if (node.equals(record.group(group.name()).owner())) {
       return Optional.empty();
     }
-    Verdict verdict = verdicts.get(node);
+    LivenessVerdict verdict = verdicts.get(node);
     for (ResourceReport report :
         Optional.ofNullable(verdict)
-            .flatMap(Verdict::heard)
+            .flatMap(LivenessVerdict::heard)
             .map(Beat::resources)
             .orElse(List.of())) {
       if (report.obstacle() != null && group.requires(report.resource())) {
@@ -126,7 +126,7 @@ record ConstraintsInForce(ClusterRecord record, Map<String, Verdict> verdicts) {
     }
 
     boolean ready =
-        !(verdict instanceof Verdict.Unreadable)
+        !(verdict instanceof LivenessVerdict.Unreadable)
             && group.services().stream()
                 .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
                 .allMatch(

@@ -6,7 +6,7 @@ import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.Liveness;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -50,7 +50,7 @@ public final class Controller {
 
   /** Decides about one cluster. */
   public static Decision decide(Snapshot snapshot) {
-    Map<String, Verdict> verdicts = Liveness.judge(snapshot.evidence());
+    Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
     ClusterRecord read = snapshot.record();
     ClusterRecord record =
         read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
@@ -102,7 +102,7 @@ public final class Controller {
   }
 
   private static Decision place(
-      Snapshot snapshot, ClusterRecord updated, Map<String, Verdict> verdicts) {
+      Snapshot snapshot, ClusterRecord updated, Map<String, LivenessVerdict> verdicts) {
     Instant now = snapshot.now();
     ClusterRecord record = ExpiryWarnings.of(updated, verdicts, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
@@ -120,7 +120,7 @@ public final class Controller {
   static Decision advance(
       Snapshot snapshot,
       ClusterRecord record,
-      Map<String, Verdict> verdicts,
+      Map<String, LivenessVerdict> verdicts,
       Map<String, PlacementDecision> choices) {
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
@@ -152,7 +152,7 @@ public final class Controller {
   private static Step step(
       Snapshot snapshot,
       ClusterRecord record,
-      Map<String, Verdict> verdicts,
+      Map<String, LivenessVerdict> verdicts,
       GroupSpec group,
       PlacementDecision choice) {
     if (record.group(group.name()).epoch() == 0) {
@@ -207,19 +207,20 @@ public final class Controller {
     return stored;
   }
 
-  private static boolean allSilent(Map<String, Verdict> verdicts) {
-    return verdicts.values().stream().anyMatch(Verdict.Silent.class::isInstance)
+  private static boolean allSilent(Map<String, LivenessVerdict> verdicts) {
+    return verdicts.values().stream().anyMatch(LivenessVerdict.Silent.class::isInstance)
         && verdicts.values().stream()
-            .noneMatch(v -> v instanceof Verdict.Alive || v instanceof Verdict.Suspect);
+            .noneMatch(
+                v -> v instanceof LivenessVerdict.Alive || v instanceof LivenessVerdict.Suspect);
   }
 
-  private static boolean noneAlive(Map<String, Verdict> verdicts) {
-    return verdicts.values().stream().noneMatch(Verdict.Alive.class::isInstance);
+  private static boolean noneAlive(Map<String, LivenessVerdict> verdicts) {
+    return verdicts.values().stream().noneMatch(LivenessVerdict.Alive.class::isInstance);
   }
 
   /** Whether no node can be read. Then nothing may be concluded. */
-  private static boolean unreadable(Map<String, Verdict> verdicts) {
-    return verdicts.values().stream().allMatch(Verdict.Unreadable.class::isInstance);
+  private static boolean unreadable(Map<String, LivenessVerdict> verdicts) {
+    return verdicts.values().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
   }
 
   private static ClusterRecord hold(ClusterRecord record, Instant now, Hold hold) {
@@ -235,11 +236,13 @@ public final class Controller {
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
 
-  private static Verdict unproven(Verdict verdict) {
-    if (!(verdict instanceof Verdict.Silent(Beat last, _, _))) {
+  private static LivenessVerdict unproven(LivenessVerdict verdict) {
+    if (!(verdict instanceof LivenessVerdict.Silent(Beat last, _, _))) {
       return verdict;
     }
-    return last == null ? new Verdict.Unreadable("no beat since") : new Verdict.Alive(last);
+    return last == null
+        ? new LivenessVerdict.Unreadable("no beat since")
+        : new LivenessVerdict.Alive(last);
   }
 
   private static NodeRecord freshened(NodeRecord node, Instant now) {

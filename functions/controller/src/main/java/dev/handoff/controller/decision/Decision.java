@@ -1,7 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import java.time.Duration;
@@ -20,12 +20,13 @@ import java.util.stream.Stream;
  */
 public record Decision(
     ClusterRecord next,
-    Map<String, Verdict> verdicts,
+    Map<String, LivenessVerdict> verdicts,
     Map<String, Step> steps,
     DeletionStep deletionStep) {
 
   /** Creates a decision without a deletion step. */
-  public Decision(ClusterRecord next, Map<String, Verdict> verdicts, Map<String, Step> steps) {
+  public Decision(
+      ClusterRecord next, Map<String, LivenessVerdict> verdicts, Map<String, Step> steps) {
     this(next, verdicts, steps, new DeletionStep.Nothing());
   }
 
@@ -76,7 +77,7 @@ public record Decision(
   public boolean losesNodes(ClusterRecord before) {
     return verdicts.entrySet().stream()
         .anyMatch(verdict ->
-            verdict.getValue() instanceof Verdict.Silent
+            verdict.getValue() instanceof LivenessVerdict.Silent
                 && before.node(verdict.getKey()).presence() != NodeRecord.Presence.SILENT);
   }
 
@@ -101,9 +102,12 @@ public record Decision(
     return verdicts.values().stream()
         .flatMap(verdict ->
             switch (verdict) {
-              case Verdict.Suspect(_, Duration lookAgain) -> Stream.of(lookAgain);
-              case Verdict.Unreadable(_, Duration lookAgain) -> Stream.of(lookAgain);
-              case Verdict.Alive _, Verdict.Silent _, Verdict.Left _, Verdict.NeverHeard _ ->
+              case LivenessVerdict.Suspect(_, Duration lookAgain) -> Stream.of(lookAgain);
+              case LivenessVerdict.Unreadable(_, Duration lookAgain) -> Stream.of(lookAgain);
+              case LivenessVerdict.Alive _,
+                  LivenessVerdict.Silent _,
+                  LivenessVerdict.Left _,
+                  LivenessVerdict.NeverHeard _ ->
                   Stream.<Duration>of();
             })
         .filter(Duration::isPositive);

@@ -3,7 +3,7 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -51,7 +51,10 @@ final class DeletionSteps {
 
   /** Returns the next step under the policies keep and release. */
   static Decision next(
-      Snapshot snapshot, ClusterRecord record, Map<String, Verdict> verdicts, Deletion deletion) {
+      Snapshot snapshot,
+      ClusterRecord record,
+      Map<String, LivenessVerdict> verdicts,
+      Deletion deletion) {
 
     if (deletion.done()) {
       return new Decision(record, verdicts, Map.of(), new DeletionStep.Done());
@@ -77,7 +80,10 @@ final class DeletionSteps {
   }
 
   private static Decision release(
-      Snapshot snapshot, ClusterRecord read, Map<String, Verdict> verdicts, Deletion deletion) {
+      Snapshot snapshot,
+      ClusterRecord read,
+      Map<String, LivenessVerdict> verdicts,
+      Deletion deletion) {
     Instant now = snapshot.now();
     ClusterRecord record = NodeStatusUpdate.apply(read.held(null), verdicts, now);
     Map<String, PlacementDecision> choices = new TreeMap<>();
@@ -205,7 +211,8 @@ final class DeletionSteps {
       String where = Objects.requireNonNullElse(owner, "no node");
       group
           .addresses()
-          .forEach(a -> addresses.put(a.shown(), released ? "taken off" : "stays at " + where));
+          .forEach(
+              a -> addresses.put(a.displayName(), released ? "taken off" : "stays at " + where));
     }
     ClusterRecord last =
         next.deletion(deletion.finished())

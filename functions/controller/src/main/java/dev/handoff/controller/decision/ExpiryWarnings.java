@@ -1,13 +1,13 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,8 @@ final class ExpiryWarnings {
   private ExpiryWarnings() {}
 
   /** Returns the record with an event for each warning that is due. */
-  static ClusterRecord of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static ClusterRecord of(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     if (record.deletion() != null) {
       return record; // Constraints do not matter in a cluster that is being deleted.
     }
@@ -56,7 +57,7 @@ final class ExpiryWarnings {
   private static @Nullable String nodeWithout(
       ClusterRecord record,
       OperatorConstraint constraint,
-      Map<String, Verdict> verdicts,
+      Map<String, LivenessVerdict> verdicts,
       Instant now) {
     List<OperatorConstraint> left =
         record.constraints().stream().filter(other -> !other.equals(constraint)).toList();

@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.ReportedState;
 import dev.handoff.controller.handover.Step;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
@@ -38,7 +38,7 @@ final class FirstStart {
 
   /** Returns the step of a group that has never had an owner; empty: a normal handover begins. */
   static Optional<Step> step(
-      ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts, Instant now) {
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts, Instant now) {
     Assignment assignment = record.group(group.name());
     Duration wait = remainingWait(record, verdicts, now);
     if (wait.isPositive()) {
@@ -52,7 +52,7 @@ final class FirstStart {
     }
     List<ReportedState> running =
         verdicts.values().stream()
-            .filter(Verdict::canTakeGroups)
+            .filter(LivenessVerdict::canTakeGroups)
             .map(verdict -> new ReportedState(verdict.heard().orElseThrow(), group))
             .filter(ReportedState::runsGroup)
             .toList();
@@ -73,7 +73,8 @@ final class FirstStart {
   }
 
   /** Returns the remaining wait; zero or negative: none. */
-  static Duration remainingWait(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static Duration remainingWait(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     Instant begun = record.firstStartSince();
     if (begun == null
         || verdicts.values().stream().noneMatch(verdict -> isAwaited(record, verdict))) {
@@ -84,18 +85,18 @@ final class FirstStart {
     return left.compareTo(timeout) > 0 ? timeout : left;
   }
 
-  private static boolean isAwaited(ClusterRecord record, Verdict verdict) {
+  private static boolean isAwaited(ClusterRecord record, LivenessVerdict verdict) {
     return switch (verdict) {
-      case Verdict.NeverHeard _, Verdict.Unreadable _ -> true;
-      case Verdict.Alive alive ->
+      case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;
+      case LivenessVerdict.Alive alive ->
           measuresYet(record, alive.beat()) || startsYet(record, alive.beat());
-      case Verdict.Suspect _, Verdict.Silent _, Verdict.Left _ -> false;
+      case LivenessVerdict.Suspect _, LivenessVerdict.Silent _, LivenessVerdict.Left _ -> false;
     };
   }
 
   /** Returns a line for each node that has yet to probe a service. This wait has no time limit. */
   static List<String> missingProbes(
-      ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts) {
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     List<String> lines = new ArrayList<>();
     verdicts.forEach((node, verdict) ->
         group.controlledServices().stream()

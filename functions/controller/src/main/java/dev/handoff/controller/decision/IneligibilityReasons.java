@@ -1,15 +1,15 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Candidate.Availability;
-import dev.handoff.controller.placement.Explanation;
-import dev.handoff.controller.placement.Explanation.MemberExplanation;
-import dev.handoff.controller.placement.Explanation.NodeScore;
-import dev.handoff.controller.placement.Outcome;
-import dev.handoff.controller.placement.Term;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
 import dev.handoff.events.Cause;
+import dev.handoff.placement.Candidate.Availability;
+import dev.handoff.placement.Explanation;
+import dev.handoff.placement.Explanation.MemberExplanation;
+import dev.handoff.placement.Explanation.NodeScore;
+import dev.handoff.placement.Term;
+import dev.handoff.placement.UnitPlacement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,24 +37,24 @@ final class IneligibilityReasons {
    */
   record Obstacle(String words, @Nullable String remedy) {
 
-    String inWords() {
+    String describe() {
       return remedy == null ? words : words + " (ended by: " + remedy + ")";
     }
   }
 
   /** Returns why each node may not run the whole group, one line each; or the general reason. */
   static List<String> lines(
-      ClusterRecord record, Map<String, Verdict> verdicts, Explanation explanation) {
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Explanation explanation) {
     MemberExplanation whole = explanation.whole();
     boolean nodesDecide =
         switch (whole.outcome()) {
-          case Outcome.Runs _, Outcome.NoEligibleNode _ -> true;
-          case Outcome.WantedStopped _,
-              Outcome.NotManaged _,
-              Outcome.Blocked _,
-              Outcome.NoQuorum _,
-              Outcome.Waits _,
-              Outcome.Stalled _ ->
+          case UnitPlacement.Runs _, UnitPlacement.NoEligibleNode _ -> true;
+          case UnitPlacement.WantedStopped _,
+              UnitPlacement.NotManaged _,
+              UnitPlacement.Blocked _,
+              UnitPlacement.NoQuorum _,
+              UnitPlacement.Waits _,
+              UnitPlacement.Stalled _ ->
               false;
         };
     if (!nodesDecide) {
@@ -63,7 +63,7 @@ final class IneligibilityReasons {
     Stream<String> nodes =
         whole.nodes().stream()
             .map(score ->
-                score.node() + ": " + inWords(of(record, explanation, score.node(), verdicts)));
+                score.node() + ": " + describe(of(record, explanation, score.node(), verdicts)));
     return Stream.concat(
             nodes,
             explanation.members().stream()
@@ -90,8 +90,8 @@ final class IneligibilityReasons {
                 .formatted(service, String.join(" and ", same.getValue()), same.getKey()));
   }
 
-  private static String inWords(List<Obstacle> obstacles) {
-    return String.join("; ", obstacles.stream().map(Obstacle::inWords).toList());
+  private static String describe(List<Obstacle> obstacles) {
+    return String.join("; ", obstacles.stream().map(Obstacle::describe).toList());
   }
 
   /**
@@ -99,7 +99,7 @@ final class IneligibilityReasons {
    * none, returns placement's verdict on the node.
    */
   static List<Obstacle> of(
-      ClusterRecord record, Explanation group, String node, Map<String, Verdict> verdicts) {
+      ClusterRecord record, Explanation group, String node, Map<String, LivenessVerdict> verdicts) {
     Optional<String> absence = absence(verdicts.get(node));
     if (absence.isPresent()) {
       return List.of(new Obstacle(absence.get(), null));
@@ -171,14 +171,14 @@ final class IneligibilityReasons {
   }
 
   /** Returns why a node is unavailable. Placement only knows that it is. */
-  static Optional<String> absence(@Nullable Verdict verdict) {
+  static Optional<String> absence(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
-      case Verdict.NeverHeard _ -> Optional.of("has never been heard");
-      case Verdict.Silent _ -> Optional.of("silent");
-      case Verdict.Left _ -> Optional.of("shut down");
-      case Verdict.Unreadable unreadable ->
+      case LivenessVerdict.NeverHeard _ -> Optional.of("has never been heard");
+      case LivenessVerdict.Silent _ -> Optional.of("silent");
+      case LivenessVerdict.Left _ -> Optional.of("shut down");
+      case LivenessVerdict.Unreadable unreadable ->
           Optional.of("its beat is unreadable (" + unreadable.detail() + ")");
-      case Verdict.Alive _, Verdict.Suspect _ -> Optional.empty();
+      case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ -> Optional.empty();
       case null -> Optional.empty();
     };
   }

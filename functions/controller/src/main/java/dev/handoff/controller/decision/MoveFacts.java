@@ -1,16 +1,16 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.AttributeCondition;
-import dev.handoff.controller.placement.Explanation;
-import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.Term;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.PlainText;
+import dev.handoff.events.text.PlainText;
+import dev.handoff.placement.AttributeCondition;
+import dev.handoff.placement.Explanation;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.Term;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param record the record that placement was asked about
  */
 record MoveFacts(
-    ClusterRecord before, ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+    ClusterRecord before,
+    ClusterRecord record,
+    Map<String, LivenessVerdict> verdicts,
+    Instant now) {
   private static final int LONGEST = 200;
 
   Map<String, PlacementDecision> addTo(Map<String, PlacementDecision> choices) {
@@ -104,12 +107,12 @@ record MoveFacts(
   }
 
   private String value(String probe, String node) {
-    return new ClusterEvent.ProbeChanged(node, probe, null, measured(node).get(probe)).inWords();
+    return new ClusterEvent.ProbeChanged(node, probe, null, measured(node).get(probe)).describe();
   }
 
   private Map<String, String> measured(String node) {
     return Optional.ofNullable(verdicts.get(node))
-        .flatMap(Verdict::heard)
+        .flatMap(LivenessVerdict::heard)
         .map(Beat::measured)
         .orElse(Map.of());
   }
@@ -138,10 +141,10 @@ record MoveFacts(
 
   private static @Nullable String describe(ClusterEvent event, String group, String to) {
     return switch (event) {
-      case ClusterEvent.OperatorActed acted -> "operator: " + acted.command().inWords();
+      case ClusterEvent.OperatorActed acted -> "operator: " + acted.command().describe();
       case ClusterEvent.SpecApplied _ -> "the spec changed";
       case ClusterEvent.NodeReturned back when back.node().equals(to) -> to + " is back";
-      case ClusterEvent.ProbeChanged probe when probe.node().equals(to) -> probe.inWords();
+      case ClusterEvent.ProbeChanged probe when probe.node().equals(to) -> probe.describe();
       case ClusterEvent.HoldEnded ended when group.equals(ended.group()) -> "parking ended";
       default -> null;
     };

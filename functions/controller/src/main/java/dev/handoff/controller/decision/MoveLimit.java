@@ -1,7 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
@@ -22,7 +22,7 @@ final class MoveLimit {
   static ClusterRecord park(
       ClusterRecord record,
       Map<String, PlacementDecision> choices,
-      Map<String, Verdict> verdicts,
+      Map<String, LivenessVerdict> verdicts,
       Instant now) {
     Limits limits = record.spec().limits();
     ClusterRecord next = record;

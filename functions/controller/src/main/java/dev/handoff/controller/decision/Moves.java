@@ -1,8 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
@@ -10,6 +8,8 @@ import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +32,8 @@ final class Moves {
    * are removed. A move to a node that cannot run the group becomes a preference. A move away that
    * would stop the group is omitted.
    */
-  static ClusterRecord inForce(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static ClusterRecord inForce(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord candidate = withoutExpired(record, now);
     for (Optional<OperatorConstraint> vain = vain(candidate, verdicts, now);
         vain.isPresent();
@@ -51,7 +52,7 @@ final class Moves {
 
   /** Finds a move that placement would not fulfil with all moves in force. */
   private static Optional<OperatorConstraint> vain(
-      ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     List<OperatorConstraint> pending =
         record.constraints().stream()
             .filter(constraint -> constraint.kind() == Kind.AWAY || isUnderWay(record, constraint))

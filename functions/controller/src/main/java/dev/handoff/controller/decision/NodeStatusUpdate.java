@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.Incidents;
@@ -43,7 +43,8 @@ final class NodeStatusUpdate {
     this.constraints = new ArrayList<>(record.constraints());
   }
 
-  static ClusterRecord apply(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static ClusterRecord apply(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     NodeStatusUpdate update = new NodeStatusUpdate(record, now);
     Map<String, NodeRecord> nodes = new TreeMap<>();
     verdicts.forEach(
@@ -62,17 +63,17 @@ final class NodeStatusUpdate {
     return record.nodes().values().stream().allMatch(node -> node.presence() == Presence.UNSEEN);
   }
 
-  private NodeRecord node(String name, NodeRecord known, Verdict verdict) {
+  private NodeRecord node(String name, NodeRecord known, LivenessVerdict verdict) {
     return switch (verdict) {
-      case Verdict.Alive alive -> heard(known, alive.beat(), Presence.PRESENT);
-      case Verdict.Suspect suspect -> heard(known, suspect.beat(), Presence.PRESENT);
-      case Verdict.Left left -> {
+      case LivenessVerdict.Alive alive -> heard(known, alive.beat(), Presence.PRESENT);
+      case LivenessVerdict.Suspect suspect -> heard(known, suspect.beat(), Presence.PRESENT);
+      case LivenessVerdict.Left left -> {
         if (known.presence() == Presence.PRESENT) {
           events.add(new ClusterEvent.NodeLeft(left.beat().node()));
         }
         yield heard(known, left.beat(), Presence.LEFT);
       }
-      case Verdict.Silent silent -> {
+      case LivenessVerdict.Silent silent -> {
         if (known.presence() != Presence.SILENT) {
           events.add(new ClusterEvent.NodeSilent(name, silent.silentFor()));
         }
@@ -81,7 +82,7 @@ final class NodeStatusUpdate {
             ? known.present(Presence.SILENT).withLastBeat(malformed(known, silent.instead()))
             : heard(known, last, Presence.SILENT);
       }
-      case Verdict.NeverHeard _, Verdict.Unreadable _ -> known;
+      case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> known;
     };
   }
 

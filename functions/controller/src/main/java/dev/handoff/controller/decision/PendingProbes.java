@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Clearance;
 import dev.handoff.controller.handover.ReportedState;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
@@ -53,7 +53,8 @@ public final class PendingProbes {
   }
 
   /** Returns the assignment with the services that still await a probe. */
-  static Assignment update(ClusterRecord record, GroupSpec group, Map<String, Verdict> verdicts) {
+  static Assignment update(
+      ClusterRecord record, GroupSpec group, Map<String, LivenessVerdict> verdicts) {
     Assignment now = record.group(group.name());
     Predicate<String> pending = now.awaitingProbes()::contains;
     if (now.isRestored()) {
@@ -71,21 +72,21 @@ public final class PendingProbes {
   }
 
   /** Whether a reachable node will soon report a new service. That beat is not urgent. */
-  static boolean isReportOnItsWay(Assignment now, Map<String, Verdict> verdicts) {
+  static boolean isReportOnItsWay(Assignment now, Map<String, LivenessVerdict> verdicts) {
     return now.awaitingProbes().stream()
         .anyMatch(service -> isUnreported(service, now.owner(), verdicts));
   }
 
   private static boolean isUnreported(
-      String service, @Nullable String except, Map<String, Verdict> verdicts) {
+      String service, @Nullable String except, Map<String, LivenessVerdict> verdicts) {
     return verdicts.values().stream()
         .flatMap(verdict -> verdict.heard().stream())
         .anyMatch(beat -> !beat.node().equals(except) && beat.resource(service).isEmpty());
   }
 
   /** Whether a node has yet to report the state of a service. Offline nodes are not asked. */
-  static boolean isDue(NodeRecord node, Verdict verdict, String service) {
-    return verdict instanceof Verdict.Unreadable
+  static boolean isDue(NodeRecord node, LivenessVerdict verdict, String service) {
+    return verdict instanceof LivenessVerdict.Unreadable
         ? !node.isKnownToBeGone()
         : verdict
             .heard()
@@ -94,7 +95,8 @@ public final class PendingProbes {
             .isPresent();
   }
 
-  private static boolean runs(ClusterSpec spec, GroupSpec group, Verdict verdict, String service) {
+  private static boolean runs(
+      ClusterSpec spec, GroupSpec group, LivenessVerdict verdict, String service) {
     return (!verdict.isOffline() || Clearance.keepsRunning(spec, group, verdict))
         && verdict
             .lastBeat()

@@ -1,13 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Candidate;
-import dev.handoff.controller.placement.Candidate.Availability;
-import dev.handoff.controller.placement.Member;
-import dev.handoff.controller.placement.Member.Stay;
-import dev.handoff.controller.placement.PlacementProblem;
-import dev.handoff.controller.placement.Policy;
-import dev.handoff.controller.placement.Unit;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
@@ -22,6 +15,13 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.placement.Candidate;
+import dev.handoff.placement.Candidate.Availability;
+import dev.handoff.placement.Member;
+import dev.handoff.placement.Member.Stay;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.Policy;
+import dev.handoff.placement.Unit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,18 +35,19 @@ import org.jspecify.annotations.Nullable;
 final class PlacementInput {
 
   private final ClusterRecord record;
-  private final Map<String, Verdict> verdicts;
+  private final Map<String, LivenessVerdict> verdicts;
 
   /** Groups whose stickiness is ignored because of a manual move. */
   private final Set<String> released;
 
-  private PlacementInput(ClusterRecord record, Map<String, Verdict> verdicts) {
+  private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     this.record = record;
     this.verdicts = verdicts;
     this.released = Moves.released(record);
   }
 
-  static PlacementProblem of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static PlacementProblem of(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     PlacementInput input = new PlacementInput(record, verdicts);
     Policy policy =
         new Policy(record.spec().symmetric(), false, record.spec().stopsAll(), Policy.Quorum.HELD);
@@ -79,14 +80,15 @@ final class PlacementInput {
 
   private Availability availability(String node) {
     return switch (verdicts.get(node)) {
-      case Verdict.Alive _, Verdict.Suspect _, Verdict.Unreadable _ ->
+      case LivenessVerdict.Alive _, LivenessVerdict.Suspect _, LivenessVerdict.Unreadable _ ->
           record.node(node).standby() ? Availability.STANDBY : Availability.ONLINE;
-      case Verdict.Silent _, Verdict.Left _, Verdict.NeverHeard _ -> Availability.OFFLINE;
+      case LivenessVerdict.Silent _, LivenessVerdict.Left _, LivenessVerdict.NeverHeard _ ->
+          Availability.OFFLINE;
       case null -> Availability.OFFLINE;
     };
   }
 
-  private static @Nullable Beat beat(@Nullable Verdict verdict) {
+  private static @Nullable Beat beat(@Nullable LivenessVerdict verdict) {
     return verdict == null ? null : verdict.heard().orElse(null);
   }
 
@@ -135,7 +137,7 @@ final class PlacementInput {
   }
 
   private boolean isUnreadable(@Nullable String node) {
-    return node != null && verdicts.get(node) instanceof Verdict.Unreadable;
+    return node != null && verdicts.get(node) instanceof LivenessVerdict.Unreadable;
   }
 
   /** Removes the stickiness of a group that an operator has moved. */
@@ -207,17 +209,17 @@ final class PlacementInput {
    */
   private List<String> activeOn(Assignment assignment, Resource resource) {
     String owner = assignment.owner();
-    Verdict verdict = owner == null ? null : verdicts.get(owner);
+    LivenessVerdict verdict = owner == null ? null : verdicts.get(owner);
     Beat beat = beat(verdict);
     boolean rebooted = beat != null && !beat.boot().equals(assignment.ownerBoot());
-    boolean there = beat != null || verdict instanceof Verdict.Unreadable;
+    boolean there = beat != null || verdict instanceof LivenessVerdict.Unreadable;
     if (owner == null || (rebooted && !isParked(assignment)) || !there) {
       return List.of();
     }
     return assignment.inactive().contains(resource.name()) ? List.of() : List.of(owner);
   }
 
-  static Optional<State> state(@Nullable Verdict node, String service) {
+  static Optional<State> state(@Nullable LivenessVerdict node, String service) {
     return Optional.ofNullable(beat(node))
         .flatMap(b -> b.resource(service))
         .map(ResourceReport::state);

@@ -2,17 +2,17 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Explanation;
-import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.PlacementProblem;
-import dev.handoff.controller.placement.PlacementResult;
-import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Warning;
+import dev.handoff.placement.Explanation;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult;
+import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +25,14 @@ import java.util.stream.Stream;
  */
 public final class PlacementPreview {
 
-  private final Map<String, Verdict> verdicts;
+  private final Map<String, LivenessVerdict> verdicts;
   private final Instant now;
   private final ClusterRecord record;
   private final PlacementProblem problem;
   private final PlacementResult placed;
 
-  private PlacementPreview(ClusterRecord asked, Map<String, Verdict> verdicts, Instant now) {
+  private PlacementPreview(
+      ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     this.verdicts = verdicts;
     this.now = now;
     this.record = Moves.inForce(asked, verdicts, now);
@@ -41,14 +42,14 @@ public final class PlacementPreview {
 
   /** Returns the preview of the current state. */
   public static PlacementPreview of(Evidence evidence) {
-    Map<String, Verdict> verdicts = Liveness.judge(evidence);
+    Map<String, LivenessVerdict> verdicts = Liveness.judge(evidence);
     ClusterRecord record = NodeStatusUpdate.apply(evidence.record(), verdicts, evidence.now());
     return new PlacementPreview(record, verdicts, evidence.now());
   }
 
   /** Returns why placement cannot finish in bounded time; empty if it can. */
   public static Optional<String> obstacle(Evidence evidence) {
-    Map<String, Verdict> verdicts = Liveness.judge(evidence);
+    Map<String, LivenessVerdict> verdicts = Liveness.judge(evidence);
     return Placement.obstacle(PlacementInput.of(evidence.record(), verdicts, evidence.now()));
   }
 
@@ -69,7 +70,7 @@ public final class PlacementPreview {
 
   /** Whether anything is known of any node; if not, nothing may be concluded. */
   public boolean isKnown() {
-    return !verdicts.values().stream().allMatch(Verdict.Unreadable.class::isInstance);
+    return !verdicts.values().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
   }
 
   /** The node that may run the whole of a group and is the best for it. */
@@ -118,7 +119,7 @@ public final class PlacementPreview {
 
   /** Returns the boot of a reachable node. */
   public Optional<String> boot(String node) {
-    return Optional.ofNullable(verdicts.get(node)).flatMap(Verdict::heard).map(Beat::boot);
+    return Optional.ofNullable(verdicts.get(node)).flatMap(LivenessVerdict::heard).map(Beat::boot);
   }
 
   /** Returns the conditions for a warning that hold now, also those not yet alerted. */

@@ -1,12 +1,12 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.AttributeCondition;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.Constraint;
+import dev.handoff.placement.AttributeCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,8 @@ final class ProbeChanges {
 
   private ProbeChanges() {}
 
-  static ClusterRecord apply(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  static ClusterRecord apply(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     List<AttributeCondition> conditions =
         record.spec().constraints().stream()
             .flatMap(c ->
@@ -30,8 +31,9 @@ final class ProbeChanges {
             .toList();
     ClusterRecord next = record;
     for (AttributeCondition condition : conditions) {
-      for (Verdict verdict : verdicts.values()) {
-        if (verdict instanceof Verdict.Alive(Beat beat) && next.outbox().size() < FULL_OUTBOX) {
+      for (LivenessVerdict verdict : verdicts.values()) {
+        if (verdict instanceof LivenessVerdict.Alive(Beat beat)
+            && next.outbox().size() < FULL_OUTBOX) {
           next = note(next, condition, beat, now);
         }
       }

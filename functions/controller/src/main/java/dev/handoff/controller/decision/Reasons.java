@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
@@ -22,7 +22,10 @@ final class Reasons {
 
   /** Why a group goes from its owner to the best node. */
   static Cause cause(
-      ClusterRecord record, Map<String, Verdict> verdicts, GroupSpec group, @Nullable String best) {
+      ClusterRecord record,
+      Map<String, LivenessVerdict> verdicts,
+      GroupSpec group,
+      @Nullable String best) {
     String owner = record.group(group.name()).owner();
     if (owner != null) {
       Optional<Cause> against =
@@ -49,14 +52,14 @@ final class Reasons {
   }
 
   private static Optional<Cause> gone(
-      Assignment assignment, String owner, Map<String, Verdict> verdicts) {
+      Assignment assignment, String owner, Map<String, LivenessVerdict> verdicts) {
     return switch (verdicts.get(owner)) {
-      case Verdict.Silent _ -> Optional.of(new Cause.NodeSilent(owner));
-      case Verdict.Left _ -> Optional.of(new Cause.NodeLeft(owner));
-      case Verdict.Alive alive -> rebooted(assignment, owner, alive.beat());
-      case Verdict.Suspect suspect -> rebooted(assignment, owner, suspect.beat());
-      case Verdict.NeverHeard _ -> Optional.empty();
-      case Verdict.Unreadable _ -> Optional.empty();
+      case LivenessVerdict.Silent _ -> Optional.of(new Cause.NodeSilent(owner));
+      case LivenessVerdict.Left _ -> Optional.of(new Cause.NodeLeft(owner));
+      case LivenessVerdict.Alive alive -> rebooted(assignment, owner, alive.beat());
+      case LivenessVerdict.Suspect suspect -> rebooted(assignment, owner, suspect.beat());
+      case LivenessVerdict.NeverHeard _ -> Optional.empty();
+      case LivenessVerdict.Unreadable _ -> Optional.empty();
       case null -> Optional.empty();
     };
   }

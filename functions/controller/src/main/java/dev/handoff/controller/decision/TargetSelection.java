@@ -1,14 +1,14 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.PlacementDecision;
-import dev.handoff.controller.liveness.Verdict;
-import dev.handoff.controller.placement.Placement;
-import dev.handoff.controller.placement.PlacementProblem;
-import dev.handoff.controller.placement.PlacementResult;
-import dev.handoff.controller.placement.PlacementResult.MemberPlacement;
-import dev.handoff.controller.placement.PlacementResult.UnitPlacement;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult;
+import dev.handoff.placement.PlacementResult.MemberPlacement;
+import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ final class TargetSelection {
   private TargetSelection() {}
 
   static Map<String, PlacementDecision> choose(
-      ClusterRecord asked, Map<String, Verdict> verdicts, Instant now) {
+      ClusterRecord asked, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord record = Moves.inForce(asked, verdicts, now);
     PlacementProblem problem = PlacementInput.of(record, verdicts, now);
     PlacementResult result = Placement.place(problem);

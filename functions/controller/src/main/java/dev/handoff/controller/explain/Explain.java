@@ -3,9 +3,6 @@ package dev.handoff.controller.explain;
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.explain.Answer.NodeLine;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.placement.Explanation;
-import dev.handoff.controller.placement.Explanation.NodeScore;
-import dev.handoff.controller.placement.Term;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -14,8 +11,11 @@ import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
-import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.text.TimeText;
+import dev.handoff.placement.Explanation;
+import dev.handoff.placement.Explanation.NodeScore;
+import dev.handoff.placement.Term;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +87,7 @@ public final class Explain {
     if (record.deletion() != null) {
       why.add(
           "The cluster is being destroyed: "
-              + record.deletion().policy().inWords()
+              + record.deletion().policy().describe()
               + "; 'handoff apply' takes that back.");
     }
     if (record.maintenance()) {
@@ -99,10 +99,10 @@ public final class Explain {
               + ".");
     }
     if (record.hold() != null) {
-      why.add("On hold: " + record.hold().inWords() + ".");
+      why.add("On hold: " + record.hold().describe() + ".");
     }
     if (assignment().hold() != null) {
-      why.add("On hold: " + assignment().hold().inWords(group.name(), now) + ".");
+      why.add("On hold: " + assignment().hold().describe(group.name(), now) + ".");
     }
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
@@ -119,7 +119,7 @@ public final class Explain {
     Phase.Handover underWay = assignment().phase().handoverUnderWay();
     if (underWay != null) {
       String to = owner == null ? " is being stopped" : " is on its way to " + owner;
-      return name + to + " (" + underWay.cause().inWords() + ").";
+      return name + to + " (" + underWay.cause().describe() + ").";
     }
     if (belongs == null) {
       String here = owner == null ? "" : ", and only its addresses are left on " + owner;

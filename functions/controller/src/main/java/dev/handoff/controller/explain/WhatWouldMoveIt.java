@@ -1,16 +1,16 @@
 package dev.handoff.controller.explain;
 
 import dev.handoff.controller.decision.PlacementPreview;
-import dev.handoff.controller.placement.Explanation;
-import dev.handoff.controller.placement.Explanation.NodeScore;
-import dev.handoff.controller.placement.Term;
-import dev.handoff.controller.placement.Verdict;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Hold;
-import dev.handoff.events.TimeText;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.TimeText;
+import dev.handoff.placement.Explanation;
+import dev.handoff.placement.Explanation.NodeScore;
+import dev.handoff.placement.Term;
+import dev.handoff.placement.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,12 +91,12 @@ final class WhatWouldMoveIt {
   private String infinite(String node) {
     return score(node).terms().stream()
         .filter(term -> term.score().isInfinity())
-        .map(WhatWouldMoveIt::inWords)
+        .map(WhatWouldMoveIt::describe)
         .findFirst()
         .orElse("its score is INFINITY");
   }
 
-  private static String inWords(Term term) {
+  private static String describe(Term term) {
     return switch (term) {
       case Term.Stays stays -> stays.words();
       case Term.Stickiness _ -> "stickiness is INFINITY";

@@ -73,9 +73,10 @@ final class AddressMove {
         case null -> {}
         case Place.Unreadable _ -> {}
         case Place.AtNode at when at.node().equals(now.owner()) -> {}
-        case Place.AtNode at -> events.add(new DriftFound(group, address.shown(), at.node()));
-        case Place.Elsewhere at -> events.add(new DriftFound(group, address.shown(), at.detail()));
-        case Place.Nowhere _ -> events.add(new DriftFound(group, address.shown(), null));
+        case Place.AtNode at -> events.add(new DriftFound(group, address.displayName(), at.node()));
+        case Place.Elsewhere at ->
+            events.add(new DriftFound(group, address.displayName(), at.detail()));
+        case Place.Nowhere _ -> events.add(new DriftFound(group, address.displayName(), null));
       }
     }
     if (events.isEmpty()) {

@@ -1,6 +1,6 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Holder;
@@ -55,7 +55,7 @@ public enum Clearance {
         assignment.phase() instanceof Phase.Releasing releasing
             ? !c.now().isBefore(releasing.deadline())
             : assignment.phase().handoverUnderWay() != null;
-    boolean unreadable = c.verdict(node) instanceof Verdict.Unreadable;
+    boolean unreadable = c.verdict(node) instanceof LivenessVerdict.Unreadable;
     // Without a beat or a known start order, nothing justifies powering a node off.
     if (state == STOPPING && (!overdue || (unreadable && holder.boot() == null))) {
       return STOPPING;
@@ -74,7 +74,7 @@ public enum Clearance {
     return revoked ? CLEAR : STOPPED;
   }
 
-  private static Clearance byEvidence(HandoverContext c, Verdict verdict, Holder holder) {
+  private static Clearance byEvidence(HandoverContext c, LivenessVerdict verdict, Holder holder) {
     Optional<ReportedState> last = verdict.lastBeat().map(b -> new ReportedState(b, c.group()));
     // A node with an older plan may run a service that the spec has since dropped from this group.
     boolean runsDropped =
@@ -89,11 +89,12 @@ public enum Clearance {
     boolean up = last.filter(r -> r.runsGroup() || (runsDropped && !r.hasStopped())).isPresent();
     boolean leftRunning = up && keepsRunning(c.cluster(), c.group(), verdict);
     return switch (verdict) {
-      case Verdict.Alive _, Verdict.Suspect _ -> byReport(c, last.orElseThrow(), holder);
-      case Verdict.Silent _ when c.cluster().fence() == Fencing.STOP -> UNCLEAN;
-      case Verdict.Silent _, Verdict.Left _ -> leftRunning ? STOPPING : STOPPED;
-      case Verdict.NeverHeard _ -> STOPPED;
-      case Verdict.Unreadable _ -> STOPPING;
+      case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
+          byReport(c, last.orElseThrow(), holder);
+      case LivenessVerdict.Silent _ when c.cluster().fence() == Fencing.STOP -> UNCLEAN;
+      case LivenessVerdict.Silent _, LivenessVerdict.Left _ -> leftRunning ? STOPPING : STOPPED;
+      case LivenessVerdict.NeverHeard _ -> STOPPED;
+      case LivenessVerdict.Unreadable _ -> STOPPING;
     };
   }
 
@@ -119,13 +120,14 @@ public enum Clearance {
    * Whether the services that an offline node last reported up are still up. A beacon that has shut
    * down stops nothing more, and isolation stops only what the node manages.
    */
-  public static boolean keepsRunning(ClusterSpec cluster, GroupSpec group, Verdict offline) {
+  public static boolean keepsRunning(
+      ClusterSpec cluster, GroupSpec group, LivenessVerdict offline) {
     // If the group has been renamed since, any group of the beat may be meant.
     boolean managed =
         offline.lastBeat().stream()
             .flatMap(beat -> beat.group(group.name()).map(List::of).orElse(beat.groups()).stream())
             .noneMatch(report -> report.progress() == Progress.UNMANAGED);
-    return offline instanceof Verdict.Left
+    return offline instanceof LivenessVerdict.Left
         || (!managed && cluster.isolation().action() != Isolation.Action.IGNORE);
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
@@ -33,7 +33,7 @@ public record HandoverContext(
     ClusterSpec cluster,
     GroupSpec group,
     PlacementDecision placement,
-    Map<String, Verdict> verdicts,
+    Map<String, LivenessVerdict> verdicts,
     Map<String, Order> orders,
     Map<String, Place> places,
     Map<String, Moved> results,
@@ -43,9 +43,9 @@ public record HandoverContext(
     Instant lastChecked,
     Instant now) {
 
-  Verdict verdict(@Nullable String node) {
-    Verdict verdict = node == null ? null : verdicts.get(node);
-    return verdict == null ? new Verdict.NeverHeard() : verdict;
+  LivenessVerdict verdict(@Nullable String node) {
+    LivenessVerdict verdict = node == null ? null : verdicts.get(node);
+    return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 
   /** Returns what a reachable node reports about the group. */
@@ -66,7 +66,7 @@ public record HandoverContext(
 
   /** Returns the step that waits for a node which cannot take groups now. */
   Step waitFor(@Nullable String node, Assignment assignment) {
-    return verdict(node) instanceof Verdict.Suspect suspect
+    return verdict(node) instanceof LivenessVerdict.Suspect suspect
         ? new Step.RequeueAfter(assignment, suspect.lookAgain())
         : new Step.WaitForNode(assignment);
   }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
@@ -116,9 +116,9 @@ final class HandoverStart {
   /** Returns the age of the owner's last beat; zero if the owner's clock cannot be right. */
   private static Duration detectionTime(HandoverContext c, Assignment now) {
     return switch (c.verdict(now.owner())) {
-      case Verdict.Silent silent -> silent.silentFor();
-      case Verdict.Suspect _ -> Duration.ZERO;
-      case Verdict other ->
+      case LivenessVerdict.Silent silent -> silent.silentFor();
+      case LivenessVerdict.Suspect _ -> Duration.ZERO;
+      case LivenessVerdict other ->
           other
               .lastBeat()
               .map(beat -> Duration.between(beat.sent(), c.now()))

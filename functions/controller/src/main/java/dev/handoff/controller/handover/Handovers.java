@@ -4,7 +4,7 @@ import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
-import dev.handoff.controller.serving.RequiredResources;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport.Progress;
@@ -183,7 +183,7 @@ public final class Handovers {
             Objects.requireNonNull(now.owner()),
             now.epoch(),
             handover.cause(),
-            now.addresses(c.group()).stream().map(Address::shown).toList(),
+            now.addresses(c.group()).stream().map(Address::displayName).toList(),
             handover.detect(),
             Duration.between(handover.begun(), phase.moved()),
             Duration.between(handover.begun(), c.now()));

@@ -36,23 +36,24 @@ public final class Liveness {
   private Liveness() {}
 
   /** Judges every node of the spec, by name. */
-  public static Map<String, Verdict> judge(Evidence evidence) {
-    Map<String, Verdict> verdicts = new TreeMap<>();
+  public static Map<String, LivenessVerdict> judge(Evidence evidence) {
+    Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (NodeSpec node : evidence.record().spec().nodes()) {
       verdicts.put(node.name(), judge(evidence, node.name()));
     }
     return verdicts;
   }
 
-  private static Verdict judge(Evidence evidence, String node) {
+  private static LivenessVerdict judge(Evidence evidence, String node) {
     return switch (evidence.readings().get(node)) {
-      case null -> new Verdict.Unreadable("not read");
-      case NodeReading.Unreadable unreadable -> new Verdict.Unreadable(unreadable.detail());
+      case null -> new LivenessVerdict.Unreadable("not read");
+      case NodeReading.Unreadable unreadable -> new LivenessVerdict.Unreadable(unreadable.detail());
       case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
       case NodeReading.NotHeard _ when hasBeenThere(evidence.record().node(node)) ->
           judgeMalformed(evidence, node, GONE);
-      case NodeReading.NotHeard _ -> new Verdict.NeverHeard();
-      case NodeReading.Heard heard when heard.beat().leaving() -> new Verdict.Left(heard.beat());
+      case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
+      case NodeReading.Heard heard when heard.beat().leaving() ->
+          new LivenessVerdict.Left(heard.beat());
       case NodeReading.Heard heard -> judgeBeat(evidence, heard.beat());
     };
   }
@@ -63,28 +64,29 @@ public final class Liveness {
    * is lost. Should it be alive after all, it knows that no beat was accepted for as long. Beats
    * that look stale but keep arriving for a whole timeout are not stale.
    */
-  private static Verdict judgeMalformed(
+  private static LivenessVerdict judgeMalformed(
       Evidence evidence, String node, NodeReading.Malformed malformed) {
     BeatSpec spec = evidence.record().spec().beat();
     NodeRecord known = evidence.record().node(node);
     LastBeat last = known.lastBeat();
     if (known.presence() == Presence.SILENT && last != null && last.isMalformed(malformed.text())) {
-      return new Verdict.Silent(null, malformed.text(), since(last.since(), evidence.now()));
+      return new LivenessVerdict.Silent(
+          null, malformed.text(), since(last.since(), evidence.now()));
     }
     if (inGraceWindow(evidence, spec)) {
-      return new Verdict.Unreadable(malformed.detail());
+      return new LivenessVerdict.Unreadable(malformed.detail());
     }
     Duration lookAgain = confirmationTime(spec);
     if (asMalformed(evidence.firstLook().get(node)) instanceof NodeReading.Malformed before
         && evidence.sinceFirstLook().compareTo(lookAgain) >= 0) {
       if (before.text().equals(malformed.text())) {
-        return new Verdict.Silent(null, malformed.text(), spec.timeout());
+        return new LivenessVerdict.Silent(null, malformed.text(), spec.timeout());
       }
       if (malformed.late() != null && StaleBeats.goesOn(before, malformed.late())) {
-        return new Verdict.Alive(malformed.late());
+        return new LivenessVerdict.Alive(malformed.late());
       }
     }
-    return new Verdict.Unreadable(malformed.detail(), lookAgain);
+    return new LivenessVerdict.Unreadable(malformed.detail(), lookAgain);
   }
 
   /** Whether the node has been seen, and has not announced a shutdown since. */
@@ -99,28 +101,28 @@ public final class Liveness {
     return reading instanceof NodeReading.NotHeard ? GONE : reading;
   }
 
-  private static Verdict judgeBeat(Evidence evidence, Beat beat) {
+  private static LivenessVerdict judgeBeat(Evidence evidence, Beat beat) {
     BeatSpec spec = evidence.record().spec().beat();
     NodeRecord known = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
     Duration unmoved = unmovedFor(known.lastBeat(), beat, now);
     if (known.presence() == Presence.SILENT && !unmoved.isNegative()) {
-      return new Verdict.Silent(beat, unmoved);
+      return new LivenessVerdict.Silent(beat, unmoved);
     }
     Optional<Duration> peerReport = peerReport(evidence, beat);
     boolean stale = unmoved.compareTo(spec.timeout()) >= 0;
     if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
-      return new Verdict.Alive(beat);
+      return new LivenessVerdict.Alive(beat);
     }
     Duration lookAgain = peerReport.isPresent() ? spec.interval() : confirmationTime(spec);
     if (unmovedBetweenLooks(evidence, beat, lookAgain)) {
-      return new Verdict.Silent(beat, peerReport.orElse(spec.timeout()));
+      return new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()));
     }
     boolean looksOld = since(beat.sent(), now).compareTo(spec.timeout()) >= 0;
     return peerReport.isPresent() && looksOld
-        ? new Verdict.Silent(beat, peerReport.get())
-        : new Verdict.Suspect(beat, lookAgain);
+        ? new LivenessVerdict.Silent(beat, peerReport.get())
+        : new LivenessVerdict.Suspect(beat, lookAgain);
   }
 
   /**

@@ -30,7 +30,7 @@ final class DeleteCluster {
         Objects.requireNonNullElseGet(destroy.addresses(), DeletionPolicy.Keep::new);
     Deletion present = request.record().deletion();
     if (present != null && present.policy().equals(policy)) {
-      return new Unchanged("the cluster is being destroyed already: " + policy.inWords());
+      return new Unchanged("the cluster is being destroyed already: " + policy.describe());
     }
     if (request.record().maintenance() && !(policy instanceof DeletionPolicy.Keep)) {
       return new Refused(
@@ -54,7 +54,7 @@ final class DeleteCluster {
     return new Granted(
         closing,
         "cluster %s is being destroyed: %s; until that is done, 'handoff apply' takes it back"
-            .formatted(next.spec().cluster(), policy.inWords()));
+            .formatted(next.spec().cluster(), policy.describe()));
   }
 
   /** Moves every managed group to the node, overriding earlier manual moves and bans. */

@@ -17,7 +17,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.yaml.Durations;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

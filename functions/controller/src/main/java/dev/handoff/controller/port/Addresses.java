@@ -73,7 +73,8 @@ public interface Addresses {
       List<ClusterEvent> events = new ArrayList<>();
       for (Address address : addresses) {
         if (results.get(address.name()) instanceof Refused refused) {
-          events.add(new ClusterEvent.AddressMoveRefused(group, address.shown(), refused.detail()));
+          events.add(
+              new ClusterEvent.AddressMoveRefused(group, address.displayName(), refused.detail()));
         }
       }
       return events;

@@ -1,6 +1,5 @@
 package dev.handoff.controller.record;
 
-import dev.handoff.controller.serving.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;

@@ -1,7 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Beat;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -2,15 +2,16 @@ package dev.handoff.controller.serving;
 
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.TimeText;
-import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

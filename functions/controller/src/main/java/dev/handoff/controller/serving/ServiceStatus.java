@@ -65,7 +65,7 @@ public record ServiceStatus(
   }
 
   /** Returns the judgement for a column beside the name of the group. */
-  public String inWords() {
+  public String describe() {
     return switch (state) {
       case SERVED -> "served by " + node;
       case UNKNOWN -> "NOT KNOWN whether served: " + reason;

@@ -1,6 +1,6 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Incidents;
@@ -11,7 +11,6 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.Warning.Kind;
-import dev.handoff.events.json.Kebab;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.GroupSpec.TargetRole;
@@ -20,6 +19,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,7 +39,8 @@ public final class Conditions {
   }
 
   /** Returns the conditions that hold now, however short they have lasted. */
-  public static List<Warning> of(ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+  public static List<Warning> of(
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     Conditions conditions = new Conditions(record);
     conditions.ofOperators(now);
     record.spec().groups().forEach(conditions::ofGroup);

@@ -1,6 +1,6 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
@@ -37,7 +37,7 @@ public final class Warnings {
 
   /** Returns the record with its warnings updated, and with the events for their changes. */
   public static ClusterRecord update(
-      ClusterRecord record, Map<String, Verdict> verdicts, Instant now) {
+      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     Map<String, Warning> current = new LinkedHashMap<>();
     Conditions.of(record, verdicts, now).forEach(warning -> current.put(warning.key(), warning));
     if (current.isEmpty() && record.warnings().isEmpty()) {
@@ -75,7 +75,7 @@ public final class Warnings {
   }
 
   /** What a node has reported does not end because the node stops reporting. */
-  private static boolean isUnheard(@Nullable Verdict node, ActiveWarning active) {
+  private static boolean isUnheard(@Nullable LivenessVerdict node, ActiveWarning active) {
     Kind kind = active.warning().kind();
     return node != null
         && node.heard().isEmpty()

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.operation.Ruling;
 import dev.handoff.controller.port.Samples;
@@ -30,15 +30,15 @@ class FirstStartTest {
 
   @Test
   void waitsForANodeThatHasNotReported() {
-    Map<String, Verdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "1000")), "b", new Verdict.NeverHeard());
+    Map<String, LivenessVerdict> verdicts =
+        Map.of("a", alive("a", Map.of("ping", "1000")), "b", new LivenessVerdict.NeverHeard());
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }
 
   @Test
   void waitsForTheProbeResultsOfANode() {
-    Map<String, Verdict> verdicts =
+    Map<String, LivenessVerdict> verdicts =
         Map.of("a", alive("a", Map.of("ping", "1000")), "b", alive("b", Map.of()));
 
     assertEquals(
@@ -48,8 +48,8 @@ class FirstStartTest {
 
   @Test
   void waitsNoLongerThanATimeout() {
-    Map<String, Verdict> verdicts =
-        Map.of("a", alive("a", Map.of()), "b", new Verdict.NeverHeard());
+    Map<String, LivenessVerdict> verdicts =
+        Map.of("a", alive("a", Map.of()), "b", new LivenessVerdict.NeverHeard());
 
     assertEquals(
         Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON.plus(TIMEOUT)));
@@ -57,8 +57,8 @@ class FirstStartTest {
 
   @Test
   void waitRestartsAtTheClustersFirstBeat() {
-    Map<String, Verdict> verdicts =
-        Map.of("a", alive("a", Map.of("ping", "0")), "b", new Verdict.NeverHeard());
+    Map<String, LivenessVerdict> verdicts =
+        Map.of("a", alive("a", Map.of("ping", "0")), "b", new LivenessVerdict.NeverHeard());
     Instant installed = Samples.NOON.plus(Duration.ofHours(1));
 
     ClusterRecord heard = NodeStatusUpdate.apply(RECORD, verdicts, installed);
@@ -73,7 +73,8 @@ class FirstStartTest {
   @Test
   void doesNotWaitOnceEveryNodeHasReported() {
     Map<String, String> measured = Map.of("ping", "0");
-    Map<String, Verdict> verdicts = Map.of("a", alive("a", measured), "b", alive("b", measured));
+    Map<String, LivenessVerdict> verdicts =
+        Map.of("a", alive("a", measured), "b", alive("b", measured));
 
     assertEquals(Duration.ZERO, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
   }
@@ -104,11 +105,11 @@ class FirstStartTest {
   void offlineNodeIsNotAwaited() {
     ClusterRecord gone =
         NodeStatusUpdate.apply(
-            RECORD, Map.of("b", new Verdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
+            RECORD, Map.of("b", new LivenessVerdict.Silent(null, "{", TIMEOUT)), Samples.NOON);
 
-    assertEquals(List.of(), missingProbes(new Verdict.NeverHeard()));
-    assertEquals(List.of(), missingProbes(new Verdict.Silent(null, "{", TIMEOUT)));
-    assertEquals(List.of(), missingProbes(gone, new Verdict.Unreadable("throttled")));
+    assertEquals(List.of(), missingProbes(new LivenessVerdict.NeverHeard()));
+    assertEquals(List.of(), missingProbes(new LivenessVerdict.Silent(null, "{", TIMEOUT)));
+    assertEquals(List.of(), missingProbes(gone, new LivenessVerdict.Unreadable("throttled")));
   }
 
   @Test
@@ -116,14 +117,15 @@ class FirstStartTest {
     ClusterRecord seen =
         NodeStatusUpdate.apply(RECORD, Map.of("b", alive("b", Map.of())), Samples.NOON);
 
-    assertEquals(1, missingProbes(seen, new Verdict.Unreadable("throttled")).size());
+    assertEquals(1, missingProbes(seen, new LivenessVerdict.Unreadable("throttled")).size());
   }
 
   /** Seed 215657: the service had kept running there after a cluster of that name was destroyed. */
   @Test
   void unreadableNodeIsAwaitedEvenIfNeverSeen() {
-    Verdict unread = new Verdict.Unreadable("throttled");
-    Map<String, Verdict> verdicts = Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
+    LivenessVerdict unread = new LivenessVerdict.Unreadable("throttled");
+    Map<String, LivenessVerdict> verdicts =
+        Map.of("a", alive("a", Map.of("ping", "1000")), "b", unread);
 
     assertEquals(TIMEOUT, FirstStart.remainingWait(RECORD, verdicts, Samples.NOON));
     assertEquals(1, missingProbes(unread).size());
@@ -140,14 +142,15 @@ class FirstStartTest {
 
     ClusterRecord applied = assertInstanceOf(Ruling.Granted.class, ruling).next();
     assertEquals(
-        TIMEOUT, FirstStart.remainingWait(applied, Map.of("b", new Verdict.NeverHeard()), later));
+        TIMEOUT,
+        FirstStart.remainingWait(applied, Map.of("b", new LivenessVerdict.NeverHeard()), later));
   }
 
-  private static List<String> missingProbes(Verdict b) {
+  private static List<String> missingProbes(LivenessVerdict b) {
     return missingProbes(RECORD, b);
   }
 
-  private static List<String> missingProbes(ClusterRecord record, Verdict b) {
+  private static List<String> missingProbes(ClusterRecord record, LivenessVerdict b) {
     return FirstStart.missingProbes(
         record,
         record.spec().group("front").orElseThrow(),
@@ -163,13 +166,13 @@ class FirstStartTest {
         record, Map.of("a", alive("a", Map.of("ping", "0"), reports(httpd))), Samples.NOON);
   }
 
-  private static Verdict alive(String node, Map<String, String> attributes) {
+  private static LivenessVerdict alive(String node, Map<String, String> attributes) {
     return alive(node, attributes, List.of());
   }
 
-  private static Verdict alive(
+  private static LivenessVerdict alive(
       String node, Map<String, String> attributes, List<ResourceReport> reports) {
-    return new Verdict.Alive(Samples.beat("web", node, "boot", attributes, reports));
+    return new LivenessVerdict.Alive(Samples.beat("web", node, "boot", attributes, reports));
   }
 
   private static ClusterRecord record(String resources) {

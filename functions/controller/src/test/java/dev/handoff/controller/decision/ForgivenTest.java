@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
@@ -99,7 +99,7 @@ class ForgivenTest {
         Controller.advance(
             snapshot,
             record,
-            Map.of("n1", new Verdict.Alive(failed), "n2", new Verdict.Alive(ready)),
+            Map.of("n1", new LivenessVerdict.Alive(failed), "n2", new LivenessVerdict.Alive(ready)),
             Map.of("front", other));
     assertEquals("n2", decision.next().group("front").owner());
     return decision.next().group("front").phase();

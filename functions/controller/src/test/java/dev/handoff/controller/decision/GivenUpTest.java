@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -61,8 +61,9 @@ class GivenUpTest {
             null,
             1,
             List.of());
-    Map<String, Verdict> verdicts =
-        Map.of("n1", new Verdict.Alive(failing("n1")), "n2", new Verdict.NeverHeard());
+    Map<String, LivenessVerdict> verdicts =
+        Map.of(
+            "n1", new LivenessVerdict.Alive(failing("n1")), "n2", new LivenessVerdict.NeverHeard());
     Snapshot snapshot =
         new Snapshot(
             new Evidence(record, Map.of(), Map.of(), Duration.ZERO, Samples.NOON),

@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
@@ -75,7 +75,7 @@ class NodeStatusUpdateTest {
             List.of(new ResourceReport("httpd", State.RUNNING, counter, null)),
             Map.of(),
             List.of());
-    return NodeStatusUpdate.apply(record, Map.of("n1", new Verdict.Alive(beat)), now)
+    return NodeStatusUpdate.apply(record, Map.of("n1", new LivenessVerdict.Alive(beat)), now)
         .node("n1")
         .failures("httpd")
         .count();

@@ -7,7 +7,7 @@ import static dev.handoff.controller.handover.Scene.httpd;
 import static dev.handoff.controller.handover.Scene.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Holder;
@@ -177,7 +177,7 @@ class ClearanceTest {
 
   @Test
   void unreadableNodeIsWaitedFor() {
-    scene.verdicts.put("node-a", new Verdict.Unreadable("throttled"));
+    scene.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
@@ -208,7 +208,7 @@ class ClearanceTest {
   @Test
   void unreadableNodeWithoutAKnownOrderIsNotFenced() {
     scene.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
-    scene.verdicts.put("node-a", new Verdict.Unreadable("throttled"));
+    scene.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
@@ -216,7 +216,7 @@ class ClearanceTest {
   @Test
   void nodeThatRefusesItsFirstPlanNeedNotAcknowledge() {
     Beat beat = Samples.beat("c", "node-a", "boot-1", Map.of(Beat.REFUSED_PLAN, "no"), List.of());
-    scene.verdicts.put("node-a", new Verdict.Alive(beat));
+    scene.verdicts.put("node-a", new LivenessVerdict.Alive(beat));
 
     assertEquals(Clearance.CLEAR, clearance());
   }

@@ -8,7 +8,7 @@ import static dev.handoff.controller.handover.Scene.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
@@ -34,14 +34,15 @@ class HandoverStartTest {
   void suspectNodeGetsNoGroupBeforeASecondRead() {
     scene.verdicts.put(
         "node-b",
-        new Verdict.Suspect(Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
+        new LivenessVerdict.Suspect(
+            Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
 
     assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(2)), scene.advance());
   }
 
   @Test
   void unreadableNodeGetsNoGroup() {
-    scene.verdicts.put("node-b", new Verdict.Unreadable("no answer"));
+    scene.verdicts.put("node-b", new LivenessVerdict.Unreadable("no answer"));
 
     assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }
@@ -131,7 +132,7 @@ class HandoverStartTest {
   private void saidAt(Instant sent) {
     scene.verdicts.put(
         "node-a",
-        new Verdict.Alive(
+        new LivenessVerdict.Alive(
             new Beat(
                 "c",
                 "node-a",

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
@@ -191,8 +191,9 @@ class HandoversTest {
 
   @Test
   void noAddressMovesToASuspectNode() {
-    Verdict.Suspect suspect =
-        new Verdict.Suspect(Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
+    LivenessVerdict.Suspect suspect =
+        new LivenessVerdict.Suspect(
+            Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
     scene.in(MOVING).verdicts.put("node-a", suspect);
 
     assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(3)), scene.advance());
@@ -200,7 +201,7 @@ class HandoversTest {
 
   @Test
   void noAddressGoesToANodeThatCannotBeRead() {
-    scene.in(MOVING).verdicts.put("node-a", new Verdict.Unreadable("no answer"));
+    scene.in(MOVING).verdicts.put("node-a", new LivenessVerdict.Unreadable("no answer"));
 
     assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
   }

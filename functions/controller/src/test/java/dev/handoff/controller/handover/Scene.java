@@ -2,7 +2,7 @@ package dev.handoff.controller.handover;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.controller.liveness.Verdict;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
@@ -72,7 +72,7 @@ final class Scene {
   boolean overlap;
   List<ClusterOption> options = List.of();
   Map<String, ResourceOptions> own = Map.of();
-  final Map<String, Verdict> verdicts = new TreeMap<>();
+  final Map<String, LivenessVerdict> verdicts = new TreeMap<>();
 
   /** Nodes that still report although they were removed from the spec. */
   final Set<String> outOfTheSpec = new HashSet<>();
@@ -126,19 +126,20 @@ final class Scene {
   }
 
   Scene says(String node, @Nullable GroupReport group, ResourceReport... services) {
-    verdicts.put(node, new Verdict.Alive(word(node, group, services)));
+    verdicts.put(node, new LivenessVerdict.Alive(word(node, group, services)));
     return this;
   }
 
   /** The node is silent, and this was its last report. */
   Scene saidLast(String node, GroupReport group, ResourceReport... services) {
-    verdicts.put(node, new Verdict.Silent(word(node, group, services), Duration.ofSeconds(4)));
+    verdicts.put(
+        node, new LivenessVerdict.Silent(word(node, group, services), Duration.ofSeconds(4)));
     return this;
   }
 
   /** The node has shut down, and this was its last report. */
   Scene saidGoodBye(String node, @Nullable GroupReport group, ResourceReport... services) {
-    verdicts.put(node, new Verdict.Left(word(node, group, services)));
+    verdicts.put(node, new LivenessVerdict.Left(word(node, group, services)));
     return this;
   }
 

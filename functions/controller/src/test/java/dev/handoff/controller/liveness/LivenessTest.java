@@ -40,7 +40,7 @@ class LivenessTest {
 
   @Test
   void aNodeWhoseSequenceMovedIsAlive() {
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -48,7 +48,7 @@ class LivenessTest {
     testimony = List.of(new MissedBeat("n1", "boot", 6, Duration.ofMinutes(1)));
     sent = NOON.minusSeconds(60);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -56,7 +56,7 @@ class LivenessTest {
     testimony = List.of(new MissedBeat("n1", "boot-0", 7, Duration.ofMinutes(1)));
     sent = NOON.minusSeconds(60);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -64,7 +64,7 @@ class LivenessTest {
     known = new LastBeat("boot-2", 3, NOON);
     ended = List.of("boot");
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -74,7 +74,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
 
   @Test
@@ -82,7 +82,7 @@ class LivenessTest {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT.minusMillis(1)));
     sent = NOON.minusSeconds(60);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -90,7 +90,7 @@ class LivenessTest {
     ownTestimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -98,14 +98,14 @@ class LivenessTest {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minus(TIMEOUT);
 
-    assertEquals(new Verdict.Silent(beat(), TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
   }
 
   @Test
   void reportWithAFreshTimestampNeedsASecondRead() {
     testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
 
-    assertEquals(new Verdict.Suspect(beat(), Duration.ofSeconds(2)), judge());
+    assertEquals(new LivenessVerdict.Suspect(beat(), Duration.ofSeconds(2)), judge());
   }
 
   @Test
@@ -114,7 +114,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofSeconds(2);
 
-    assertInstanceOf(Verdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
 
   @Test
@@ -123,7 +123,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofMillis(1999);
 
-    assertInstanceOf(Verdict.Suspect.class, judge());
+    assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
 
   @Test
@@ -131,7 +131,7 @@ class LivenessTest {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT));
     sent = NOON.minusSeconds(3600);
 
-    assertInstanceOf(Verdict.Suspect.class, judge());
+    assertInstanceOf(LivenessVerdict.Suspect.class, judge());
   }
 
   @Test
@@ -140,7 +140,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT.minusMillis(1);
 
-    assertEquals(new Verdict.Suspect(beat(), TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Suspect(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -149,7 +149,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
 
-    assertEquals(new Verdict.Silent(beat(), TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
   }
 
   @Test
@@ -157,21 +157,21 @@ class LivenessTest {
     known = new LastBeat("boot", 7, NOON.minus(TIMEOUT).plusMillis(1));
     sent = NOON.minusSeconds(3600);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
   void aTimestampThatLooksOldProvesNothingByItself() {
     sent = NOON.minusSeconds(3600);
 
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
   void malformedBeatIsReadAgainAfterATimeout() {
     nonsense = "{";
 
-    assertEquals(new Verdict.Unreadable("no beat", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
   }
 
   @Test
@@ -180,7 +180,7 @@ class LivenessTest {
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT;
 
-    assertEquals(new Verdict.Silent(null, "{", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Silent(null, "{", TIMEOUT), judge());
   }
 
   @Test
@@ -189,7 +189,7 @@ class LivenessTest {
     firstLook.put("n1", nonsense("{"));
     sinceFirstLook = TIMEOUT.minusMillis(1);
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -198,7 +198,7 @@ class LivenessTest {
     firstLook.put("n1", nonsense("{1"));
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -207,7 +207,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -216,7 +216,7 @@ class LivenessTest {
     presence = Presence.SILENT;
     known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
 
-    assertEquals(new Verdict.Silent(null, "{", Duration.ofSeconds(60)), judge());
+    assertEquals(new LivenessVerdict.Silent(null, "{", Duration.ofSeconds(60)), judge());
   }
 
   @Test
@@ -224,7 +224,7 @@ class LivenessTest {
     nonsense = "{";
     presence = Presence.SILENT;
 
-    assertEquals(new Verdict.Unreadable("no beat", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
   }
 
   @Test
@@ -234,7 +234,7 @@ class LivenessTest {
     late = later;
     sinceFirstLook = TIMEOUT;
 
-    assertEquals(new Verdict.Alive(later), judge());
+    assertEquals(new LivenessVerdict.Alive(later), judge());
   }
 
   @Test
@@ -243,7 +243,7 @@ class LivenessTest {
     late = beat(8, false);
     sinceFirstLook = TIMEOUT.minusNanos(1);
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -252,7 +252,7 @@ class LivenessTest {
     late = beat();
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -261,7 +261,7 @@ class LivenessTest {
     late = beat();
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
@@ -270,14 +270,14 @@ class LivenessTest {
     late = beat(8, true);
     sinceFirstLook = TIMEOUT;
 
-    assertInstanceOf(Verdict.Unreadable.class, judge());
+    assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
   }
 
   @Test
   void deletedBeatProvesNothingAtFirst() {
     deleted = true;
 
-    assertEquals(new Verdict.Unreadable("its beat is gone", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Unreadable("its beat is gone", TIMEOUT), judge());
   }
 
   @Test
@@ -286,7 +286,7 @@ class LivenessTest {
     firstLook.put("n1", new NodeReading.NotHeard());
     sinceFirstLook = TIMEOUT;
 
-    assertEquals(new Verdict.Silent(null, "", TIMEOUT), judge());
+    assertEquals(new LivenessVerdict.Silent(null, "", TIMEOUT), judge());
   }
 
   @Test
@@ -295,7 +295,7 @@ class LivenessTest {
     presence = Presence.SILENT;
     known = LastBeat.ofMalformed("", NOON.minusSeconds(60));
 
-    assertEquals(new Verdict.Silent(null, "", Duration.ofSeconds(60)), judge());
+    assertEquals(new LivenessVerdict.Silent(null, "", Duration.ofSeconds(60)), judge());
   }
 
   @Test
@@ -303,7 +303,7 @@ class LivenessTest {
     deleted = true;
     presence = Presence.LEFT;
 
-    assertEquals(new Verdict.NeverHeard(), judge());
+    assertEquals(new LivenessVerdict.NeverHeard(), judge());
   }
 
   @Test
@@ -311,7 +311,7 @@ class LivenessTest {
     deleted = true;
     presence = Presence.UNSEEN;
 
-    assertEquals(new Verdict.NeverHeard(), judge());
+    assertEquals(new LivenessVerdict.NeverHeard(), judge());
   }
 
   @Test
@@ -321,17 +321,17 @@ class LivenessTest {
     sinceFirstLook = TIMEOUT;
     graceSince = NOON;
 
-    assertEquals(new Verdict.Unreadable("no beat"), judge());
+    assertEquals(new LivenessVerdict.Unreadable("no beat"), judge());
   }
 
   @Test
   void aSilentNodeStaysSilentUntilItsBeatMoves() {
     known = new LastBeat("boot", 7, NOON.minusSeconds(60));
     presence = Presence.SILENT;
-    assertEquals(new Verdict.Silent(beat(), Duration.ofSeconds(60)), judge());
+    assertEquals(new LivenessVerdict.Silent(beat(), Duration.ofSeconds(60)), judge());
 
     known = new LastBeat("boot", 6, NOON.minusSeconds(60));
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
   }
 
   @Test
@@ -340,10 +340,10 @@ class LivenessTest {
     sent = NOON.minusSeconds(60);
 
     graceSince = NOON.minus(TIMEOUT).plusMillis(1);
-    assertInstanceOf(Verdict.Alive.class, judge());
+    assertInstanceOf(LivenessVerdict.Alive.class, judge());
 
     graceSince = NOON.minus(TIMEOUT);
-    assertInstanceOf(Verdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
 
   @Test
@@ -352,7 +352,7 @@ class LivenessTest {
     sent = NOON.minusSeconds(60);
     graceSince = NOON.plusSeconds(3600);
 
-    assertInstanceOf(Verdict.Silent.class, judge());
+    assertInstanceOf(LivenessVerdict.Silent.class, judge());
   }
 
   private Beat beat() {
@@ -396,7 +396,7 @@ class LivenessTest {
     return new NodeReading.Malformed(text, "no beat", null);
   }
 
-  private Verdict judge() {
+  private LivenessVerdict judge() {
     Beat watcher =
         new Beat(
             "c",
@@ -425,8 +425,8 @@ class LivenessTest {
             List.of());
     Map<String, NodeReading> readings =
         Map.of("n1", reading(), "n2", new NodeReading.Heard(watcher, null));
-    Verdict verdict =
+    LivenessVerdict verdict =
         Liveness.judge(new Evidence(record, readings, firstLook, sinceFirstLook, NOON)).get("n1");
-    return verdict == null ? new Verdict.NeverHeard() : verdict;
+    return verdict == null ? new LivenessVerdict.NeverHeard() : verdict;
   }
 }

@@ -56,7 +56,7 @@ public final class MemoryAddresses implements Addresses {
       return new Place.Unreadable(outage);
     }
     if (missing.contains(address.name())) {
-      return new Place.Unreadable(address.shown() + " not found or not permitted");
+      return new Place.Unreadable(address.displayName() + " not found or not permitted");
     }
     Set<String> found = new TreeSet<>();
     for (String slot : slots(address)) {
@@ -88,7 +88,7 @@ public final class MemoryAddresses implements Addresses {
       return new Moved.Unknown(address, outage);
     }
     if (missing.contains(address.name())) {
-      return new Moved.Refused(address, address.shown() + " not found or not permitted");
+      return new Moved.Refused(address, address.displayName() + " not found or not permitted");
     }
     Fault fault = faults.computeIfAbsent(address.name(), name -> new ArrayDeque<>()).poll();
     List<String> slots = slots(address);
@@ -122,7 +122,7 @@ public final class MemoryAddresses implements Addresses {
       return new Moved.Unknown(address, outage);
     }
     if (missing.contains(address.name())) {
-      return new Moved.Refused(address, address.shown() + " not found or not permitted");
+      return new Moved.Refused(address, address.displayName() + " not found or not permitted");
     }
     Fault fault = faults.computeIfAbsent(address.name(), name -> new ArrayDeque<>()).poll();
     List<String> slots = slots(address);
@@ -155,7 +155,7 @@ public final class MemoryAddresses implements Addresses {
   private static List<String> slots(Address address) {
     return address instanceof Address.Route route
         ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
-        : List.of(address.shown());
+        : List.of(address.displayName());
   }
 
   @Override

@@ -9,10 +9,10 @@ import com.oracle.bmc.model.BmcException;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Limits;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 
 /**
  * Powers instances off by {@code STOP}, which does not ask the guest: {@code SOFTSTOP} gives a
@@ -23,11 +23,11 @@ public final class OciFence implements Fence {
   private static final int CONFLICT = 409;
 
   private final Compute compute;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
 
-  public OciFence(Compute compute, Limits limits, Time time) {
+  public OciFence(Compute compute, OciTimeouts limits, Time time) {
     this.compute = compute;
-    efforts = new Efforts(limits, time);
+    retries = new RetryPolicy(limits, time);
   }
 
   @Override
@@ -37,30 +37,30 @@ public final class OciFence implements Fence {
       return new Fenced.Refused(
           "node " + node.name() + " has no 'instance' (ocid1.instance.…) in the spec");
     }
-    Effort effort = efforts.changing(() -> true);
-    Outcome<Instance> state =
-        effort
+    RetryScope scope = retries.changing(() -> true);
+    OciResult<Instance> state =
+        scope
             .read(
                 "GetInstance",
                 () -> compute.getInstance(GetInstanceRequest.builder().instanceId(id).build()))
-            .then(got -> stop(got.getInstance(), effort));
+            .then(got -> stop(got.getInstance(), scope));
     return switch (state) {
-      case Outcome.Done<Instance>(Instance instance) -> fenced(instance.getLifecycleState());
-      case Outcome.Refused<Instance> refused -> new Fenced.Refused(refused.detail());
-      case Outcome.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
-      case Outcome.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
-      case Outcome.NotCurrent<Instance> _ ->
+      case OciResult.Done<Instance>(Instance instance) -> fenced(instance.getLifecycleState());
+      case OciResult.Refused<Instance> refused -> new Fenced.Refused(refused.detail());
+      case OciResult.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
+      case OciResult.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
+      case OciResult.NotCurrent<Instance> _ ->
           throw new IllegalStateException("fencing does not ask who is current");
     };
   }
 
   /** The instance as OCI answers to STOP; as it was, if it is off or on its way. */
-  private Outcome<Instance> stop(Instance instance, Effort effort) {
+  private OciResult<Instance> stop(Instance instance, RetryScope scope) {
     return switch (instance.getLifecycleState()) {
-      case Stopped, Terminating, Terminated -> new Outcome.Done<>(instance);
+      case Stopped, Terminating, Terminated -> new OciResult.Done<>(instance);
       // Perhaps by somebody's SOFTSTOP, so that too is cut short.
       case Stopping, Running, Starting, Moving, Provisioning, CreatingImage, UnknownEnumValue ->
-          effort.change("InstanceAction STOP", () -> stopped(instance));
+          scope.change("InstanceAction STOP", () -> stopped(instance));
     };
   }
 

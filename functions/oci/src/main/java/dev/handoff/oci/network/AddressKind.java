@@ -5,8 +5,8 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 interface AddressKind<A extends Address> {
 
   /** Finds one address. */
-  Place locate(ClusterSpec spec, A address, Effort effort);
+  Place locate(ClusterSpec spec, A address, RetryScope scope);
 
   /**
    * Leads one address to a VNIC.
@@ -37,35 +37,35 @@ interface AddressKind<A extends Address> {
   /**
    * Puts what a move came to into the caller's terms.
    *
-   * @param effort what it was done with
+   * @param scope what it was done with
    * @param happened asks the cloud whether a change without an answer was carried out
    */
   static Moved conclude(
-      Address address, Outcome<?> outcome, Effort effort, BooleanSupplier happened) {
+      Address address, OciResult<?> outcome, RetryScope scope, BooleanSupplier happened) {
     return switch (outcome) {
-      case Outcome.Done<?> _ -> new Moved.Accepted(address);
-      case Outcome.Refused<?> refused ->
-          effort.isDoubtful() && happened.getAsBoolean()
+      case OciResult.Done<?> _ -> new Moved.Accepted(address);
+      case OciResult.Refused<?> refused ->
+          scope.isDoubtful() && happened.getAsBoolean()
               ? new Moved.Accepted(address)
               : new Moved.Refused(address, refused.detail());
-      case Outcome.Stale<?>(String detail) -> unknown(address, detail, effort, happened);
-      case Outcome.GivenUp<?>(String detail) -> unknown(address, detail, effort, happened);
-      case Outcome.NotCurrent<?> _ ->
-          effort.isUntouched()
+      case OciResult.Stale<?>(String detail) -> unknown(address, detail, scope, happened);
+      case OciResult.GivenUp<?>(String detail) -> unknown(address, detail, scope, happened);
+      case OciResult.NotCurrent<?> _ ->
+          scope.isUntouched()
               ? new Moved.NotCurrent(address)
               : new Moved.Unknown(address, "half-way through, a newer evaluation took over");
     };
   }
 
   private static Moved unknown(
-      Address address, String detail, Effort effort, BooleanSupplier happened) {
-    return effort.isDoubtful() && happened.getAsBoolean()
+      Address address, String detail, RetryScope scope, BooleanSupplier happened) {
+    return scope.isDoubtful() && happened.getAsBoolean()
         ? new Moved.Accepted(address)
         : new Moved.Unknown(address, detail);
   }
 
   /** The place that a failed reading leaves. */
-  static Place unreadable(Outcome.Failed<?> failed) {
+  static Place unreadable(OciResult.Failed<?> failed) {
     return new Place.Unreadable(failed.detail());
   }
 

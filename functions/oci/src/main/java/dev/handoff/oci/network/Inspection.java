@@ -12,10 +12,10 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Limits;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,31 +28,31 @@ import java.util.stream.Stream;
 public final class Inspection {
 
   private final VirtualNetwork network;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
   private final Vnics vnics;
   private final RouteTables tables;
 
-  public Inspection(VirtualNetwork network, Limits limits, Time time) {
+  public Inspection(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.network = network;
-    efforts = new Efforts(limits, time);
+    retries = new RetryPolicy(limits, time);
     vnics = new Vnics(network);
     tables = new RouteTables(network);
   }
 
   /** What there is to say about a spec's network; empty if nothing. */
-  public List<Finding> of(ClusterSpec spec) {
+  public List<NetworkFinding> of(ClusterSpec spec) {
     List<Address> addresses = spec.addresses().toList();
     if (addresses.isEmpty()) {
       return List.of();
     }
-    List<Finding> findings = new ArrayList<>();
+    List<NetworkFinding> findings = new ArrayList<>();
     Map<String, Vnic> seen = new TreeMap<>();
     for (NodeSpec node : spec.nodes()) {
       String vnic = node.networkInterface();
       if (vnic != null) {
-        switch (vnics.get(vnic, efforts.reading())) {
-          case Outcome.Done<Vnic>(Vnic shown) -> seen.put(node.name(), shown);
-          case Outcome.Failed<Vnic> failed ->
+        switch (vnics.get(vnic, retries.reading())) {
+          case OciResult.Done<Vnic>(Vnic shown) -> seen.put(node.name(), shown);
+          case OciResult.Failed<Vnic> failed ->
               findings.add(unseen("the interface of " + node.name(), failed));
         }
       }
@@ -64,10 +64,10 @@ public final class Inspection {
     return findings;
   }
 
-  private static Optional<Finding> checked(String node, Vnic vnic) {
+  private static Optional<NetworkFinding> checked(String node, Vnic vnic) {
     return Boolean.FALSE.equals(vnic.getSkipSourceDestCheck())
         ? Optional.of(
-            Finding.fail(
+            NetworkFinding.fail(
                 "%s of %s drops what a route leads to it: its source/destination check is on"
                     .formatted(vnic.getId(), node),
                 "oci network vnic update --vnic-id %s --skip-source-dest-check true"
@@ -75,85 +75,85 @@ public final class Inspection {
         : Optional.empty();
   }
 
-  private List<Finding> address(Address address, Map<String, Vnic> seen) {
+  private List<NetworkFinding> address(Address address, Map<String, Vnic> seen) {
     return switch (address) {
       case Address.PrivateIp ip -> privateIp(ip, seen);
       case Address.PublicIp ip -> publicIp(ip, seen);
       case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
       case Address.ElasticIp other ->
           List.of(
-              Finding.fail(
+              NetworkFinding.fail(
                   other.name() + " is an elastic-ip, which is AWS's", "on OCI it is a public-ip"));
     };
   }
 
-  private List<Finding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
-    List<Finding> findings = new ArrayList<>(oneSubnet(address.shown(), seen));
+  private List<NetworkFinding> privateIp(Address.PrivateIp address, Map<String, Vnic> seen) {
+    List<NetworkFinding> findings = new ArrayList<>(oneSubnet(address.displayName(), seen));
     IpObjects objects =
         address.address().contains(":") ? new Ipv6Objects(network) : new Ipv4Objects(network);
     if (seen.isEmpty() || !findings.isEmpty()) {
       return findings;
     }
     String subnet = seen.values().iterator().next().getSubnetId();
-    Effort effort = efforts.reading();
-    Outcome<Optional<IpObject>> found =
-        effort
+    RetryScope scope = retries.reading();
+    OciResult<Optional<IpObject>> found =
+        scope
             .read("List" + objects.kind() + "s", () -> objects.find(subnet, address.address()))
             .then(ids ->
                 ids.isEmpty()
-                    ? new Outcome.Done<>(Optional.empty())
-                    : effort.read(
+                    ? new OciResult.Done<>(Optional.empty())
+                    : scope.read(
                         "Get" + objects.kind(), () -> Optional.of(objects.get(ids.getFirst()))));
     switch (found) {
-      case Outcome.Failed<Optional<IpObject>> failed ->
-          findings.add(unseen(address.shown(), failed));
-      case Outcome.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
-          object(address.shown(), ip).ifPresent(findings::add);
+      case OciResult.Failed<Optional<IpObject>> failed ->
+          findings.add(unseen(address.displayName(), failed));
+      case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
+          object(address.displayName(), ip).ifPresent(findings::add);
     }
     return findings;
   }
 
-  private static Optional<Finding> object(String shown, Optional<IpObject> ip) {
+  private static Optional<NetworkFinding> object(String shown, Optional<IpObject> ip) {
     if (ip.isEmpty()) {
       return Optional.of(
-          Finding.warn(
+          NetworkFinding.warn(
               shown + " is not there yet; it is made when it is first moved",
               "is it spelt as you want it?"));
     }
     if (ip.get().primary()) {
       return Optional.of(
-          Finding.fail(
+          NetworkFinding.fail(
               "%s is the primary IP of %s, which cannot leave it".formatted(shown, ip.get().vnic()),
               "use a secondary private IP"));
     }
     return ip.get().reserved()
         ? Optional.empty()
         : Optional.of(
-            Finding.warn(
+            NetworkFinding.warn(
                 shown + " is ephemeral: it is deleted with the instance that holds it",
                 "oci network private-ip update --private-ip-id %s --lifetime RESERVED"
                     .formatted(ip.get().id())));
   }
 
   /** A private IP belongs to a subnet, and a subnet that is regional spans all domains. */
-  private static List<Finding> oneSubnet(String shown, Map<String, Vnic> seen) {
+  private static List<NetworkFinding> oneSubnet(String shown, Map<String, Vnic> seen) {
     Map<String, TreeSet<String>> nodes = new TreeMap<>();
     seen.forEach((node, vnic) ->
         nodes.computeIfAbsent(vnic.getSubnetId(), subnet -> new TreeSet<>()).add(node));
     return nodes.size() < 2
         ? List.of()
         : List.of(
-            Finding.fail(
+            NetworkFinding.fail(
                 "%s cannot move between %s: a private IP cannot leave its subnet"
                     .formatted(shown, nodes),
                 "put the nodes' interfaces into one regional subnet, or use a route or a"
                     + " public-ip without private-ip"));
   }
 
-  private List<Finding> publicIp(Address.PublicIp address, Map<String, Vnic> seen) {
-    List<Finding> findings = new ArrayList<>();
-    Outcome<PublicIp> got =
-        efforts
+  private List<NetworkFinding> publicIp(Address.PublicIp address, Map<String, Vnic> seen) {
+    List<NetworkFinding> findings = new ArrayList<>();
+    OciResult<PublicIp> got =
+        retries
             .reading()
             .read(
                 "GetPublicIp",
@@ -162,11 +162,11 @@ public final class Inspection {
                         .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
                         .getPublicIp());
     switch (got) {
-      case Outcome.Failed<PublicIp> failed -> findings.add(unseen(address.shown(), failed));
-      case Outcome.Done<PublicIp>(PublicIp ip) -> {
+      case OciResult.Failed<PublicIp> failed -> findings.add(unseen(address.displayName(), failed));
+      case OciResult.Done<PublicIp>(PublicIp ip) -> {
         if (PublicIpStep.toward(address.privateIp(), ip)
             instanceof PublicIpStep.Never(String why)) {
-          findings.add(Finding.fail(why, "use a reserved public IP of the pool"));
+          findings.add(NetworkFinding.fail(why, "use a reserved public IP of the pool"));
         }
       }
     }
@@ -180,17 +180,16 @@ public final class Inspection {
   }
 
   /** A private IP holds one public IP, and OCI gives new instances an ephemeral one. */
-  private Stream<Finding> taken(Address.PublicIp address, String node, String vnic) {
-    Effort effort = efforts.reading();
-    Outcome<PublicIp> there =
+  private Stream<NetworkFinding> taken(Address.PublicIp address, String node, String vnic) {
+    RetryScope scope = retries.reading();
+    OciResult<PublicIp> there =
         vnics
-            .primaryIp(vnic, effort)
-            .then(
-                privateIp -> effort.read("GetPublicIpByPrivateIpId", () -> publicIpAt(privateIp)));
-    return there instanceof Outcome.Done<PublicIp>(PublicIp other)
+            .primaryIp(vnic, scope)
+            .then(privateIp -> scope.read("GetPublicIpByPrivateIpId", () -> publicIpAt(privateIp)));
+    return there instanceof OciResult.Done<PublicIp>(PublicIp other)
             && !other.getId().equals(address.id())
         ? Stream.of(
-            Finding.fail(
+            NetworkFinding.fail(
                 "%s cannot go to %s, whose primary private IP has the public IP %s"
                     .formatted(address.name(), node, other.getIpAddress()),
                 "take %s away from it".formatted(other.getId())))
@@ -207,26 +206,26 @@ public final class Inspection {
         .getPublicIp();
   }
 
-  private List<Finding> carrier(String privateIp, String name, Map<String, Vnic> seen) {
-    List<Finding> findings = new ArrayList<>(oneSubnet(name, seen));
-    Outcome<IpObject> got =
-        efforts.reading().read("GetPrivateIp", () -> new Ipv4Objects(network).get(privateIp));
+  private List<NetworkFinding> carrier(String privateIp, String name, Map<String, Vnic> seen) {
+    List<NetworkFinding> findings = new ArrayList<>(oneSubnet(name, seen));
+    OciResult<IpObject> got =
+        retries.reading().read("GetPrivateIp", () -> new Ipv4Objects(network).get(privateIp));
     switch (got) {
-      case Outcome.Failed<IpObject> failed ->
+      case OciResult.Failed<IpObject> failed ->
           findings.add(unseen("the private IP of " + name, failed));
-      case Outcome.Done<IpObject>(IpObject ip) ->
+      case OciResult.Done<IpObject>(IpObject ip) ->
           object(ip.address(), Optional.of(ip)).ifPresent(findings::add);
     }
     return findings;
   }
 
-  private Stream<Finding> table(String id) {
-    return switch (tables.rules(id, efforts.reading())) {
-      case Outcome.Failed<List<RouteRule>> failed -> Stream.of(unseen(id, failed));
-      case Outcome.Done<List<RouteRule>>(List<RouteRule> rules) ->
+  private Stream<NetworkFinding> table(String id) {
+    return switch (tables.rules(id, retries.reading())) {
+      case OciResult.Failed<List<RouteRule>> failed -> Stream.of(unseen(id, failed));
+      case OciResult.Done<List<RouteRule>>(List<RouteRule> rules) ->
           RouteRules.unknown(rules).stream()
               .map(rule ->
-                  Finding.fail(
+                  NetworkFinding.fail(
                       "%s has a rule of a kind that this version does not know (%s), so it is not"
                               .formatted(id, rule.getDestination())
                           + " changed at all",
@@ -234,8 +233,8 @@ public final class Inspection {
     };
   }
 
-  private static Finding unseen(String what, Outcome.Failed<?> failed) {
-    return Finding.fail(
+  private static NetworkFinding unseen(String what, OciResult.Failed<?> failed) {
+    return NetworkFinding.fail(
         what + " cannot be seen: " + failed.detail(),
         "is it in this region and compartment, and spelt as in the spec?");
   }

@@ -1,7 +1,7 @@
 package dev.handoff.oci.network;
 
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.function.Predicate;
 
 /**
@@ -17,19 +17,19 @@ final class IpMoves {
   }
 
   /** Assigns an IP to a VNIC; no call if it is there. A public IP on it travels along. */
-  Outcome<IpObject> bring(String id, String vnic, Effort effort) {
+  OciResult<IpObject> bring(String id, String vnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
-      Outcome<IpObject> assigned =
-          get(id, effort)
+      OciResult<IpObject> assigned =
+          get(id, scope)
               .then(ip -> {
                 if (vnic.equals(ip.vnic())) {
-                  return new Outcome.Done<>(ip);
+                  return new OciResult.Done<>(ip);
                 }
                 return ip.primary()
                     ? primary(ip)
-                    : effort.update("Update" + objects.kind(), () -> objects.assign(ip, vnic));
+                    : scope.update("Update" + objects.kind(), () -> objects.assign(ip, vnic));
               });
-      if (isDecided(assigned, effort, attempt)) {
+      if (isDecided(assigned, scope, attempt)) {
         return assigned;
       }
     }
@@ -41,44 +41,44 @@ final class IpMoves {
    *
    * @param ours the VNICs that it may be taken from; elsewhere it is left as it is
    */
-  Outcome<IpObject> takeOff(String id, Predicate<String> ours, Effort effort) {
+  OciResult<IpObject> takeOff(String id, Predicate<String> ours, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
-      Outcome<IpObject> off =
-          get(id, effort)
+      OciResult<IpObject> off =
+          get(id, scope)
               .then(ip -> {
                 if (ip.vnic() == null || !ours.test(ip.vnic())) {
-                  return new Outcome.Done<>(ip);
+                  return new OciResult.Done<>(ip);
                 }
-                return ip.primary() ? primary(ip) : detach(ip, effort);
+                return ip.primary() ? primary(ip) : detach(ip, scope);
               });
-      if (isDecided(off, effort, attempt)) {
+      if (isDecided(off, scope, attempt)) {
         return off;
       }
     }
   }
 
-  private Outcome<IpObject> detach(IpObject ip, Effort effort) {
-    Outcome<IpObject> lasting =
+  private OciResult<IpObject> detach(IpObject ip, RetryScope scope) {
+    OciResult<IpObject> lasting =
         ip.reserved()
-            ? new Outcome.Done<>(ip)
-            : effort.update("Update" + objects.kind(), () -> objects.reserve(ip));
+            ? new OciResult.Done<>(ip)
+            : scope.update("Update" + objects.kind(), () -> objects.reserve(ip));
     return lasting.then(
-        reserved -> effort.update(objects.kind() + "VnicDetach", () -> objects.detach(reserved)));
+        reserved -> scope.update(objects.kind() + "VnicDetach", () -> objects.detach(reserved)));
   }
 
-  private Outcome<IpObject> get(String id, Effort effort) {
-    return effort.read("Get" + objects.kind(), () -> objects.get(id));
+  private OciResult<IpObject> get(String id, RetryScope scope) {
+    return scope.read("Get" + objects.kind(), () -> objects.get(id));
   }
 
-  private static Outcome<IpObject> primary(IpObject ip) {
-    return new Outcome.Refused<>(
+  private static OciResult<IpObject> primary(IpObject ip) {
+    return new OciResult.Refused<>(
         0,
         "Primary",
         "%s (%s) is the primary IP of %s, which cannot leave it; use a secondary one"
             .formatted(ip.address(), ip.id(), ip.vnic()));
   }
 
-  private static boolean isDecided(Outcome<IpObject> outcome, Effort effort, int attempt) {
-    return !(outcome instanceof Outcome.Stale) || !effort.pauseAfter(attempt);
+  private static boolean isDecided(OciResult<IpObject> outcome, RetryScope scope, int attempt) {
+    return !(outcome instanceof OciResult.Stale) || !scope.pauseAfter(attempt);
   }
 }

@@ -7,9 +7,9 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 import dev.handoff.oci.network.AddressKind.Destination;
 import java.time.Duration;
 import java.util.List;
@@ -23,19 +23,19 @@ import java.util.function.Function;
  */
 public final class OciAddresses implements Addresses {
 
-  private final Limits limits;
-  private final Efforts efforts;
+  private final OciTimeouts limits;
+  private final RetryPolicy retries;
   private final PrivateIps privateIps;
   private final PublicIps publicIps;
   private final Routes routes;
 
-  public OciAddresses(VirtualNetwork network, Limits limits, Time time) {
+  public OciAddresses(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.limits = limits;
-    efforts = new Efforts(limits, time);
+    retries = new RetryPolicy(limits, time);
     Vnics vnics = new Vnics(network);
-    privateIps = new PrivateIps(network, vnics, efforts);
-    publicIps = new PublicIps(network, vnics, efforts);
-    routes = new Routes(network, vnics, efforts);
+    privateIps = new PrivateIps(network, vnics, retries);
+    publicIps = new PublicIps(network, vnics, retries);
+    routes = new Routes(network, vnics, retries);
   }
 
   @Override
@@ -44,19 +44,19 @@ public final class OciAddresses implements Addresses {
         addresses,
         address -> {
           try {
-            return new Located(address, place(spec, address, efforts.reading()));
+            return new Located(address, place(spec, address, retries.reading()));
           } catch (RuntimeException e) {
             // An answer that makes no sense says nothing of the other addresses.
-            return new Located(address, new Place.Unreadable(address.shown() + ": " + e));
+            return new Located(address, new Place.Unreadable(address.displayName() + ": " + e));
           }
         });
   }
 
-  private Place place(ClusterSpec spec, Address address, Effort effort) {
+  private Place place(ClusterSpec spec, Address address, RetryScope scope) {
     return switch (address) {
-      case Address.PrivateIp ip -> privateIps.locate(spec, ip, effort);
-      case Address.PublicIp ip -> publicIps.locate(spec, ip, effort);
-      case Address.Route route -> routes.locate(spec, route, effort);
+      case Address.PrivateIp ip -> privateIps.locate(spec, ip, scope);
+      case Address.PublicIp ip -> publicIps.locate(spec, ip, scope);
+      case Address.Route route -> routes.locate(spec, route, scope);
       case Address.ElasticIp other -> new Place.Unreadable(foreign(other));
     };
   }
@@ -110,7 +110,7 @@ public final class OciAddresses implements Addresses {
           try {
             return work.apply(address);
           } catch (RuntimeException e) {
-            return new Moved.Unknown(address, address.shown() + ": " + e);
+            return new Moved.Unknown(address, address.displayName() + ": " + e);
           }
         });
   }

@@ -6,9 +6,9 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address.PrivateIp;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 final class PrivateIps implements AddressKind<PrivateIp> {
 
   private final Vnics vnics;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
   private final Family v4;
   private final Family v6;
 
-  PrivateIps(VirtualNetwork network, Vnics vnics, Efforts efforts) {
+  PrivateIps(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
     this.vnics = vnics;
-    this.efforts = efforts;
+    this.retries = retries;
     v4 = new Family(new Ipv4Objects(network));
     v6 = new Family(new Ipv6Objects(network));
   }
@@ -51,11 +51,11 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   }
 
   @Override
-  public Place locate(ClusterSpec spec, PrivateIp address, Effort effort) {
-    return switch (find(spec, address, effort)) {
-      case Outcome.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
+  public Place locate(ClusterSpec spec, PrivateIp address, RetryScope scope) {
+    return switch (find(spec, address, scope)) {
+      case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
           AddressKind.at(spec, ip.map(IpObject::vnic).orElse(null));
-      case Outcome.Failed<Optional<IpObject>> failed -> AddressKind.unreadable(failed);
+      case OciResult.Failed<Optional<IpObject>> failed -> AddressKind.unreadable(failed);
     };
   }
 
@@ -63,17 +63,18 @@ final class PrivateIps implements AddressKind<PrivateIp> {
    * Looks in the subnets of all nodes; they should be one. A VNIC that cannot be seen, because its
    * instance is gone, hides nothing as long as another shows the subnet.
    */
-  private Outcome<Optional<IpObject>> find(ClusterSpec spec, PrivateIp address, Effort effort) {
-    Outcome<Optional<IpObject>> found = new Outcome.Done<>(Optional.empty());
+  private OciResult<Optional<IpObject>> find(
+      ClusterSpec spec, PrivateIp address, RetryScope scope) {
+    OciResult<Optional<IpObject>> found = new OciResult.Done<>(Optional.empty());
     Set<String> subnets = new HashSet<>();
     for (String vnic : interfaces(spec).toList()) {
-      Outcome<String> of = vnics.subnet(vnic, effort);
-      if (of instanceof Outcome.Failed<String> hidden && subnets.isEmpty()) {
+      OciResult<String> of = vnics.subnet(vnic, scope);
+      if (of instanceof OciResult.Failed<String> hidden && subnets.isEmpty()) {
         found = hidden.retyped();
       }
-      if (of instanceof Outcome.Done<String>(String subnet) && subnets.add(subnet)) {
-        found = find(subnet, address, effort);
-        if (!(found instanceof Outcome.Done<Optional<IpObject>>(Optional<IpObject> ip))
+      if (of instanceof OciResult.Done<String>(String subnet) && subnets.add(subnet)) {
+        found = find(subnet, address, scope);
+        if (!(found instanceof OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip))
             || ip.isPresent()) {
           return found;
         }
@@ -86,105 +87,106 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     return spec.nodes().stream().map(NodeSpec::networkInterface).flatMap(Stream::ofNullable);
   }
 
-  private Outcome<Optional<IpObject>> find(String subnet, PrivateIp address, Effort effort) {
+  private OciResult<Optional<IpObject>> find(String subnet, PrivateIp address, RetryScope scope) {
     Family family = family(address);
     return withId(
         family,
         subnet,
         address,
-        effort,
-        id -> effort.read("Get" + family.objects().kind(), () -> family.objects().get(id)));
+        scope,
+        id -> scope.read("Get" + family.objects().kind(), () -> family.objects().get(id)));
   }
 
   /**
    * Does something with the object of an address, if there is one. Its OCID stays the same until it
    * is deleted, so it is looked up again only when nothing is found by it.
    */
-  private static Outcome<Optional<IpObject>> withId(
+  private static OciResult<Optional<IpObject>> withId(
       Family family,
       String subnet,
       PrivateIp address,
-      Effort effort,
-      Function<String, Outcome<IpObject>> action) {
+      RetryScope scope,
+      Function<String, OciResult<IpObject>> action) {
     String key = subnet + " " + address.address();
     String known = family.ids().get(key);
     if (known != null) {
-      Outcome<IpObject> done = action.apply(known);
-      if (!(done instanceof Outcome.Refused<IpObject> refused && refused.isHidden())) {
-        return done.then(ip -> new Outcome.Done<>(Optional.of(ip)));
+      OciResult<IpObject> done = action.apply(known);
+      if (!(done instanceof OciResult.Refused<IpObject> refused && refused.isHidden())) {
+        return done.then(ip -> new OciResult.Done<>(Optional.of(ip)));
       }
       family.ids().remove(key, known);
     }
-    Outcome<List<String>> listed =
-        effort.read(
+    OciResult<List<String>> listed =
+        scope.read(
             "List" + family.objects().kind() + "s",
             () -> family.objects().find(subnet, address.address()));
     return listed.then(ids -> {
       if (ids.isEmpty()) {
-        return new Outcome.Done<>(Optional.empty());
+        return new OciResult.Done<>(Optional.empty());
       }
       family.ids().put(key, ids.getFirst());
-      return action.apply(ids.getFirst()).then(ip -> new Outcome.Done<>(Optional.of(ip)));
+      return action.apply(ids.getFirst()).then(ip -> new OciResult.Done<>(Optional.of(ip)));
     });
   }
 
   @Override
   public Moved move(ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
-    Effort effort = efforts.changing(current);
-    Outcome<IpObject> moved =
-        vnics.subnet(to.vnic(), effort).then(subnet -> bring(subnet, address, to.vnic(), effort));
+    RetryScope scope = retries.changing(current);
+    OciResult<IpObject> moved =
+        vnics.subnet(to.vnic(), scope).then(subnet -> bring(subnet, address, to.vnic(), scope));
     return AddressKind.conclude(
         address,
         moved,
-        effort,
-        () -> locate(spec, address, efforts.glancing()).equals(new Place.AtNode(to.node().name())));
+        scope,
+        () -> locate(spec, address, retries.glancing()).equals(new Place.AtNode(to.node().name())));
   }
 
-  private Outcome<IpObject> bring(String subnet, PrivateIp address, String vnic, Effort effort) {
+  private OciResult<IpObject> bring(
+      String subnet, PrivateIp address, String vnic, RetryScope scope) {
     Family family = family(address);
-    Function<String, Outcome<IpObject>> assign = id -> family.moves().bring(id, vnic, effort);
-    return withId(family, subnet, address, effort, assign)
+    Function<String, OciResult<IpObject>> assign = id -> family.moves().bring(id, vnic, scope);
+    return withId(family, subnet, address, scope, assign)
         .then(ip ->
-            ip.<Outcome<IpObject>>map(Outcome.Done::new)
-                .orElseGet(() -> create(family, subnet, address, vnic, effort)));
+            ip.<OciResult<IpObject>>map(OciResult.Done::new)
+                .orElseGet(() -> create(family, subnet, address, vnic, scope)));
   }
 
-  private Outcome<IpObject> create(
-      Family family, String subnet, PrivateIp address, String vnic, Effort effort) {
+  private OciResult<IpObject> create(
+      Family family, String subnet, PrivateIp address, String vnic, RetryScope scope) {
     String token = UUID.randomUUID().toString();
-    Outcome<IpObject> created =
-        effort.change(
+    OciResult<IpObject> created =
+        scope.change(
             "Create" + family.objects().kind(),
             () -> family.objects().create(vnic, address.address(), token));
-    if (!(created instanceof Outcome.Refused)) {
+    if (!(created instanceof OciResult.Refused)) {
       return created;
     }
     // Somebody may have made it since: another evaluation, or a person.
-    Outcome<Optional<IpObject>> brought =
-        withId(family, subnet, address, effort, id -> family.moves().bring(id, vnic, effort));
-    return brought.then(ip -> ip.<Outcome<IpObject>>map(Outcome.Done::new).orElse(created));
+    OciResult<Optional<IpObject>> brought =
+        withId(family, subnet, address, scope, id -> family.moves().bring(id, vnic, scope));
+    return brought.then(ip -> ip.<OciResult<IpObject>>map(OciResult.Done::new).orElse(created));
   }
 
   @Override
   public Moved release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
-    Effort effort = efforts.changing(current);
+    RetryScope scope = retries.changing(current);
     Family family = family(address);
-    Outcome<IpObject> off =
-        find(spec, address, effort)
+    OciResult<IpObject> off =
+        find(spec, address, scope)
             .then(ip ->
                 ip.isEmpty()
-                    ? new Outcome.Done<>(NONE)
+                    ? new OciResult.Done<>(NONE)
                     : family
                         .moves()
                         .takeOff(
                             ip.get().id(),
                             vnic -> AddressKind.nodeAt(spec, vnic).isPresent(),
-                            effort));
+                            scope));
     return AddressKind.conclude(
         address,
         off,
-        effort,
-        () -> locate(spec, address, efforts.glancing()) instanceof Place.Nowhere);
+        scope,
+        () -> locate(spec, address, retries.glancing()) instanceof Place.Nowhere);
   }
 
   /** What is not there is taken off already. */

@@ -13,10 +13,10 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
+import dev.handoff.oci.client.RetryingCaller;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,14 +33,14 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
 
   private final VirtualNetwork network;
   private final Vnics vnics;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
   private final IpObjects privateIps;
   private final IpMoves moves;
 
-  PublicIps(VirtualNetwork network, Vnics vnics, Efforts efforts) {
+  PublicIps(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
     this.network = network;
     this.vnics = vnics;
-    this.efforts = efforts;
+    this.retries = retries;
     privateIps = new Ipv4Objects(network);
     moves = new IpMoves(privateIps);
   }
@@ -49,33 +49,33 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
   private record Read(PublicIp ip, String etag) {}
 
   @Override
-  public Place locate(ClusterSpec spec, Address.PublicIp address, Effort effort) {
-    return switch (get(address.id(), effort)) {
-      case Outcome.Failed<Read> failed -> AddressKind.unreadable(failed);
-      case Outcome.Done<Read>(Read read) -> place(spec, address, read.ip(), effort);
+  public Place locate(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
+    return switch (get(address.id(), scope)) {
+      case OciResult.Failed<Read> failed -> AddressKind.unreadable(failed);
+      case OciResult.Done<Read>(Read read) -> place(spec, address, read.ip(), scope);
     };
   }
 
-  private Place place(ClusterSpec spec, Address.PublicIp address, PublicIp ip, Effort effort) {
+  private Place place(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     return switch (ip.getLifecycleState()) {
       case Available, Unassigned -> new Place.Nowhere();
-      case Assigned -> arrived(spec, address, ip, effort);
+      case Assigned -> arrived(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
           new Place.Elsewhere(PublicIpStep.words(ip));
       case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.words(ip));
     };
   }
 
-  private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, Effort effort) {
+  private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     if (at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
       return new Place.Elsewhere(PublicIpStep.words(ip));
     }
-    return switch (holder(at, effort)) {
-      case Outcome.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
-      case Outcome.Refused<IpObject> refused when refused.isHidden() ->
-          new Place.Elsewhere("at " + at + Hidden.HINT);
-      case Outcome.Failed<IpObject> failed -> AddressKind.unreadable(failed);
+    return switch (holder(at, scope)) {
+      case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
+      case OciResult.Refused<IpObject> refused when refused.isHidden() ->
+          new Place.Elsewhere("at " + at + NotFoundOrForbidden.HINT);
+      case OciResult.Failed<IpObject> failed -> AddressKind.unreadable(failed);
     };
   }
 
@@ -91,63 +91,63 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
         : new Place.Elsewhere("at %s, but bound to %s".formatted(node, holder.address()));
   }
 
-  private Outcome<IpObject> holder(String privateIp, Effort effort) {
-    return effort.read("GetPrivateIp", () -> privateIps.get(privateIp));
+  private OciResult<IpObject> holder(String privateIp, RetryScope scope) {
+    return scope.read("GetPrivateIp", () -> privateIps.get(privateIp));
   }
 
-  private Outcome<Read> get(String id, Effort effort) {
-    return effort.read(
+  private OciResult<Read> get(String id, RetryScope scope) {
+    return scope.read(
         "GetPublicIp",
         () -> {
           GetPublicIpResponse got =
               network.getPublicIp(GetPublicIpRequest.builder().publicIpId(id).build());
-          return new Read(got.getPublicIp(), Calls.required(got.getEtag(), "ETag"));
+          return new Read(got.getPublicIp(), RetryingCaller.required(got.getEtag(), "ETag"));
         });
   }
 
   @Override
   public Moved move(
       ClusterSpec spec, Address.PublicIp address, Destination to, BooleanSupplier current) {
-    Effort effort = efforts.changing(current);
-    Outcome<Read> moved =
-        carrier(address, to, effort).then(privateIp -> drive(address.id(), privateIp, effort));
+    RetryScope scope = retries.changing(current);
+    OciResult<Read> moved =
+        carrier(address, to, scope).then(privateIp -> drive(address.id(), privateIp, scope));
     return AddressKind.conclude(
         address,
         moved,
-        effort,
-        () -> locate(spec, address, efforts.glancing()).equals(new Place.AtNode(to.node().name())));
+        scope,
+        () -> locate(spec, address, retries.glancing()).equals(new Place.AtNode(to.node().name())));
   }
 
   /** OCID of the private IP at the target's VNIC that the public IP is to be at. */
-  private Outcome<String> carrier(Address.PublicIp address, Destination to, Effort effort) {
+  private OciResult<String> carrier(Address.PublicIp address, Destination to, RetryScope scope) {
     String privateIp = address.privateIp();
     return privateIp == null
-        ? vnics.primaryIp(to.vnic(), effort)
-        : moves.bring(privateIp, to.vnic(), effort).then(ip -> new Outcome.Done<>(ip.id()));
+        ? vnics.primaryIp(to.vnic(), scope)
+        : moves.bring(privateIp, to.vnic(), scope).then(ip -> new OciResult.Done<>(ip.id()));
   }
 
   @Override
   public Moved release(ClusterSpec spec, Address.PublicIp address, BooleanSupplier current) {
-    Effort effort = efforts.changing(current);
-    Outcome<Read> released =
-        get(address.id(), effort)
-            .then(read -> leadsToUs(spec, read.ip(), effort))
-            .then(ours -> ours ? drive(address.id(), null, effort) : get(address.id(), effort));
+    RetryScope scope = retries.changing(current);
+    OciResult<Read> released =
+        get(address.id(), scope)
+            .then(read -> leadsToUs(spec, read.ip(), scope))
+            .then(ours -> ours ? drive(address.id(), null, scope) : get(address.id(), scope));
     return AddressKind.conclude(
         address,
         released,
-        effort,
-        () -> locate(spec, address, efforts.glancing()) instanceof Place.Nowhere);
+        scope,
+        () -> locate(spec, address, retries.glancing()) instanceof Place.Nowhere);
   }
 
   /** Whether it is at a node of the cluster, or on its way to one. */
-  private Outcome<Boolean> leadsToUs(ClusterSpec spec, PublicIp ip, Effort effort) {
+  private OciResult<Boolean> leadsToUs(ClusterSpec spec, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     return at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway
-        ? new Outcome.Done<>(false)
-        : holder(at, effort)
+        ? new OciResult.Done<>(false)
+        : holder(at, scope)
             .then(holder ->
-                new Outcome.Done<>(
+                new OciResult.Done<>(
                     holder.vnic() != null && AddressKind.nodeAt(spec, holder.vnic()).isPresent()));
   }
 
@@ -156,10 +156,10 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
    *
    * @param target OCID of a private IP; null: it is to be unassigned
    */
-  private Outcome<Read> drive(String id, @Nullable String target, Effort effort) {
+  private OciResult<Read> drive(String id, @Nullable String target, RetryScope scope) {
     for (int sent = 0; ; ) {
-      Outcome<Read> got = get(id, effort);
-      if (!(got instanceof Outcome.Done<Read>(Read read))) {
+      OciResult<Read> got = get(id, scope);
+      if (!(got instanceof OciResult.Done<Read>(Read read))) {
         return got;
       }
       String detail;
@@ -169,7 +169,7 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
           return got;
         }
         case PublicIpStep.Never(String why) -> {
-          return new Outcome.Refused<>(0, "Never", why);
+          return new OciResult.Refused<>(0, "Never", why);
         }
         case PublicIpStep.Wait(boolean here, String why) -> {
           // Sent twice means that it has failed silently once, and may do so again.
@@ -177,26 +177,26 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
           detail = "%s, sent %d times".formatted(why, sent);
         }
         case PublicIpStep.Assign _ -> {
-          Outcome<Read> asked = send(read, target, effort);
-          if (asked instanceof Outcome.Refused<Read> refused && target != null) {
-            return explained(id, target, refused, effort);
+          OciResult<Read> asked = send(read, target, scope);
+          if (asked instanceof OciResult.Refused<Read> refused && target != null) {
+            return explained(id, target, refused, scope);
           }
-          if (!(asked instanceof Outcome.Done || asked instanceof Outcome.Stale)) {
+          if (!(asked instanceof OciResult.Done || asked instanceof OciResult.Stale)) {
             return asked;
           }
           sent++;
           detail = "%s has not arrived, sent %d times".formatted(id, sent);
         }
       }
-      if (!effort.pause(efforts.look())) {
+      if (!scope.pause(retries.look())) {
         // On its way to where it is wanted: the cloud has taken the call.
-        return taken ? got : new Outcome.GivenUp<>(detail);
+        return taken ? got : new OciResult.GivenUp<>(detail);
       }
     }
   }
 
-  private Outcome<Read> send(Read read, @Nullable String target, Effort effort) {
-    return effort.update(
+  private OciResult<Read> send(Read read, @Nullable String target, RetryScope scope) {
+    return scope.update(
         "UpdatePublicIp",
         () -> {
           var updated =
@@ -214,10 +214,10 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
   }
 
   /** A private IP holds one public IP, and what somebody else has put there is not ours to take. */
-  private Outcome<Read> explained(
-      String id, String target, Outcome.Refused<Read> refused, Effort effort) {
-    Outcome<PublicIp> there =
-        effort.read(
+  private OciResult<Read> explained(
+      String id, String target, OciResult.Refused<Read> refused, RetryScope scope) {
+    OciResult<PublicIp> there =
+        scope.read(
             "GetPublicIpByPrivateIpId",
             () ->
                 network
@@ -229,8 +229,8 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
                                     .build())
                             .build())
                     .getPublicIp());
-    return there instanceof Outcome.Done<PublicIp>(PublicIp other) && !other.getId().equals(id)
-        ? new Outcome.Refused<>(
+    return there instanceof OciResult.Done<PublicIp>(PublicIp other) && !other.getId().equals(id)
+        ? new OciResult.Refused<>(
             refused.status(),
             refused.code(),
             "%s cannot go to %s, which has the public IP %s (%s) already: take that away first; %s"

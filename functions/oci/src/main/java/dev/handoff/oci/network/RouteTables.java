@@ -7,9 +7,9 @@ import com.oracle.bmc.core.requests.GetRouteTableRequest;
 import com.oracle.bmc.core.requests.UpdateRouteTableRequest;
 import com.oracle.bmc.core.responses.GetRouteTableResponse;
 import com.oracle.bmc.core.responses.UpdateRouteTableResponse;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryScope;
+import dev.handoff.oci.client.RetryingCaller;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,18 +36,18 @@ final class RouteTables {
   private record Read(List<RouteRule> rules, String etag) {}
 
   /** The rules of a table. */
-  Outcome<List<RouteRule>> rules(String table, Effort effort) {
-    return read(table, effort).then(read -> new Outcome.Done<>(read.rules()));
+  OciResult<List<RouteRule>> rules(String table, RetryScope scope) {
+    return read(table, scope).then(read -> new OciResult.Done<>(read.rules()));
   }
 
-  private Outcome<Read> read(String table, Effort effort) {
-    return effort.read(
+  private OciResult<Read> read(String table, RetryScope scope) {
+    return scope.read(
         "GetRouteTable",
         () -> {
           GetRouteTableResponse got =
               network.getRouteTable(GetRouteTableRequest.builder().rtId(table).build());
           return new Read(
-              got.getRouteTable().getRouteRules(), Calls.required(got.getEtag(), "ETag"));
+              got.getRouteTable().getRouteRules(), RetryingCaller.required(got.getEtag(), "ETag"));
         });
   }
 
@@ -56,15 +56,15 @@ final class RouteTables {
    *
    * @param edit the rules as they are to be; empty, and no call, if they are right already
    */
-  Outcome<List<RouteRule>> edit(
-      String table, Function<List<RouteRule>, Optional<List<RouteRule>>> edit, Effort effort) {
+  OciResult<List<RouteRule>> edit(
+      String table, Function<List<RouteRule>, Optional<List<RouteRule>>> edit, RetryScope scope) {
     ReentrantLock lock = locks.computeIfAbsent(table, id -> new ReentrantLock());
     lock.lock();
     try {
       for (int attempt = 1; ; attempt++) {
-        Outcome<List<RouteRule>> put =
-            read(table, effort).then(read -> put(table, read, edit, effort));
-        if (!(put instanceof Outcome.Stale) || !effort.pauseAfter(attempt)) {
+        OciResult<List<RouteRule>> put =
+            read(table, scope).then(read -> put(table, read, edit, scope));
+        if (!(put instanceof OciResult.Stale) || !scope.pauseAfter(attempt)) {
           return put;
         }
       }
@@ -73,18 +73,18 @@ final class RouteTables {
     }
   }
 
-  private Outcome<List<RouteRule>> put(
+  private OciResult<List<RouteRule>> put(
       String table,
       Read read,
       Function<List<RouteRule>, Optional<List<RouteRule>>> edit,
-      Effort effort) {
+      RetryScope scope) {
     Optional<List<RouteRule>> edited = edit.apply(read.rules());
     if (edited.isEmpty()) {
-      return new Outcome.Done<>(read.rules());
+      return new OciResult.Done<>(read.rules());
     }
     Optional<RouteRule> unknown = RouteRules.unknown(read.rules());
     if (unknown.isPresent()) {
-      return new Outcome.Refused<>(
+      return new OciResult.Refused<>(
           0,
           "UnknownRule",
           table
@@ -92,7 +92,7 @@ final class RouteTables {
               + unknown.get().getDestination()
               + "), and OCI changes rules only all together: move it to a table of its own");
     }
-    return effort.update(
+    return scope.update(
         "UpdateRouteTable",
         () -> {
           UpdateRouteTableResponse updated =

@@ -9,9 +9,9 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.spec.Address.Route;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +28,13 @@ final class Routes implements AddressKind<Route> {
 
   private final RouteTables tables;
   private final Vnics vnics;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
   private final IpObjects privateIps;
 
-  Routes(VirtualNetwork network, Vnics vnics, Efforts efforts) {
+  Routes(VirtualNetwork network, Vnics vnics, RetryPolicy retries) {
     this.tables = new RouteTables(network);
     this.vnics = vnics;
-    this.efforts = efforts;
+    this.retries = retries;
     privateIps = new Ipv4Objects(network);
   }
 
@@ -50,17 +50,17 @@ final class Routes implements AddressKind<Route> {
   }
 
   @Override
-  public Place locate(ClusterSpec spec, Route route, Effort effort) {
+  public Place locate(ClusterSpec spec, Route route, RetryScope scope) {
     List<String> shown = new ArrayList<>();
     TreeSet<String> nodes = new TreeSet<>();
     int missing = 0;
     for (String table : route.tables()) {
-      Outcome<Lead> lead =
+      OciResult<Lead> lead =
           tables
-              .rules(table, effort)
-              .then(rules -> lead(spec, RouteRules.rule(rules, route.destination()), effort));
-      if (!(lead instanceof Outcome.Done<Lead>(Lead at))) {
-        return AddressKind.unreadable((Outcome.Failed<Lead>) lead);
+              .rules(table, scope)
+              .then(rules -> lead(spec, RouteRules.rule(rules, route.destination()), scope));
+      if (!(lead instanceof OciResult.Done<Lead>(Lead at))) {
+        return AddressKind.unreadable((OciResult.Failed<Lead>) lead);
       }
       missing += at.equals(Lead.NOTHING) ? 1 : 0;
       nodes.add(at.node());
@@ -74,24 +74,24 @@ final class Routes implements AddressKind<Route> {
         : new Place.Elsewhere(String.join(", ", shown));
   }
 
-  private Outcome<Lead> lead(ClusterSpec spec, Optional<RouteRule> rule, Effort effort) {
+  private OciResult<Lead> lead(ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
     if (rule.isEmpty()) {
-      return new Outcome.Done<>(Lead.NOTHING);
+      return new OciResult.Done<>(Lead.NOTHING);
     }
     String target = rule.get().getNetworkEntityId();
     if (!target.startsWith(PRIVATE_IP)) {
-      return new Outcome.Done<>(new Lead("", target));
+      return new OciResult.Done<>(new Lead("", target));
     }
-    Outcome<IpObject> ip = effort.read("GetPrivateIp", () -> privateIps.get(target));
-    if (ip instanceof Outcome.Refused<IpObject> refused && refused.isHidden()) {
+    OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
+    if (ip instanceof OciResult.Refused<IpObject> refused && refused.isHidden()) {
       // A rule outlives its target, and leads into a black hole then.
-      return new Outcome.Done<>(new Lead("", target + Hidden.HINT));
+      return new OciResult.Done<>(new Lead("", target + NotFoundOrForbidden.HINT));
     }
     return ip.then(at -> {
       String vnic = at.vnic();
       String node =
           vnic == null ? "" : AddressKind.nodeAt(spec, vnic).map(NodeSpec::name).orElse("");
-      return new Outcome.Done<>(new Lead(node, node.isEmpty() ? target : node));
+      return new OciResult.Done<>(new Lead(node, node.isEmpty() ? target : node));
     });
   }
 
@@ -100,48 +100,48 @@ final class Routes implements AddressKind<Route> {
     if (route.destination().contains(":") || route.destination().startsWith("pl-")) {
       return new Moved.Refused(
           route,
-          route.shown()
+          route.displayName()
               + ": OCI leads only IPv4 blocks to a node; IPv6 leads to gateways, and there are no"
               + " prefix lists");
     }
-    Effort effort = efforts.changing(current);
-    Outcome<String> target = forwarding(to).then(_ -> vnics.primaryIp(to.vnic(), effort));
-    if (!(target instanceof Outcome.Done<String>(String privateIp))) {
-      return AddressKind.conclude(route, target, effort, () -> false);
+    RetryScope scope = retries.changing(current);
+    OciResult<String> target = forwarding(to).then(_ -> vnics.primaryIp(to.vnic(), scope));
+    if (!(target instanceof OciResult.Done<String>(String privateIp))) {
+      return AddressKind.conclude(route, target, scope, () -> false);
     }
     List<TableResult> results =
         Parallel.map(
             route.tables(),
             table -> {
-              Effort own = effort.part();
+              RetryScope own = scope.part();
               return result(table, lead(table, route, privateIp, own), own);
             });
     return TableResult.together(route, results)
         .orElseGet(() ->
-            locate(spec, route, efforts.glancing()).equals(new Place.AtNode(to.node().name()))
+            locate(spec, route, retries.glancing()).equals(new Place.AtNode(to.node().name()))
                 ? new Moved.Accepted(route)
-                : new Moved.Unknown(route, TableResult.inWords(results)));
+                : new Moved.Unknown(route, TableResult.describe(results)));
   }
 
   /**
    * Whether the VNIC would let in what a route leads to it: with its source/destination check on,
    * it drops all of it. A check that cannot be seen does not stand in the way.
    */
-  private Outcome<String> forwarding(Destination to) {
-    Outcome<Vnic> vnic = vnics.get(to.vnic(), efforts.glancing());
-    return vnic instanceof Outcome.Done<Vnic>(Vnic shown)
+  private OciResult<String> forwarding(Destination to) {
+    OciResult<Vnic> vnic = vnics.get(to.vnic(), retries.glancing());
+    return vnic instanceof OciResult.Done<Vnic>(Vnic shown)
             && Boolean.FALSE.equals(shown.getSkipSourceDestCheck())
-        ? new Outcome.Refused<>(
+        ? new OciResult.Refused<>(
             0,
             "SourceDestCheck",
             ("%s of %s drops what a route leads to it: its source/destination check is on; oci"
                     + " network vnic update --vnic-id %s --skip-source-dest-check true")
                 .formatted(to.vnic(), to.node().name(), to.vnic()))
-        : new Outcome.Done<>(to.vnic());
+        : new OciResult.Done<>(to.vnic());
   }
 
-  private Outcome<List<RouteRule>> lead(
-      String table, Route route, String privateIp, Effort effort) {
+  private OciResult<List<RouteRule>> lead(
+      String table, Route route, String privateIp, RetryScope scope) {
     return tables.edit(
         table,
         rules ->
@@ -150,11 +150,11 @@ final class Routes implements AddressKind<Route> {
                     .isPresent()
                 ? Optional.empty()
                 : Optional.of(RouteRules.leading(rules, route.destination(), privateIp)),
-        effort);
+        scope);
   }
 
-  private static TableResult result(String table, Outcome<?> outcome, Effort effort) {
-    return new TableResult(table, outcome, effort.isDoubtful());
+  private static TableResult result(String table, OciResult<?> outcome, RetryScope scope) {
+    return new TableResult(table, outcome, scope.isDoubtful());
   }
 
   @Override
@@ -163,27 +163,27 @@ final class Routes implements AddressKind<Route> {
         Parallel.map(
             route.tables(),
             table -> {
-              Effort effort = efforts.changing(current);
-              return result(table, remove(spec, table, route, effort), effort);
+              RetryScope scope = retries.changing(current);
+              return result(table, remove(spec, table, route, scope), scope);
             });
     return TableResult.together(route, results)
         .orElseGet(() ->
-            locate(spec, route, efforts.glancing()) instanceof Place.Nowhere
+            locate(spec, route, retries.glancing()) instanceof Place.Nowhere
                 ? new Moved.Accepted(route)
-                : new Moved.Unknown(route, TableResult.inWords(results)));
+                : new Moved.Unknown(route, TableResult.describe(results)));
   }
 
   /** Whose a rule is was read before its table is edited; the edit is of that rule only. */
-  private Outcome<List<RouteRule>> remove(
-      ClusterSpec spec, String table, Route route, Effort effort) {
+  private OciResult<List<RouteRule>> remove(
+      ClusterSpec spec, String table, Route route, RetryScope scope) {
     return tables
-        .rules(table, effort)
+        .rules(table, scope)
         .then(rules -> {
           Optional<RouteRule> rule = RouteRules.rule(rules, route.destination());
-          return lead(spec, rule, effort)
+          return lead(spec, rule, scope)
               .then(lead -> {
                 if (lead.node().isEmpty()) {
-                  return new Outcome.Done<>(rules);
+                  return new OciResult.Done<>(rules);
                 }
                 return tables.edit(
                     table,
@@ -191,7 +191,7 @@ final class Routes implements AddressKind<Route> {
                         RouteRules.rule(now, route.destination()).equals(rule)
                             ? Optional.of(RouteRules.without(now, route.destination()))
                             : Optional.empty(),
-                    effort);
+                    scope);
               });
         });
   }

@@ -2,7 +2,7 @@ package dev.handoff.oci.network;
 
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.events.spec.Address.Route;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  *
  * @param doubtful a change was left without an answer
  */
-record TableResult(String table, Outcome<?> outcome, boolean doubtful) {
+record TableResult(String table, OciResult<?> outcome, boolean doubtful) {
 
   /**
    * Sums the tables up: one refusal is a refusal, whatever became of the others.
@@ -26,31 +26,31 @@ record TableResult(String table, Outcome<?> outcome, boolean doubtful) {
     if (results.stream().anyMatch(result -> result.doubtful && !result.isDone())) {
       return Optional.empty();
     }
-    if (results.stream().allMatch(result -> result.outcome instanceof Outcome.NotCurrent)) {
+    if (results.stream().allMatch(result -> result.outcome instanceof OciResult.NotCurrent)) {
       return Optional.of(new Moved.NotCurrent(route));
     }
-    boolean refused = results.stream().anyMatch(r -> r.outcome instanceof Outcome.Refused);
+    boolean refused = results.stream().anyMatch(r -> r.outcome instanceof OciResult.Refused);
     return Optional.of(
         refused
-            ? new Moved.Refused(route, inWords(results))
-            : new Moved.Unknown(route, inWords(results)));
+            ? new Moved.Refused(route, describe(results))
+            : new Moved.Unknown(route, describe(results)));
   }
 
   private boolean isDone() {
-    return outcome instanceof Outcome.Done;
+    return outcome instanceof OciResult.Done;
   }
 
   /** Each table with what became of it. */
-  static String inWords(List<TableResult> results) {
+  static String describe(List<TableResult> results) {
     return results.stream()
-        .map(result -> result.table + ": " + result.inWords())
+        .map(result -> result.table + ": " + result.describe())
         .collect(Collectors.joining("; "));
   }
 
-  private String inWords() {
+  private String describe() {
     return switch (outcome) {
-      case Outcome.Done<?> _ -> "done";
-      case Outcome.Failed<?> failed -> failed.detail();
+      case OciResult.Done<?> _ -> "done";
+      case OciResult.Failed<?> failed -> failed.detail();
     };
   }
 }

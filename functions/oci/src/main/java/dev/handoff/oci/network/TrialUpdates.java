@@ -19,10 +19,10 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Efforts;
-import dev.handoff.oci.attempt.Limits;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryPolicy;
+import dev.handoff.oci.attempt.RetryScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,18 +41,18 @@ public final class TrialUpdates {
 
   private static final String NO_ETAG = "handoff-doctor-tries-without-changing";
 
-  private static final Limits ONE_TRY =
-      new Limits(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
+  private static final OciTimeouts ONE_TRY =
+      new OciTimeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
 
   private final VirtualNetwork network;
   private final Compute compute;
-  private final Efforts efforts;
+  private final RetryPolicy retries;
   private final Vnics vnics;
 
   public TrialUpdates(VirtualNetwork network, Compute compute, Time time) {
     this.network = network;
     this.compute = compute;
-    efforts = new Efforts(ONE_TRY, time);
+    retries = new RetryPolicy(ONE_TRY, time);
     vnics = new Vnics(network);
   }
 
@@ -122,16 +122,16 @@ public final class TrialUpdates {
     if (vnic.isEmpty()) {
       return List.of();
     }
-    Effort effort = effort();
-    Outcome<List<String>> found =
+    RetryScope scope = effort();
+    OciResult<List<String>> found =
         vnics
-            .subnet(vnic.get(), effort)
+            .subnet(vnic.get(), scope)
             .then(subnet ->
-                effort.read(
+                scope.read(
                     "List" + objects.kind() + "s", () -> objects.find(subnet, address.address())));
-    Permission listing = ruled("List" + objects.kind() + "s", address.shown(), found, effort);
-    return found instanceof Outcome.Done<List<String>>(List<String> ids) && !ids.isEmpty()
-        ? Stream.concat(Stream.of(listing), object(objects, ids.getFirst(), address.shown()))
+    Permission listing = ruled("List" + objects.kind() + "s", address.displayName(), found, scope);
+    return found instanceof OciResult.Done<List<String>>(List<String> ids) && !ids.isEmpty()
+        ? Stream.concat(Stream.of(listing), object(objects, ids.getFirst(), address.displayName()))
             .toList()
         : List.of(listing);
   }
@@ -154,7 +154,7 @@ public final class TrialUpdates {
     Stream<Permission> own =
         readAndUpdate(
             "PublicIp",
-            address.shown(),
+            address.displayName(),
             () ->
                 network
                     .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
@@ -198,41 +198,41 @@ public final class TrialUpdates {
   /** What cannot be read is not tried to be changed: the answer would be the same. */
   private <T> Stream<Permission> readAndUpdate(
       String kind, String on, Supplier<T> get, Function<T, ?> update) {
-    Effort reading = effort();
-    Outcome<T> got = reading.read("Get" + kind, get);
+    RetryScope reading = effort();
+    OciResult<T> got = reading.read("Get" + kind, get);
     Permission read = ruled("Get" + kind, on, got, reading);
-    if (!(got instanceof Outcome.Done<T>(T thing))) {
+    if (!(got instanceof OciResult.Done<T>(T thing))) {
       return Stream.of(read);
     }
-    Effort changing = effort();
-    Outcome<?> tried = changing.update("Update" + kind, () -> update.apply(thing));
+    RetryScope changing = effort();
+    OciResult<?> tried = changing.update("Update" + kind, () -> update.apply(thing));
     return Stream.of(read, ruled("Update" + kind, on, tried, changing));
   }
 
   private Permission read(String call, String on, Supplier<?> get) {
-    Effort effort = effort();
-    return ruled(call, on, effort.read(call, get), effort);
+    RetryScope scope = effort();
+    return ruled(call, on, scope.read(call, get), scope);
   }
 
-  private Effort effort() {
-    return efforts.changing(() -> true);
+  private RetryScope effort() {
+    return retries.changing(() -> true);
   }
 
-  private static Permission ruled(String call, String on, Outcome<?> outcome, Effort effort) {
+  private static Permission ruled(String call, String on, OciResult<?> outcome, RetryScope scope) {
     return switch (outcome) {
-      case Outcome.Done<?> _ -> new Permission(call, on, Ruling.PERMITTED, "");
-      case Outcome.Stale<?>(String detail) ->
-          effort.isDoubtful()
+      case OciResult.Done<?> _ -> new Permission(call, on, Ruling.PERMITTED, "");
+      case OciResult.Stale<?>(String detail) ->
+          scope.isDoubtful()
               ? new Permission(call, on, Ruling.UNCLEAR, detail)
               : new Permission(call, on, Ruling.PERMITTED, "");
-      case Outcome.Refused<?> refused ->
+      case OciResult.Refused<?> refused ->
           new Permission(
               call,
               on,
               refused.isHidden() || refused.status() == 403 ? Ruling.REFUSED : Ruling.UNCLEAR,
               refused.detail());
-      case Outcome.GivenUp<?>(String detail) -> new Permission(call, on, Ruling.UNCLEAR, detail);
-      case Outcome.NotCurrent<?> _ ->
+      case OciResult.GivenUp<?>(String detail) -> new Permission(call, on, Ruling.UNCLEAR, detail);
+      case OciResult.NotCurrent<?> _ ->
           throw new IllegalStateException("a trial does not ask who is current");
     };
   }

@@ -6,8 +6,8 @@ import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetVnicRequest;
 import com.oracle.bmc.core.requests.ListPrivateIpsRequest;
 import com.oracle.bmc.core.responses.ListPrivateIpsResponse;
-import dev.handoff.oci.attempt.Effort;
-import dev.handoff.oci.attempt.Outcome;
+import dev.handoff.oci.attempt.OciResult;
+import dev.handoff.oci.attempt.RetryScope;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,8 +24,8 @@ final class Vnics {
   }
 
   /** A VNIC as it is now. */
-  Outcome<Vnic> get(String id, Effort effort) {
-    return effort.read(
+  OciResult<Vnic> get(String id, RetryScope scope) {
+    return scope.read(
         "GetVnic",
         () -> {
           Vnic vnic = network.getVnic(GetVnicRequest.builder().vnicId(id).build()).getVnic();
@@ -35,31 +35,32 @@ final class Vnics {
   }
 
   /** OCID of the subnet that a VNIC is in. */
-  Outcome<String> subnet(String id, Effort effort) {
+  OciResult<String> subnet(String id, RetryScope scope) {
     String known = subnets.get(id);
     return known != null
-        ? new Outcome.Done<>(known)
-        : get(id, effort).then(vnic -> new Outcome.Done<>(vnic.getSubnetId()));
+        ? new OciResult.Done<>(known)
+        : get(id, scope).then(vnic -> new OciResult.Done<>(vnic.getSubnetId()));
   }
 
   /** OCID of the private IP that a VNIC was made with. */
-  Outcome<String> primaryIp(String id, Effort effort) {
+  OciResult<String> primaryIp(String id, RetryScope scope) {
     String known = primaries.get(id);
     if (known != null) {
-      return new Outcome.Done<>(known);
+      return new OciResult.Done<>(known);
     }
-    Outcome<List<PrivateIp>> all = effort.read("ListPrivateIps", () -> privateIps(id));
+    OciResult<List<PrivateIp>> all = scope.read("ListPrivateIps", () -> privateIps(id));
     return all.then(ips ->
         ips.stream()
             .filter(ip -> Boolean.TRUE.equals(ip.getIsPrimary()))
             .map(PrivateIp::getId)
             .findFirst()
-            .<Outcome<String>>map(primary -> {
+            .<OciResult<String>>map(primary -> {
               primaries.put(id, primary);
-              return new Outcome.Done<>(primary);
+              return new OciResult.Done<>(primary);
             })
             .orElseGet(() ->
-                new Outcome.Refused<>(404, "", "the primary private IP of " + id + Hidden.HINT)));
+                new OciResult.Refused<>(
+                    404, "", "the primary private IP of " + id + NotFoundOrForbidden.HINT)));
   }
 
   private List<PrivateIp> privateIps(String vnic) {

@@ -10,8 +10,8 @@ import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
 import com.oracle.bmc.objectstorage.requests.PutObjectRequest;
 import com.oracle.bmc.objectstorage.responses.GetObjectResponse;
 import dev.handoff.controller.port.CloudUnavailable;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,9 +48,9 @@ public final class Bucket {
   private final ObjectStorage client;
   private final String namespace;
   private final String bucket;
-  private final Calls calls;
+  private final RetryingCaller calls;
 
-  public Bucket(OciClients clients, Calls calls) {
+  public Bucket(OciClients clients, RetryingCaller calls) {
     this.client = clients.objectStorage();
     this.namespace = clients.settings().namespace();
     this.bucket = clients.settings().name();
@@ -95,7 +95,7 @@ public final class Bucket {
           GetObjectResponse response = client.getObject(request.build());
           return known != null && response.isNotModified()
               ? known
-              : new Stored(text(response), Calls.required(response.getETag(), ETAG));
+              : new Stored(text(response), RetryingCaller.required(response.getETag(), ETAG));
         });
   }
 
@@ -139,7 +139,7 @@ public final class Bucket {
   }
 
   private String write(PutObjectRequest.Builder request) {
-    return Calls.required(client.putObject(request.build()).getETag(), ETAG);
+    return RetryingCaller.required(client.putObject(request.build()).getETag(), ETAG);
   }
 
   private PutObjectRequest.Builder request(String name, String text) {
@@ -203,7 +203,8 @@ public final class Bucket {
 
   private static Listed listed(ObjectSummary summary) {
     return new Listed(
-        summary.getName(), Calls.required(summary.getTimeModified(), "timeModified").toInstant());
+        summary.getName(),
+        RetryingCaller.required(summary.getTimeModified(), "timeModified").toInstant());
   }
 
   private String where(String name) {

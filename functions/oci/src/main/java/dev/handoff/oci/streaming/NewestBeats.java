@@ -55,7 +55,7 @@ final class NewestBeats {
     try {
       Both<Optional<Stored>, Look> both =
           Parallel.both(() -> objects.get(key), () -> glance(partition, name, now));
-      Optional<Heard> heard = Heard.read(both.first());
+      Optional<StoredBeat> heard = StoredBeat.read(both.first());
       Look look = whole(partition, name, both.second(), heard, now);
       return newest(key, partition, look, both.first(), heard, now);
     } catch (CloudUnavailable e) {
@@ -78,7 +78,7 @@ final class NewestBeats {
   }
 
   private Look whole(
-      Partition partition, String name, Look glance, Optional<Heard> heard, Instant now) {
+      Partition partition, String name, Look glance, Optional<StoredBeat> heard, Instant now) {
     Look look =
         glance.whole()
             ? glance
@@ -90,11 +90,11 @@ final class NewestBeats {
 
   /** The newest message that is known to have been in this stream. */
   private static @Nullable Message base(
-      Partition partition, @Nullable Message seen, Optional<Heard> heard) {
+      Partition partition, @Nullable Message seen, Optional<StoredBeat> heard) {
     Message kept =
         heard
             .filter(known -> known.stream().equals(partition.stream()))
-            .map(Heard::message)
+            .map(StoredBeat::message)
             .orElse(null);
     return kept == null || (seen != null && seen.offset() >= kept.offset()) ? seen : kept;
   }
@@ -104,25 +104,25 @@ final class NewestBeats {
       Partition partition,
       Look look,
       Optional<Stored> stored,
-      Optional<Heard> heard,
+      Optional<StoredBeat> heard,
       Instant now) {
     Message newest = look.newest();
     if (newest == null) {
       // A stream that was made anew is empty; what its node said in the former one still holds.
-      return heard.filter(known -> known.text() != null).map(Heard::message);
+      return heard.filter(known -> known.text() != null).map(StoredBeat::message);
     }
     if (heard.isPresent() && heard.get().forgets(partition.stream(), newest)) {
       return Optional.empty();
     }
     boolean far = Duration.between(newest.at(), now).compareTo(Tail.RECENT) > 0;
     if (far && (heard.isEmpty() || !heard.get().keeps(partition.stream(), newest))) {
-      keep(key, stored, Heard.of(partition.stream(), newest));
+      keep(key, stored, StoredBeat.of(partition.stream(), newest));
     }
     return Optional.of(newest);
   }
 
   /** Somebody else may keep it, or forget the node, at the same time: that is as good. */
-  private void keep(ObjectKey key, Optional<Stored> stored, Heard heard) {
+  private void keep(ObjectKey key, Optional<Stored> stored, StoredBeat heard) {
     String json = Json.write(heard);
     if (json.length() > Json.MAX_CHARS) {
       return; // It could not be read back.
@@ -145,10 +145,10 @@ final class NewestBeats {
     Optional<Partition> partition = streams.find(name);
     if (partition.isPresent()) {
       Instant now = time.now();
-      Optional<Heard> heard = Heard.read(objects.get(key));
+      Optional<StoredBeat> heard = StoredBeat.read(objects.get(key));
       Look look = whole(partition.get(), name, glance(partition.get(), name, now), heard, now);
       if (look.newest() != null) {
-        objects.put(key, Json.write(Heard.forgotten(partition.get().stream(), look.newest())));
+        objects.put(key, Json.write(StoredBeat.forgotten(partition.get().stream(), look.newest())));
         return;
       }
     }

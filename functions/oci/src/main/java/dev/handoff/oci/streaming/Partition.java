@@ -6,7 +6,7 @@ import com.oracle.bmc.streaming.model.CreateCursorDetails;
 import com.oracle.bmc.streaming.requests.CreateCursorRequest;
 import com.oracle.bmc.streaming.requests.GetMessagesRequest;
 import com.oracle.bmc.streaming.responses.GetMessagesResponse;
-import dev.handoff.oci.Calls;
+import dev.handoff.oci.client.RetryingCaller;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
@@ -30,9 +30,9 @@ final class Partition {
   private final Stream client;
   private final String name;
   private final String stream;
-  private final Calls calls;
+  private final RetryingCaller calls;
 
-  Partition(Stream client, String name, String stream, Calls calls) {
+  Partition(Stream client, String name, String stream, RetryingCaller calls) {
     this.client = client;
     this.name = name;
     this.stream = stream;
@@ -129,7 +129,7 @@ final class Partition {
             GetMessagesRequest.builder().streamId(stream).cursor(cursor).limit(most).build());
     return new Batch(
         response.getItems().stream().map(Partition::message).toList(),
-        Calls.required(response.getOpcNextCursor(), "opc-next-cursor"));
+        RetryingCaller.required(response.getOpcNextCursor(), "opc-next-cursor"));
   }
 
   private static Message message(com.oracle.bmc.streaming.model.Message message) {

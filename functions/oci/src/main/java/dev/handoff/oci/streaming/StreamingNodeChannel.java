@@ -11,8 +11,8 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.NodeObjects.Kind;
@@ -36,7 +36,8 @@ public final class StreamingNodeChannel implements NodeChannel {
   private final NodeObjects objects;
 
   /** Makes a channel; {@code time} tells how far back "a minute ago" is, and when cursors end. */
-  public StreamingNodeChannel(OciClients clients, Calls calls, NodeObjects objects, Time time) {
+  public StreamingNodeChannel(
+      OciClients clients, RetryingCaller calls, NodeObjects objects, Time time) {
     this.streams = new Streams(clients, calls);
     this.beats = new NewestBeats(streams, objects, time);
     this.objects = objects;

@@ -2,9 +2,9 @@ package dev.handoff.oci.streaming;
 
 import com.oracle.bmc.streaming.model.StreamSummary;
 import com.oracle.bmc.streaming.requests.ListStreamsRequest;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
-import dev.handoff.oci.OciSettings;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.OciSettings;
+import dev.handoff.oci.client.RetryingCaller;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,10 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Streams {
 
   private final OciClients clients;
-  private final Calls calls;
+  private final RetryingCaller calls;
   private final Map<String, Partition> found = new ConcurrentHashMap<>();
 
-  Streams(OciClients clients, Calls calls) {
+  Streams(OciClients clients, RetryingCaller calls) {
     this.clients = clients;
     this.calls = calls;
   }

@@ -3,15 +3,15 @@ package dev.handoff.oci.beacon;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
+import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.transport.Transport;
-import dev.handoff.beacon.transport.Transports;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.local.LocalObjectStorage;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.LocalStreaming;
@@ -113,7 +113,7 @@ final class TestNodes implements AutoCloseable {
   /** A controller that has just started, whose clock is this one. */
   NodeChannel channel() {
     VirtualTime time = new VirtualTime(Instant.now());
-    Calls calls = new Calls(time);
+    RetryingCaller calls = new RetryingCaller(time);
     return new StreamingNodeChannel(
         clients, calls, new NodeObjects(new Bucket(clients, calls)), time);
   }

@@ -8,9 +8,9 @@ import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.FenceContract;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.OciClients;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.Instances;
 import dev.handoff.oci.local.LocalOci;
@@ -28,7 +28,8 @@ class OciFenceTest extends FenceContract {
   private final Instances instances = new Instances();
   private final LocalOci server = LocalOci.start(instances);
   private final OciClients clients = server.clients("handoff");
-  private final Fence fence = new OciFence(clients.compute(), Limits.DEFAULT, new PausesOnly());
+  private final Fence fence =
+      new OciFence(clients.compute(), OciTimeouts.DEFAULT, new PausesOnly());
 
   @BeforeEach
   void heal() {

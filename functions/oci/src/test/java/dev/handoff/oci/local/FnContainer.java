@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class FnContainer implements AutoCloseable {
 
-  /** The entry point's flags, as in infra/oci/Dockerfile. */
+  /** The entry point's flags, as in infra/oci-image/Dockerfile. */
   private static final List<String> FLAGS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UseCompactObjectHeaders");
 

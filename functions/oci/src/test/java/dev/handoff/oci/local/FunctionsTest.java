@@ -16,7 +16,7 @@ import com.oracle.bmc.functions.responses.InvokeFunctionResponse;
 import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.retrier.RetryConfiguration;
 import com.oracle.bmc.util.StreamUtils;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

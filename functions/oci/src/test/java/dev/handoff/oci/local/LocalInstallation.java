@@ -3,7 +3,7 @@ package dev.handoff.oci.local;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

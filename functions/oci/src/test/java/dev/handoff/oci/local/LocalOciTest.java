@@ -9,7 +9,7 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.streaming.model.CreateStreamDetails;
 import com.oracle.bmc.streaming.requests.CreateStreamRequest;
 import com.oracle.bmc.streaming.requests.GetStreamRequest;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -7,7 +7,7 @@ import com.oracle.bmc.model.BmcException;
 import com.oracle.bmc.ons.model.MessageDetails;
 import com.oracle.bmc.ons.requests.PublishMessageRequest;
 import com.oracle.bmc.ons.requests.PublishMessageRequest.MessageType;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

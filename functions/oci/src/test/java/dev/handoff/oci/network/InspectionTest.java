@@ -8,24 +8,24 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
-import dev.handoff.oci.network.Finding.Weight;
+import dev.handoff.oci.network.NetworkFinding.Weight;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class InspectionTest extends OciFaults {
 
-  private List<Finding> findings(ClusterSpec spec) {
-    return new Inspection(world.network(), Limits.DEFAULT, new PausesOnly()).of(spec);
+  private List<NetworkFinding> findings(ClusterSpec spec) {
+    return new Inspection(world.network(), OciTimeouts.DEFAULT, new PausesOnly()).of(spec);
   }
 
-  private List<Finding> of(Resource... addresses) {
+  private List<NetworkFinding> of(Resource... addresses) {
     return findings(Samples.spec("web", world.spec.nodes(), List.of(addresses)));
   }
 
-  private Finding only(Weight weight, List<Finding> findings) {
+  private NetworkFinding only(Weight weight, List<NetworkFinding> findings) {
     assertEquals(1, findings.size(), findings::toString);
     assertEquals(weight, findings.getFirst().weight());
     return findings.getFirst();
@@ -44,7 +44,7 @@ class InspectionTest extends OciFaults {
   void aCheckThatIsOnIsToldWithTheCommandThatTurnsItOff() {
     world.vcn.check(world.n2, true);
 
-    Finding finding = only(Weight.FAIL, of(world.route()));
+    NetworkFinding finding = only(Weight.FAIL, of(world.route()));
 
     assertTrue(finding.what().contains(world.n2 + " of n2 drops"), finding.what());
     assertEquals(
@@ -57,21 +57,21 @@ class InspectionTest extends OciFaults {
   void anEphemeralPrivateIpIsToldWithTheCommandThatReservesIt() {
     String id = world.vcn.ephemeralIp(world.n1, "10.0.0.220");
 
-    Finding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.220", null)));
+    NetworkFinding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.220", null)));
 
     assertTrue(finding.remedy().contains(id + " --lifetime RESERVED"), finding.remedy());
   }
 
   @Test
   void aPrivateIpThatIsNotThereIsAWarning() {
-    Finding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.221", null)));
+    NetworkFinding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.221", null)));
 
     assertTrue(finding.what().contains("made when it is first moved"), finding.what());
   }
 
   @Test
   void aPrimaryPrivateIpFails() {
-    Finding finding = only(Weight.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
+    NetworkFinding finding = only(Weight.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
 
     assertTrue(finding.what().contains("primary IP of " + world.n2), finding.what());
   }
@@ -86,7 +86,7 @@ class InspectionTest extends OciFaults {
             List.of(world.node("n1"), farNode),
             List.of(OciWorld.privateIp(), world.carriedIp()));
 
-    List<Finding> findings = findings(spec);
+    List<NetworkFinding> findings = findings(spec);
 
     assertEquals(2, findings.size(), findings::toString);
     assertTrue(findings.getFirst().what().contains("[far]"), findings.getFirst().what());
@@ -97,7 +97,7 @@ class InspectionTest extends OciFaults {
     String ephemeral =
         world.vcn.ephemeralPublicIp("198.51.100.9", world.vcn.primaryIp(world.stranger));
 
-    Finding finding = only(Weight.FAIL, of(new Address.PublicIp("pub", ephemeral, null)));
+    NetworkFinding finding = only(Weight.FAIL, of(new Address.PublicIp("pub", ephemeral, null)));
 
     assertTrue(finding.what().contains("ephemeral"), finding.what());
   }
@@ -106,7 +106,7 @@ class InspectionTest extends OciFaults {
   void aNodeWhosePrimaryIpHasAPublicIpCannotTakeAnother() {
     String other = world.vcn.ephemeralPublicIp("198.51.100.10", world.vcn.primaryIp(world.n2));
 
-    Finding finding = only(Weight.FAIL, of(world.bareIp()));
+    NetworkFinding finding = only(Weight.FAIL, of(world.bareIp()));
 
     assertTrue(finding.what().contains("bare cannot go to n2"), finding.what());
     assertTrue(finding.remedy().contains(other), finding.remedy());
@@ -118,7 +118,7 @@ class InspectionTest extends OciFaults {
     world.vcn.putRules(
         world.tables.getFirst(), OciWorld.SERVICE_RULE.replace("SERVICE_CIDR_BLOCK", "FUTURE"));
 
-    Finding finding = only(Weight.FAIL, of(world.route()));
+    NetworkFinding finding = only(Weight.FAIL, of(world.route()));
 
     assertTrue(finding.what().contains(world.tables.getFirst()), finding.what());
   }
@@ -127,7 +127,7 @@ class InspectionTest extends OciFaults {
   void whatCannotBeSeenIsNamedEach() {
     world.server.policy(request -> false);
 
-    List<Finding> findings = findings(world.spec);
+    List<NetworkFinding> findings = findings(world.spec);
 
     assertTrue(findings.stream().allMatch(each -> each.weight() == Weight.FAIL));
     for (String each :

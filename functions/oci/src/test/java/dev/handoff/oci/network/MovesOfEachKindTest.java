@@ -11,9 +11,9 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.oci.OciClients;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.Principal;
 import java.util.List;
 import java.util.Map;
@@ -78,9 +78,9 @@ class MovesOfEachKindTest {
       VirtualNetwork network = clients.virtualNetwork();
 
       List<Located> located =
-          new OciAddresses(network, Limits.DEFAULT, new PausesOnly()).locate(world.spec, all);
-      List<Finding> findings =
-          new Inspection(network, Limits.DEFAULT, new PausesOnly()).of(world.spec);
+          new OciAddresses(network, OciTimeouts.DEFAULT, new PausesOnly()).locate(world.spec, all);
+      List<NetworkFinding> findings =
+          new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
 
       assertEquals(all, located.stream().map(Located::address).toList());
       assertTrue(findings.stream().noneMatch(f -> f.what().contains("cannot be seen")));
@@ -94,7 +94,7 @@ class MovesOfEachKindTest {
     world.server.record(controller, "controller moving " + kind, Map.of());
     try (OciClients clients = world.server.clients("handoff", controller)) {
       Addresses cloud =
-          new OciAddresses(clients.virtualNetwork(), Limits.DEFAULT, new PausesOnly());
+          new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, new PausesOnly());
       for (String node : List.of("n1", "n2")) {
         assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
         assertEquals(located(all, new Place.AtNode(node)), cloud.locate(spec, all));

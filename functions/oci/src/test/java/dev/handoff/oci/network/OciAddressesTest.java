@@ -4,7 +4,7 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.AddressesContract;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -15,12 +15,12 @@ class OciAddressesTest extends AddressesContract {
 
   private final OciWorld.Site site = new OciWorld.Site();
   private OciWorld world = new OciWorld(site);
-  private Addresses addresses = world.addresses(Limits.DEFAULT);
+  private Addresses addresses = world.addresses(OciTimeouts.DEFAULT);
 
   @BeforeEach
   void makeWorld() {
     world = new OciWorld(site);
-    addresses = world.addresses(Limits.DEFAULT);
+    addresses = world.addresses(OciTimeouts.DEFAULT);
   }
 
   @AfterAll

@@ -4,7 +4,7 @@ import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.local.Fault;
 import java.time.Duration;
 import java.util.List;
@@ -18,12 +18,12 @@ import org.junit.jupiter.api.TestInstance;
 abstract class OciFaults {
 
   /** Time for one attempt only. */
-  static final Limits HASTY =
-      new Limits(Duration.ZERO, Duration.ZERO, Duration.ofMillis(1), Duration.ofSeconds(9));
+  static final OciTimeouts HASTY =
+      new OciTimeouts(Duration.ZERO, Duration.ZERO, Duration.ofMillis(1), Duration.ofSeconds(9));
 
   private final OciWorld.Site site = new OciWorld.Site();
   OciWorld world = new OciWorld(site);
-  Addresses addresses = world.addresses(Limits.DEFAULT);
+  Addresses addresses = world.addresses(OciTimeouts.DEFAULT);
 
   @BeforeEach
   void makeWorld() {
@@ -32,7 +32,7 @@ abstract class OciFaults {
     site.vcn.slowPublicIps(1);
     site.vcn.failSilently(0);
     world = new OciWorld(site);
-    addresses = world.addresses(Limits.DEFAULT);
+    addresses = world.addresses(OciTimeouts.DEFAULT);
   }
 
   @AfterAll

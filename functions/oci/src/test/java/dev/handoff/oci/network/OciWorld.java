@@ -6,9 +6,9 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.OciClients;
-import dev.handoff.oci.attempt.Limits;
+import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.OciRequest;
 import dev.handoff.oci.local.Vcn;
@@ -92,7 +92,7 @@ final class OciWorld {
     return site.clients.virtualNetwork();
   }
 
-  Addresses addresses(Limits limits) {
+  Addresses addresses(OciTimeouts limits) {
     return new OciAddresses(site.clients.virtualNetwork(), limits, new PausesOnly());
   }
 

@@ -11,7 +11,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.Instances;
 import dev.handoff.oci.local.LocalOci;

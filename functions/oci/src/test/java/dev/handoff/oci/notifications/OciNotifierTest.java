@@ -11,7 +11,7 @@ import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.NotifierContract;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Alert;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.OciRequest;

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.objectstorage.requests.HeadObjectRequest;
 import dev.handoff.controller.port.CloudUnavailable;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.objectstorage.Bucket.Listed;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
@@ -182,7 +182,7 @@ class BucketTest {
   @Test
   void aBucketThatIsNotThereIsNotAnEmptyOne() {
     try (OciClients lost = test.oci.clients("lost")) {
-      Bucket nowhere = new Bucket(lost, new Calls(test.time));
+      Bucket nowhere = new Bucket(lost, new RetryingCaller(test.time));
       List<Function<Bucket, Object>> calls =
           List.of(
               b -> b.get("x"),

@@ -3,8 +3,8 @@ package dev.handoff.oci.objectstorage;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.port.Time;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.local.LocalObjectStorage;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.OciRequest;
@@ -21,7 +21,7 @@ final class TestBucket implements AutoCloseable {
   final LocalObjectStorage storage = new LocalObjectStorage(time::now).bucket(NAME);
   final LocalOci oci = LocalOci.start(storage);
   final OciClients clients = oci.clients(NAME);
-  final Bucket bucket = new Bucket(clients, new Calls(time));
+  final Bucket bucket = new Bucket(clients, new RetryingCaller(time));
 
   /** A store for which a microsecond passes whenever it asks the time. */
   ObjectStorageClusterStore store() {

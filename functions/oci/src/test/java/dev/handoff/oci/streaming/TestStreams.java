@@ -7,8 +7,8 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.oci.Calls;
-import dev.handoff.oci.OciClients;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.local.LocalObjectStorage;
 import dev.handoff.oci.local.LocalOci;
 import dev.handoff.oci.local.LocalStreaming;
@@ -45,7 +45,7 @@ final class TestStreams implements AutoCloseable {
 
   /** The same with a wall clock that is wrong by so much. */
   StreamingNodeChannel channel(Duration skew) {
-    Calls calls = new Calls(time);
+    RetryingCaller calls = new RetryingCaller(time);
     NodeObjects objects = new NodeObjects(new Bucket(clients, calls));
     return new StreamingNodeChannel(clients, calls, objects, skewed(skew));
   }

@@ -122,15 +122,15 @@ public final class Functions implements Machine.Controller {
     run(
         cluster,
         trigger,
-        ports -> inWords(new Evaluation(ports, plans).run(cluster, trigger)),
+        ports -> describe(new Evaluation(ports, plans).run(cluster, trigger)),
         how -> {});
   }
 
-  private static String inWords(Outcome outcome) {
+  private static String describe(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Evaluated _ -> "";
       case Outcome.NoCluster _ -> "";
-      case Outcome.Destroyed destroyed -> destroyed.inWords();
+      case Outcome.Destroyed destroyed -> destroyed.describe();
       case Outcome.Overtaken _ -> "overtaken";
       case Outcome.TooLarge large -> large.detail();
       case Outcome.Unavailable unavailable -> unavailable.detail();

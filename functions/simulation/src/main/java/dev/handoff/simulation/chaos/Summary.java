@@ -60,7 +60,7 @@ public final class Summary {
         .faults()
         .forEach((kind, count) ->
             lines.add(
-                String.format(Locale.ROOT, "  %9d  %-20s %s", count, name(kind), kind.inWords())));
+                String.format(Locale.ROOT, "  %9d  %-20s %s", count, name(kind), kind.describe())));
     lines.add(String.format(Locale.ROOT, "violations  %,d", report.violations().size()));
     return lines;
   }

@@ -93,7 +93,7 @@ public enum FaultKind {
   }
 
   /** What happens, in words that stand alone. */
-  public String inWords() {
+  public String describe() {
     return isOfNode() ? "a node " + words : words;
   }
 

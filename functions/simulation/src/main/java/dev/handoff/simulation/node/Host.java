@@ -2,9 +2,9 @@ package dev.handoff.simulation.node;
 
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
-import dev.handoff.beacon.loop.Finding;
+import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.Measurement;
-import dev.handoff.beacon.loop.Outcome;
+import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.node.SimulatedService.Health;
@@ -74,9 +74,12 @@ final class Host {
           if (service.runs) {
             service.instance = action.task();
           }
-          Finding seen = service.runs ? new Finding.Runs() : new Finding.IsStopped();
-          Finding found =
-              service.unknown > 0 ? new Finding.Unclear("simulated: cannot be told") : seen;
+          InspectionResult seen =
+              service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
+          InspectionResult found =
+              service.unknown > 0
+                  ? new InspectionResult.Unclear("simulated: cannot be told")
+                  : seen;
           machine.feed(new Event.Inspected(action.task(), found));
         },
         () -> {});
@@ -93,7 +96,7 @@ final class Host {
         () -> {
           service.starts = false;
           runs(service, false);
-          machine.feed(new Event.StartEnded(task, new Outcome.Failed("killed by SIGKILL")));
+          machine.feed(new Event.StartEnded(task, new TaskResult.Failed("killed by SIGKILL")));
         };
     if (service.startHangs > 0) {
       machine.truth().spoiled(service.name);
@@ -108,9 +111,9 @@ final class Host {
           if (service.startFails > 0) {
             machine.truth().spoiled(service.name);
             runs(service, random.chance(0.3));
-            machine.feed(new Event.StartEnded(task, new Outcome.Failed("simulated: no start")));
+            machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
           } else {
-            machine.feed(new Event.StartEnded(task, Outcome.OK));
+            machine.feed(new Event.StartEnded(task, TaskResult.OK));
             flapLater(action.service(), service);
           }
         },
@@ -141,7 +144,7 @@ final class Host {
     Runnable gone =
         () -> {
           runs(service, false);
-          machine.feed(new Event.StopEnded(task, Outcome.OK));
+          machine.feed(new Event.StopEnded(task, TaskResult.OK));
         };
     Runnable forced =
         () -> {
@@ -191,19 +194,19 @@ final class Host {
         () -> {});
   }
 
-  private static Outcome outcome(SimulatedService service) {
+  private static TaskResult outcome(SimulatedService service) {
     if (service.unknown > 0) {
-      return new Outcome.Unknown("simulated: no permission");
+      return new TaskResult.Unknown("simulated: no permission");
     }
     if (!service.runs) {
-      return new Outcome.Failed("connection refused");
+      return new TaskResult.Failed("connection refused");
     }
     if (service.restarting) {
-      return new Outcome.Unknown("is being restarted outside the cluster");
+      return new TaskResult.Unknown("is being restarted outside the cluster");
     }
     return service.health == Health.GOOD && service.dependencyLost == 0
-        ? Outcome.OK
-        : new Outcome.Failed("answered 503");
+        ? TaskResult.OK
+        : new TaskResult.Failed("answered 503");
   }
 
   void kill(long task) {

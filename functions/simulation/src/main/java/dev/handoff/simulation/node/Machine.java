@@ -316,7 +316,7 @@ public final class Machine {
             });
       }
       // The invariants concern services, which no lease stops. Interfaces are not simulated.
-      case Action.Lend _ -> {}
+      case Action.RenewLease _ -> {}
       case Action.Log a -> say(a.text());
       case Action.Exit _ -> {
         say("its beacon ends");

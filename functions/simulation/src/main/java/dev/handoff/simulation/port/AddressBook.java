@@ -46,7 +46,7 @@ public final class AddressBook {
   static List<String> slots(Address address) {
     return address instanceof Address.Route route
         ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
-        : List.of(address.shown());
+        : List.of(address.displayName());
   }
 
   /** Points an address directly to an interface; empty: unassigns it. */
@@ -77,7 +77,7 @@ public final class AddressBook {
   /** Returns where an address points; with {@code stale}, where it did a moment ago. */
   Place place(ClusterSpec spec, Address address, boolean stale) {
     if (!exists(address)) {
-      return new Place.Unreadable(address.shown() + " not found or not permitted");
+      return new Place.Unreadable(address.displayName() + " not found or not permitted");
     }
     Set<String> found = new TreeSet<>();
     for (String slot : slots(address)) {

@@ -52,7 +52,7 @@ public final class Convergence {
     ClusterSpec spec = record.spec();
     boolean anyAlive = spec.nodes().stream().map(NodeSpec::name).anyMatch(alive);
     if (anyAlive && record.hold() != null) {
-      convergence.problems.add("the cluster is held: " + record.hold().inWords());
+      convergence.problems.add("the cluster is held: " + record.hold().describe());
     }
     if (anyAlive) {
       spec.groups().forEach(convergence::look);
@@ -160,7 +160,7 @@ public final class Convergence {
   }
 
   private static String held(Assignment assignment) {
-    return assignment.hold() == null ? "" : "; held: " + assignment.hold().inWords();
+    return assignment.hold() == null ? "" : "; held: " + assignment.hold().describe();
   }
 
   private void served(GroupSpec group, Service service, String owner) {

@@ -103,7 +103,7 @@ public sealed interface Fact {
                           group.owner(),
                           group.phase().getClass().getSimpleName(),
                           group.holders().keySet(),
-                          group.hold() == null ? "" : " held: " + group.hold().inWords()));
+                          group.hold() == null ? "" : " held: " + group.hold().describe()));
             }
           });
       after

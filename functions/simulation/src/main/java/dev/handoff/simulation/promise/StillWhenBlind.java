@@ -27,7 +27,7 @@ final class StillWhenBlind implements Invariant {
       verdicts.broken(asked.line() + ", but no node could be read");
     }
     if (record.hold() != null) {
-      verdicts.broken(asked.line() + ", but the cluster is held: " + record.hold().inWords());
+      verdicts.broken(asked.line() + ", but the cluster is held: " + record.hold().describe());
     }
     if (record.spec().nodes().stream()
         .allMatch(node -> truth.wasKnownToBeSilent(node.name(), asked.view()))) {

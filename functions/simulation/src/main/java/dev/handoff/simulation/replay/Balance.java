@@ -1,6 +1,6 @@
 package dev.handoff.simulation.replay;
 
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;

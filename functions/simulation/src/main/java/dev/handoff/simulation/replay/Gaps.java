@@ -86,6 +86,6 @@ final class Gaps {
   }
 
   void heldBy(Hold hold) {
-    words.add("what led to a hold is not played (" + hold.inWords() + ")");
+    words.add("what led to a hold is not played (" + hold.describe() + ")");
   }
 }

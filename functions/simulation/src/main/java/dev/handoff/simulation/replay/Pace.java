@@ -3,7 +3,7 @@ package dev.handoff.simulation.replay;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

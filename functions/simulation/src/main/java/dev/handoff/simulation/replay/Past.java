@@ -2,8 +2,8 @@ package dev.handoff.simulation.replay;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.SortedCopy;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

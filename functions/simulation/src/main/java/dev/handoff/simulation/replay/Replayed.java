@@ -1,7 +1,7 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.SortedCopy;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
 

@@ -1,11 +1,11 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.events.Incident;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Rule;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

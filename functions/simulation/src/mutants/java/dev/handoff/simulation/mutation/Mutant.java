@@ -47,10 +47,16 @@ record Mutant(String source, String name, String was, String becomes) {
     return value;
   }
 
+  /** The folder of the module that has the bug. */
+  String module() {
+    String name = source.substring(0, source.indexOf('/'));
+    return name.equals("beacon") ? "node-beacon" : "functions/" + name;
+  }
+
   /** The file that has the bug. */
   Path file(Path root) {
-    String module = source.startsWith("beacon/") ? "node-beacon" : "functions/controller";
-    return root.resolve(module).resolve(PACKAGES).resolve(source + ".java");
+
+    return root.resolve(module()).resolve(PACKAGES).resolve(source + ".java");
   }
 
   /** The source with the bug. */

@@ -115,8 +115,7 @@ final class MutationRun {
 
   /** Tests read files beside them, as Maven runs them. */
   private Path module(Mutant mutant) {
-    return root.resolve(
-        mutant.source().startsWith("beacon/") ? "node-beacon" : "functions/controller");
+    return root.resolve(mutant.module());
   }
 
   private @Nullable String caught(

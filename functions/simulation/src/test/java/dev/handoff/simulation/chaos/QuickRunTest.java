@@ -51,7 +51,7 @@ class QuickRunTest {
   private static List<String> stories(Chaos chaos, Report report) {
     return report.broken().stream()
         .limit(1)
-        .flatMap(result -> Story.of(chaos, result, result.violations().getFirst()).stream())
+        .flatMap(result -> Trace.of(chaos, result, result.violations().getFirst()).stream())
         .toList();
   }
 }

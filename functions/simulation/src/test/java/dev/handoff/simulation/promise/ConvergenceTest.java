@@ -106,7 +106,7 @@ class ConvergenceTest {
     hold = new Hold.AllSilent();
 
     assertEquals(
-        List.of("the cluster is held: " + hold.inWords()),
+        List.of("the cluster is held: " + hold.describe()),
         problems(SPEC, Failures.NONE, false, "node-b"));
   }
 

@@ -49,7 +49,7 @@ class StillWhenBlindTest {
 
     cluster.asksFor("node-b");
 
-    assertEquals(List.of(CALL + ", but the cluster is held: " + hold.inWords()), cluster.broken());
+    assertEquals(List.of(CALL + ", but the cluster is held: " + hold.describe()), cluster.broken());
   }
 
   @Test

@@ -1,10 +1,5 @@
 package dev.handoff.packages.network;
 
-import dev.handoff.console.lab.Evaluations;
-import dev.handoff.console.lab.cloud.Database;
-import dev.handoff.console.lab.cloud.EmbeddedCloud;
-import dev.handoff.console.lab.cloud.EmbeddedFence;
-import dev.handoff.console.lab.cloud.LoopbackServer;
 import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Operator;
 import dev.handoff.controller.Operator.Reply;
@@ -25,6 +20,11 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.lab.Evaluations;
+import dev.handoff.lab.cloud.Database;
+import dev.handoff.lab.cloud.EmbeddedCloud;
+import dev.handoff.lab.cloud.EmbeddedFence;
+import dev.handoff.status.http.LocalHttpServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Control implements AutoCloseable {
 
   private final Database database = Database.inMemory();
   private final String yaml;
-  private final LoopbackServer server;
+  private final LocalHttpServer server;
   private final EmbeddedCloud cloud;
   private final Ports ports;
   private final Evaluations evaluations;
@@ -63,7 +63,7 @@ final class Control implements AutoCloseable {
       Function<String, Optional<EmbeddedFence.Machine>> fenced)
       throws IOException {
     this.yaml = yaml;
-    server = LoopbackServer.open(wires.store());
+    server = LocalHttpServer.open(wires.store());
     cloud = new EmbeddedCloud(database, server, alert -> {}, this::urgent, fenced);
     ports =
         new Ports(
@@ -98,7 +98,7 @@ final class Control implements AutoCloseable {
 
   void operate(OperatorCommand command) {
     if (!(new Operator(ports).run("netns", command) instanceof Reply.Done)) {
-      throw new AssertionError(command.inWords() + " was not carried out");
+      throw new AssertionError(command.describe() + " was not carried out");
     }
   }
 

@@ -2,7 +2,7 @@ package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.handoff.console.lab.cloud.EmbeddedFence;
+import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
 import dev.handoff.packages.Programs;
 import dev.handoff.packages.Programs.Result;

@@ -2,8 +2,8 @@ package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.handoff.console.lab.cloud.EmbeddedFence;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.packages.Built;
 import dev.handoff.packages.Programs;
 import java.io.IOException;

@@ -22,7 +22,7 @@ final class DynamoDbCall {
 
   private static final String PROTOCOL = "DynamoDB_20120810.";
 
-  private final Learned<URI> endpoint;
+  private final CachedValue<URI> endpoint;
   private final Credentials credentials;
   private final StoreHttp http;
   private final ServerClock clock;
@@ -33,7 +33,7 @@ final class DynamoDbCall {
    * @param clock signs calls, and is corrected by the answers
    */
   DynamoDbCall(
-      Learned<URI> endpoint,
+      CachedValue<URI> endpoint,
       String region,
       Credentials credentials,
       StoreHttp http,

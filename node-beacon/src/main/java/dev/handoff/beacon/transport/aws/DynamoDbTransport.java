@@ -68,13 +68,18 @@ public final class DynamoDbTransport implements Transport {
         AwsKeys keys = new AwsKeys(fixed.accessKey(), fixed.secretKey(), fixed.sessionToken());
         String own = key == null ? config.cluster() + "/" + config.node() : key;
         yield open(
-            dynamo, new Learned<>(() -> requireNonNull(endpoint)), () -> keys, clock, () -> own);
+            dynamo,
+            new CachedValue<>(() -> requireNonNull(endpoint)),
+            () -> keys,
+            clock,
+            () -> own);
       }
       case BeaconConfig.Credentials.Instance instance -> {
         InstanceMetadata metadata = new InstanceMetadata(instance.metadata(), clock);
         yield open(
             dynamo,
-            new Learned<>(() -> endpoint == null ? metadata.dynamoDb(dynamo.region()) : endpoint),
+            new CachedValue<>(
+                () -> endpoint == null ? metadata.dynamoDb(dynamo.region()) : endpoint),
             metadata,
             clock,
             key == null ? NodeKey.ofInstance(metadata) : () -> key);
@@ -84,7 +89,7 @@ public final class DynamoDbTransport implements Transport {
 
   private static DynamoDbTransport open(
       TransportConfig.DynamoDb config,
-      Learned<URI> endpoint,
+      CachedValue<URI> endpoint,
       Credentials credentials,
       ServerClock clock,
       NodeKey key) {

@@ -19,7 +19,7 @@ interface NodeKey {
    * wait for it: services are looked after meanwhile.
    */
   static NodeKey ofInstance(InstanceMetadata metadata) {
-    Learned<String> arn = new Learned<>(metadata::instanceArn);
+    CachedValue<String> arn = new CachedValue<>(metadata::instanceArn);
     return () -> {
       try {
         return arn.get();

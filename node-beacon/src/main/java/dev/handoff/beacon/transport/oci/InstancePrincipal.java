@@ -61,7 +61,7 @@ final class InstancePrincipal implements OciCredentials {
       URI federation,
       StoreHttp http,
       Supplier<KeyPair> pairs,
-      @Nullable KeptSession kept) {}
+      @Nullable SessionTokenCache kept) {}
 
   /** A token with its key, and when to look for the next one. */
   private record Session(SigningKey key, Instant renewal, Instant end) {}
@@ -71,13 +71,13 @@ final class InstancePrincipal implements OciCredentials {
 
   /**
    * @param clock decides when a token ends; wrong times are mended by the services' answers
-   * @param surroundings what takes long is done aside, and why a renewal failed is logged
+   * @param host what takes long is done aside, and why a renewal failed is logged
    */
-  InstancePrincipal(Sources sources, ServerClock clock, Surroundings surroundings) {
+  InstancePrincipal(Sources sources, ServerClock clock, HostEnvironment host) {
     this.sources = sources;
     this.clock = clock;
-    this.aside = surroundings.aside();
-    this.log = surroundings.log();
+    this.aside = host.aside();
+    this.log = host.log();
   }
 
   @Override
@@ -133,13 +133,13 @@ final class InstancePrincipal implements OciCredentials {
 
   /** What the beacon before this one has left; null: nothing that is still valid. */
   private @Nullable Session found() {
-    KeptSession kept = sources.kept;
+    SessionTokenCache kept = sources.kept;
     if (kept == null || isLookedFor) {
       return null;
     }
     isLookedFor = true;
     try {
-      KeptSession.Content content = kept.read();
+      SessionTokenCache.Content content = kept.read();
       return content == null || !clock.instant().isBefore(content.token().expires())
           ? null
           : session(content.token(), content.key());
@@ -152,7 +152,7 @@ final class InstancePrincipal implements OciCredentials {
   private void keep(SecurityToken token, PrivateKey key) {
     if (sources.kept != null) {
       try {
-        sources.kept.write(new KeptSession.Content(token, key));
+        sources.kept.write(new SessionTokenCache.Content(token, key));
       } catch (IOException e) {
         log.accept("the instance's token cannot be kept for the next start: " + e);
       }

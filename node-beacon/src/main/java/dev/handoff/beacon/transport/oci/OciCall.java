@@ -65,13 +65,13 @@ final class OciCall {
    * @param headers that are sent but not signed
    * @throws IOException if no complete answer came, or there is nothing to sign with
    */
-  Answer ask(RepeatedGet question, Map<String, String> headers) throws IOException {
+  Answer ask(CachedSignatureGet question, Map<String, String> headers) throws IOException {
     return send(key -> {
       if (!repeatable) {
         question.forget();
       }
-      RepeatedGet.Signed before = question.last();
-      RepeatedGet.Signed used = question.signed(key, clock.instant());
+      CachedSignatureGet.Signed before = question.last();
+      CachedSignatureGet.Signed used = question.signed(key, clock.instant());
       Answer answer = get(question, used, headers);
       if (answer.status() != NOT_AUTHENTICATED || !used.equals(before)) {
         return answer;
@@ -111,7 +111,8 @@ final class OciCall {
     return answer;
   }
 
-  private Answer get(RepeatedGet question, RepeatedGet.Signed signed, Map<String, String> unsigned)
+  private Answer get(
+      CachedSignatureGet question, CachedSignatureGet.Signed signed, Map<String, String> unsigned)
       throws IOException {
     return http.send("GET", question.request().url(), all(signed.headers(), unsigned), "");
   }

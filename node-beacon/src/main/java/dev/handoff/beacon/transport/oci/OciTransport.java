@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A beat is a message in the node's own stream, to which it alone may write; then the orders
  *       are read, which costs little when they have not changed. The beat counts as acknowledged
  *       when both are done: a node that cannot hear what it is told is as good as cut off.
- *   <li>After a beat with news the controller's function is called ({@link Summons}). A beat does
- *       not wait for that, except the last one of a node that leaves.
+ *   <li>After a beat with news the controller's function is called ({@link ControllerTrigger}). A
+ *       beat does not wait for that, except the last one of a node that leaves.
  *   <li>Peers are read from their streams, whose OCIDs are their keys.
  *   <li>Orders and plan are objects that the controller writes.
  * </ul>
@@ -42,7 +42,7 @@ public final class OciTransport implements Transport {
   private final OwnStream own;
   private final StoredObject<Orders> orders;
   private final StoredObject<Plan> plan;
-  private final Summons summons;
+  private final ControllerTrigger trigger;
   private final Function<String, PeerStream> streams;
   private final Consumer<String> log;
   private final Map<String, PeerStream> peers = new ConcurrentHashMap<>();
@@ -55,13 +55,13 @@ public final class OciTransport implements Transport {
   OciTransport(
       OwnStream own,
       Told told,
-      Summons summons,
+      ControllerTrigger trigger,
       Function<String, PeerStream> streams,
       Consumer<String> log) {
     this.own = own;
     this.orders = told.orders;
     this.plan = told.plan;
-    this.summons = summons;
+    this.trigger = trigger;
     this.streams = streams;
     this.log = log;
   }
@@ -80,8 +80,8 @@ public final class OciTransport implements Transport {
     String node = beacon.node();
     StoreHttp http = new StoreHttp(config.paths());
     ServerClock clock = new ServerClock(InstantSource.system());
-    Surroundings here = new Surroundings(System::nanoTime, Thread::startVirtualThread, log);
-    KeptSession kept = KeptSession.in(beacon.stateDirectory());
+    HostEnvironment here = new HostEnvironment(System::nanoTime, Thread::startVirtualThread, log);
+    SessionTokenCache kept = SessionTokenCache.in(beacon.stateDirectory());
     OciCredentials credentials =
         switch (config.identity()) {
           case OciConfig.Identity.ApiKey user -> OciCredentials.of(user);
@@ -100,7 +100,7 @@ public final class OciTransport implements Transport {
         new Told(
             new StoredObject<>(call, object(bucket, cluster, node, "orders"), Orders.class),
             new StoredObject<>(call, object(bucket, cluster, node, "plan"), Plan.class)),
-        new Summons(
+        new ControllerTrigger(
             call,
             URI.create(function.endpoint() + "/20181201/functions/" + function.id()),
             cluster,
@@ -127,9 +127,9 @@ public final class OciTransport implements Transport {
     try {
       own.append(beat);
       if (beat.leaving()) {
-        summons.now();
+        trigger.now();
       } else {
-        summons.beatStored(beat.urgent());
+        trigger.beatStored(beat.urgent());
       }
       return new Reply.Acknowledged(orders.read());
     } catch (StoreUnavailable e) {

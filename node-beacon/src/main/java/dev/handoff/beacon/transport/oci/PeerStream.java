@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cursor is a place in the stream. It is made once, some seconds back, or further and further
  * back if nothing is there; after that each reading goes on where it stands, and it is moved on
- * after some messages, so that most readings are the same question ({@link RepeatedGet}). A service
- * forgets cursors after five minutes, and answers 400 to one that it does not know: then a new one
- * begins after the last message that was seen. A reading is one call as a rule, because all who
- * read a partition have five a second together. What has piled up beyond measure is skipped: only
- * the newest beat tells anything.
+ * after some messages, so that most readings are the same question ({@link CachedSignatureGet}). A
+ * service forgets cursors after five minutes, and answers 400 to one that it does not know: then a
+ * new one begins after the last message that was seen. A reading is one call as a rule, because all
+ * who read a partition have five a second together. What has piled up beyond measure is skipped:
+ * only the newest beat tells anything.
  */
 final class PeerStream {
 
@@ -77,7 +77,7 @@ final class PeerStream {
    * @param searched how many places to begin have been tried
    */
   private record Position(
-      @Nullable RepeatedGet question,
+      @Nullable CachedSignatureGet question,
       long since,
       long offset,
       @Nullable PeerBeat beat,
@@ -87,7 +87,7 @@ final class PeerStream {
       this(null, 0, -1, null, 0);
     }
 
-    Position at(RepeatedGet other, long now) {
+    Position at(CachedSignatureGet other, long now) {
       return new Position(other, now, offset, beat, searched);
     }
 
@@ -153,7 +153,7 @@ final class PeerStream {
     Position now = old ? from.withoutCursor() : from;
     boolean fresh = false;
     for (int i = 0; i < MOST_CALLS; i++) {
-      RepeatedGet question = now.question;
+      CachedSignatureGet question = now.question;
       if (question == null) {
         question = cursor(now);
         fresh = true;
@@ -189,7 +189,8 @@ final class PeerStream {
   }
 
   /** Makes a cursor: after what has been seen, or else some time back. */
-  private RepeatedGet cursor(Position from) throws IOException, StoreUnavailable, Inaccessible {
+  private CachedSignatureGet cursor(Position from)
+      throws IOException, StoreUnavailable, Inaccessible {
     if (from.offset >= 0) {
       return cursor("AFTER_OFFSET", from.offset, null);
     }
@@ -198,7 +199,7 @@ final class PeerStream {
     return cursor("AT_TIME", null, time);
   }
 
-  private RepeatedGet cursor(String type, @Nullable Long offset, @Nullable Instant time)
+  private CachedSignatureGet cursor(String type, @Nullable Long offset, @Nullable Instant time)
       throws IOException, StoreUnavailable, Inaccessible {
     JsonObject input = new JsonObject();
     input.addProperty("partition", "0");
@@ -217,9 +218,9 @@ final class PeerStream {
     return question(output.get("value").getAsString());
   }
 
-  private RepeatedGet question(String cursor) {
+  private CachedSignatureGet question(String cursor) {
     String value = URLEncoder.encode(cursor, StandardCharsets.UTF_8);
-    return new RepeatedGet(
+    return new CachedSignatureGet(
         URI.create(url + "/messages?cursor=" + value + "&limit=" + MOST_MESSAGES));
   }
 

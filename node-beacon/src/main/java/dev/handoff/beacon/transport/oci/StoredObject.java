@@ -20,7 +20,7 @@ final class StoredObject<T> {
   private static final int NOT_FOUND = 404;
 
   private final OciCall call;
-  private final RepeatedGet question;
+  private final CachedSignatureGet question;
   private final Class<T> type;
   private long readings;
   private Held<T> held = new Held<>(0, null, null);
@@ -35,7 +35,7 @@ final class StoredObject<T> {
 
   StoredObject(OciCall call, URI url, Class<T> type) {
     this.call = call;
-    this.question = new RepeatedGet(url);
+    this.question = new CachedSignatureGet(url);
     this.type = type;
   }
 

@@ -76,7 +76,7 @@ class DynamoDbCallTest {
   private DynamoDbCall call(Duration ahead) {
     URI endpoint = URI.create("http://127.0.0.1:" + fake.getAddress().getPort());
     return new DynamoDbCall(
-        new Learned<>(() -> endpoint),
+        new CachedValue<>(() -> endpoint),
         "eu-central-1",
         () -> new AwsKeys("lab", "secret", null),
         new StoreHttp(List.of()),

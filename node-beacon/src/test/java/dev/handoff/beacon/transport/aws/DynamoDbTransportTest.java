@@ -241,7 +241,7 @@ class DynamoDbTransportTest {
 
   private static DynamoDbCall call(URI endpoint, ServerClock clock, Credentials credentials) {
     return new DynamoDbCall(
-        new Learned<>(() -> endpoint),
+        new CachedValue<>(() -> endpoint),
         "eu-central-1",
         credentials,
         new StoreHttp(List.of()),

@@ -50,7 +50,7 @@ class InstancePrincipalTest {
   private Instant now = start;
   private PlayedIdentity identity;
   private InstancePrincipal principal;
-  private @Nullable KeptSession kept;
+  private @Nullable SessionTokenCache kept;
   private int made;
 
   @BeforeAll
@@ -290,7 +290,7 @@ class InstancePrincipalTest {
   }
 
   private InstancePrincipal keeping(Path folder, String boot) {
-    kept = new KeptSession(folder.resolve("session.json"), boot);
+    kept = new SessionTokenCache(folder.resolve("session.json"), boot);
     return principal(() -> pairs[made++ % pairs.length]);
   }
 
@@ -299,6 +299,6 @@ class InstancePrincipalTest {
         new InstancePrincipal.Sources(
             identity.url(), identity.url(), new StoreHttp(List.of()), source, kept),
         new ServerClock(() -> now),
-        new Surroundings(System::nanoTime, aside::add, log::add));
+        new HostEnvironment(System::nanoTime, aside::add, log::add));
   }
 }

@@ -27,13 +27,13 @@ class OciCallTest {
   private static final String MESSAGE = "{\"messages\": [{\"value\": \"\"}]}";
 
   private PlayedOci oci;
-  private RepeatedGet question;
+  private CachedSignatureGet question;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
     oci = new PlayedOci();
     oci.put("nodes/web/a/orders", "content");
-    question = new RepeatedGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
+    question = new CachedSignatureGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
   }
 
   @AfterEach
@@ -58,7 +58,7 @@ class OciCallTest {
     OciCall call = oci.call(() -> now[0]);
     call.ask(question, Map.of());
     // The service's answer sets the clock; what counts is how far this one has gone on.
-    now[0] = now[0].plus(RepeatedGet.LASTS);
+    now[0] = now[0].plus(CachedSignatureGet.LASTS);
 
     call.ask(question, Map.of());
 

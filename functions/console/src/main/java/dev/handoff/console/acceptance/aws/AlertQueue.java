@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,7 @@ final class AlertQueue {
   }
 
   /** Subjects of what has arrived since the last time. */
-  List<String> take() throws Failure {
+  List<String> take() throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("QueueUrl", url);
     parameters.addProperty("MaxNumberOfMessages", MOST_AT_ONCE);

@@ -3,15 +3,15 @@ package dev.handoff.console.acceptance.aws;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.AwsSettings;
+import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Reply;
 import dev.handoff.aws.ec2.Xml;
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.deployment.SignedCalls;
-import dev.handoff.console.deployment.SignedCalls.Answer;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsAccess;
+import dev.handoff.console.installation.SignedCalls;
+import dev.handoff.console.installation.SignedCalls.Answer;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,7 +71,8 @@ final class AwsApi implements AutoCloseable {
    *
    * @throws Failure if it refuses or does not answer; the message has its answer
    */
-  JsonObject call(Service service, String operation, JsonObject parameters) throws Failure {
+  JsonObject call(Service service, String operation, JsonObject parameters)
+      throws ClusterClientException {
     Map<String, String> headers =
         Map.of(
             "Content-Type", "application/x-amz-json-" + service.version,
@@ -83,14 +84,14 @@ final class AwsApi implements AutoCloseable {
       answer = send(service.id, SdkHttpMethod.POST, "/", headers, body);
     }
     if (!answer.isSuccess()) {
-      throw new Failure(operation + " was refused: " + answer.body(), false);
+      throw new ClusterClientException(operation + " was refused: " + answer.body(), false);
     }
     try {
       return answer.body().isBlank()
           ? new JsonObject()
           : JsonParser.parseString(answer.body()).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new Failure(operation + ": an answer that is no JSON object", false);
+      throw new ClusterClientException(operation + ": an answer that is no JSON object", false);
     }
   }
 
@@ -100,30 +101,32 @@ final class AwsApi implements AutoCloseable {
   }
 
   /** Calls Lambda, whose operations are methods and paths. */
-  void lambda(SdkHttpMethod method, String path, String body) throws Failure {
+  void lambda(SdkHttpMethod method, String path, String body) throws ClusterClientException {
     Answer answer = send("lambda", method, path, Map.of("Content-Type", "application/json"), body);
     if (!answer.isSuccess()) {
-      throw new Failure("%s %s was refused: %s".formatted(method, path, answer.body()), false);
+      throw new ClusterClientException(
+          "%s %s was refused: %s".formatted(method, path, answer.body()), false);
     }
   }
 
   private Answer send(
       String service, SdkHttpMethod method, String path, Map<String, String> headers, String body)
-      throws Failure {
+      throws ClusterClientException {
     try {
       return calls.call(
           service, method, access.endpoint(service, region).resolve(path), headers, body);
     } catch (IOException | SdkException e) {
-      throw new Failure(service + " did not answer: " + e, false);
+      throw new ClusterClientException(service + " did not answer: " + e, false);
     }
   }
 
   /** Calls EC2 once. */
-  Xml ec2(String action, Map<String, String> parameters) throws Failure {
+  Xml ec2(String action, Map<String, String> parameters) throws ClusterClientException {
     return switch (ec2.call(action, parameters)) {
       case Reply.Success success -> success.body();
-      case Reply.Failure failure -> throw new Failure(failure.inWords(action), false);
-      case Reply.Silence silence -> throw new Failure(silence.detail(), false);
+      case Reply.Failure failure ->
+          throw new ClusterClientException(failure.describe(action), false);
+      case Reply.Silence silence -> throw new ClusterClientException(silence.detail(), false);
     };
   }
 

@@ -2,23 +2,23 @@ package dev.handoff.console.acceptance.aws;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.console.acceptance.Check;
-import dev.handoff.console.acceptance.Result;
-import dev.handoff.console.acceptance.Result.Outcome;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
+import dev.handoff.console.acceptance.Poller;
+import dev.handoff.console.acceptance.Poller.Look;
 import dev.handoff.console.acceptance.Testbed;
-import dev.handoff.console.acceptance.Waiting;
-import dev.handoff.console.acceptance.Waiting.Look;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.deployment.AwsInstallation;
 import dev.handoff.console.doctor.Doctor;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.status.ClusterView.GroupView;
+import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.Lifetime;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Lifetime;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,55 +41,56 @@ final class AwsChecks {
   private final AwsApi api;
   private final NodeCommands commands;
   private final Testbed testbed;
-  private final Waiting waiting;
+  private final Poller waiting;
 
   AwsChecks(AwsInstallation installation, AwsApi api, NodeCommands commands, Testbed testbed) {
     this.installation = installation;
     this.api = api;
     this.commands = commands;
     this.testbed = testbed;
-    this.waiting = new Waiting(installation.time());
+    this.waiting = new Poller(installation.time());
   }
 
   /** One check; the text is what was seen. */
   @FunctionalInterface
   private interface Attempt {
-    String seen() throws Failure;
+    String seen() throws ClusterClientException;
   }
 
   /** Makes them all. The last one stops the controller. */
-  void run(ClusterSpec spec, Consumer<Result> results) {
+  void run(ClusterSpec spec, Consumer<CheckResult> results) {
     results.accept(doctor());
-    attempt(Check.OWN_HEARTBEAT_ONLY, () -> ownHeartbeatOnly(spec), results);
-    attempt(Check.TAG_REQUIRED, () -> tagRequired(spec), results);
-    attempt(Check.SNAPSHOT, this::snapshot, results);
-    attempt(Check.SILENT_ALARM, this::silentAlarm, results);
+    attempt(AcceptanceCheck.OWN_HEARTBEAT_ONLY, () -> ownHeartbeatOnly(spec), results);
+    attempt(AcceptanceCheck.TAG_REQUIRED, () -> tagRequired(spec), results);
+    attempt(AcceptanceCheck.SNAPSHOT, this::snapshot, results);
+    attempt(AcceptanceCheck.SILENT_ALARM, this::silentAlarm, results);
   }
 
-  private static void attempt(Check check, Attempt attempt, Consumer<Result> results) {
+  private static void attempt(
+      AcceptanceCheck check, Attempt attempt, Consumer<CheckResult> results) {
     try {
-      results.accept(new Result(check, Outcome.PASSED, attempt.seen()));
-    } catch (Failure e) {
-      results.accept(new Result(check, Outcome.FAILED, String.valueOf(e.getMessage())));
+      results.accept(new CheckResult(check, Outcome.PASSED, attempt.seen()));
+    } catch (ClusterClientException e) {
+      results.accept(new CheckResult(check, Outcome.FAILED, String.valueOf(e.getMessage())));
     }
   }
 
-  private static Failure wrong(String what) {
-    return new Failure(what, true);
+  private static ClusterClientException wrong(String what) {
+    return new ClusterClientException(what, true);
   }
 
-  private Result doctor() {
+  private CheckResult doctor() {
     List<dev.handoff.console.doctor.Check> found = new ArrayList<>();
     String version = AwsChecks.class.getPackage().getImplementationVersion();
     new Doctor(installation, null, version, found::add).run();
-    return Result.ofDoctor(found);
+    return CheckResult.ofDoctor(found);
   }
 
   /**
    * A node tries to write its own heartbeat, another one's, and the controller's orders to it. The
    * condition never holds, so nothing is written in any case: DynamoDB checks the permission first.
    */
-  private String ownHeartbeatOnly(ClusterSpec spec) throws Failure {
+  private String ownHeartbeatOnly(ClusterSpec spec) throws ClusterClientException {
     String first = Objects.requireNonNull(spec.nodes().getFirst().instance());
     String second = Objects.requireNonNull(spec.nodes().getLast().instance());
     String own = written(first, arn(first));
@@ -110,7 +111,7 @@ final class AwsChecks {
   }
 
   /** What DynamoDB answers a node that writes the item of a key. */
-  private String written(String by, String key) throws Failure {
+  private String written(String by, String key) throws ClusterClientException {
     return commands
         .run(
             by,
@@ -125,7 +126,7 @@ final class AwsChecks {
   }
 
   /** Without its tag an Elastic IP stays where it is; with it the same move is completed. */
-  private String tagRequired(ClusterSpec spec) throws Failure {
+  private String tagRequired(ClusterSpec spec) throws ClusterClientException {
     Address.ElasticIp address =
         spec.addresses()
             .filter(Address.ElasticIp.class::isInstance)
@@ -152,7 +153,7 @@ final class AwsChecks {
     return "refused without the tag, completed with it";
   }
 
-  private Look<String> refused(String address, long last) throws Failure {
+  private Look<String> refused(String address, long last) throws ClusterClientException {
     for (JournalEntry entry : testbed.contact().history(20)) {
       if (entry.number() > last
           && entry.happening() instanceof ClusterEvent.AddressMoveRefused stuck
@@ -163,7 +164,7 @@ final class AwsChecks {
     return Look.missing("the journal has no refusal");
   }
 
-  private Look<Boolean> moved(long last) throws Failure {
+  private Look<Boolean> moved(long last) throws ClusterClientException {
     return testbed.contact().history(20).stream()
             .anyMatch(entry ->
                 entry.number() > last && entry.happening() instanceof ClusterEvent.OwnerChanged)
@@ -171,7 +172,7 @@ final class AwsChecks {
         : Look.missing("the handover is not complete");
   }
 
-  private String snapshot() throws Failure {
+  private String snapshot() throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty(
         "logGroupName", "/aws/lambda/" + installation.deployment().functionName());
@@ -192,7 +193,7 @@ final class AwsChecks {
   }
 
   /** A function with no concurrency is not invoked any more, which is what the alarm is for. */
-  private String silentAlarm() throws Failure {
+  private String silentAlarm() throws ClusterClientException {
     String path =
         "/2017-10-31/functions/%s/concurrency".formatted(installation.deployment().functionName());
     api.lambda(SdkHttpMethod.PUT, path, "{\"ReservedConcurrentExecutions\": 0}");

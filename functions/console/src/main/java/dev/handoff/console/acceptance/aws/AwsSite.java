@@ -2,26 +2,26 @@ package dev.handoff.console.acceptance.aws;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import dev.handoff.console.acceptance.Check;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.console.acceptance.Outputs;
-import dev.handoff.console.acceptance.Result;
-import dev.handoff.console.acceptance.Result.Outcome;
+import dev.handoff.console.acceptance.Poller;
+import dev.handoff.console.acceptance.Poller.Look;
 import dev.handoff.console.acceptance.Run;
 import dev.handoff.console.acceptance.Site;
 import dev.handoff.console.acceptance.Testbed;
-import dev.handoff.console.acceptance.Waiting;
-import dev.handoff.console.acceptance.Waiting.Look;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
 import dev.handoff.console.cost.AwsRunCost;
 import dev.handoff.console.cost.Cost;
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.deployment.AwsInstallation;
-import dev.handoff.console.deployment.Deployment;
-import dev.handoff.console.deployment.NoCredentials;
-import dev.handoff.console.lab.aws.AwsPlace;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsAccess;
+import dev.handoff.console.installation.AwsInstallation;
+import dev.handoff.console.installation.Deployment;
+import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.lab.aws.AwsApiServer;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,11 +104,11 @@ public final class AwsSite implements Site {
   }
 
   @Override
-  public Run.Target target() throws Failure {
+  public Run.Target target() throws ClusterClientException {
     return new Run.Target("aws", region.id(), account(), endpoint);
   }
 
-  private String account() throws Failure {
+  private String account() throws ClusterClientException {
     if (endpoint != null) {
       return LOCAL_ACCOUNT;
     }
@@ -117,9 +117,9 @@ public final class AwsSite implements Site {
       // arn:aws:sts::ACCOUNT:…
       return access.caller(region).split(":", -1)[4];
     } catch (NoCredentials e) {
-      throw new Failure(e.getMessage() + "; " + NoCredentials.MEND, false);
+      throw new ClusterClientException(e.getMessage() + "; " + NoCredentials.MEND, false);
     } catch (SdkException e) {
-      throw new Failure("AWS does not say who you are: " + e.getMessage(), false);
+      throw new ClusterClientException("AWS does not say who you are: " + e.getMessage(), false);
     }
   }
 
@@ -196,13 +196,13 @@ public final class AwsSite implements Site {
   }
 
   @Override
-  public Testbed open(JsonObject outputs, Consumer<String> progress) throws Failure {
+  public Testbed open(JsonObject outputs, Consumer<String> progress) throws ClusterClientException {
     ClusterSpec spec = Outputs.spec(outputs);
     AwsApi api = new AwsApi(access, region, account(), new SystemTime());
     if (endpoint != null) {
       return LocalTestbed.start(
           spec,
-          AwsPlace.of(endpoint, spec, environment),
+          AwsApiServer.of(endpoint, spec, environment),
           new AlertQueue(api, Outputs.text(outputs, "alerts")),
           progress);
     }
@@ -222,12 +222,12 @@ public final class AwsSite implements Site {
   public void prepareRemoval(Run run, JsonObject outputs) {}
 
   @Override
-  public List<String> remains(String run) throws Failure {
+  public List<String> remains(String run) throws ClusterClientException {
     List<String> left = new ArrayList<>();
     String account = account();
     try (AwsApi api = new AwsApi(access, region, account, new SystemTime())) {
       RunResources resources = new RunResources(api, account, run);
-      new Waiting(new SystemTime())
+      new Poller(new SystemTime())
           .until(
               "AWS lists nothing of this run",
               FORGETTING,
@@ -236,7 +236,7 @@ public final class AwsSite implements Site {
                 left.addAll(resources.all());
                 return left.isEmpty() ? Look.found(true) : Look.missing(left.toString());
               });
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       if (left.isEmpty()) {
         throw e;
       }
@@ -245,11 +245,11 @@ public final class AwsSite implements Site {
   }
 
   @Override
-  public List<Result> forPeople(Run run) {
+  public List<CheckResult> forPeople(Run run) {
     String emails = run.variables().getOrDefault(EMAILS, "[]");
     return List.of(
-        new Result(
-            Check.MAIL,
+        new CheckResult(
+            AcceptanceCheck.MAIL,
             Outcome.FOR_A_PERSON,
             emails.equals("[]")
                 ? "give --email next time, confirm the mail from AWS, and look for the alerts"

@@ -2,25 +2,25 @@ package dev.handoff.console.acceptance.aws;
 
 import com.google.gson.JsonObject;
 import dev.handoff.aws.ec2.Xml;
-import dev.handoff.console.acceptance.Check;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.Failover.AcceptedCalls;
 import dev.handoff.console.acceptance.LocalClient;
 import dev.handoff.console.acceptance.NodeClock;
 import dev.handoff.console.acceptance.Outputs;
+import dev.handoff.console.acceptance.Poller;
 import dev.handoff.console.acceptance.RemoteClient;
-import dev.handoff.console.acceptance.Result;
 import dev.handoff.console.acceptance.Testbed;
-import dev.handoff.console.acceptance.Waiting;
-import dev.handoff.console.deployment.AwsInstallation;
-import dev.handoff.console.deployment.DeployedContact;
-import dev.handoff.console.lab.net.ClientLoop;
-import dev.handoff.console.lab.net.UrlQuestion;
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsInstallation;
+import dev.handoff.console.installation.InstallationClient;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,13 +44,13 @@ final class AwsTestbed implements Testbed {
   private static final int POWER_ATTEMPTS = 60;
 
   private final AwsInstallation installation;
-  private final Contact contact;
+  private final ClusterClient client;
   private final AwsApi api;
   private final Time time;
   private final NodeCommands commands;
   private final ClusterSpec spec;
   private final AlertQueue alerts;
-  private final ClientLoop publicClient;
+  private final ProbeClient publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
   private final Instant begun;
 
@@ -59,7 +59,7 @@ final class AwsTestbed implements Testbed {
    */
   AwsTestbed(AwsInstallation installation, AwsApi api, ClusterSpec spec, JsonObject outputs) {
     this.installation = installation;
-    this.contact = new DeployedContact(installation, spec.cluster());
+    this.client = new InstallationClient(installation, spec.cluster());
     this.api = api;
     this.spec = spec;
     this.time = installation.time();
@@ -67,7 +67,7 @@ final class AwsTestbed implements Testbed {
     this.commands = new NodeCommands(api, time);
     this.alerts = new AlertQueue(api, Outputs.text(outputs, "alerts"));
     URI publicUrl = URI.create("http://" + Outputs.text(outputs, "public_ip") + "/");
-    this.publicClient = ClientLoop.start(new UrlQuestion(publicUrl));
+    this.publicClient = ProbeClient.start(new UrlProbe(publicUrl));
     String other = Outputs.text(outputs, "client");
     RemoteClient.Source file = () -> commands.run(other, "cat /run/handoff-acceptance/seen.json");
     spec.addresses()
@@ -88,13 +88,13 @@ final class AwsTestbed implements Testbed {
   }
 
   /** Stores the spec; repeating that changes nothing. */
-  void apply() throws Failure {
-    Waiting.forPermissions(time, () -> contact.operate(new OperatorCommand.Apply(spec)));
+  void apply() throws ClusterClientException {
+    Poller.forPermissions(time, () -> client.operate(new OperatorCommand.Apply(spec)));
   }
 
   @Override
-  public Contact contact() {
-    return contact;
+  public ClusterClient contact() {
+    return client;
   }
 
   @Override
@@ -107,7 +107,7 @@ final class AwsTestbed implements Testbed {
   }
 
   @Override
-  public Instant cause(Check failure, String node) throws Failure {
+  public Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException {
     return switch (failure) {
       case SERVICE_KILLED ->
           NodeClock.read(
@@ -131,7 +131,7 @@ final class AwsTestbed implements Testbed {
   }
 
   @Override
-  public void repair(Check failure, String node) throws Failure {
+  public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
     switch (failure) {
       case STORE_CUT_OFF ->
           commands.run(
@@ -145,17 +145,17 @@ final class AwsTestbed implements Testbed {
   }
 
   /** An instance that is still stopping cannot be started. */
-  private void start(String instance) throws Failure {
+  private void start(String instance) throws ClusterClientException {
     for (int attempt = 1; !state(instance).equals("stopped"); attempt++) {
       if (attempt == POWER_ATTEMPTS) {
-        throw new Failure(instance + " does not stop", false);
+        throw new ClusterClientException(instance + " does not stop", false);
       }
       time.pause(POWER);
     }
     api.ec2("StartInstances", Map.of("InstanceId.1", instance));
   }
 
-  private String state(String instance) throws Failure {
+  private String state(String instance) throws ClusterClientException {
     Xml found = api.ec2("DescribeInstances", Map.of("InstanceId.1", instance));
     return found
         .items("reservationSet")
@@ -166,17 +166,17 @@ final class AwsTestbed implements Testbed {
   }
 
   @Override
-  public AcceptedCalls acceptedCalls() throws Failure {
+  public AcceptedCalls acceptedCalls() throws ClusterClientException {
     return CallHistory.read(api, spec.addresses().toList(), begun);
   }
 
   @Override
-  public Optional<List<String>> alerts() throws Failure {
+  public Optional<List<String>> alerts() throws ClusterClientException {
     return Optional.of(alerts.take());
   }
 
   @Override
-  public void checkCloud(Consumer<Result> results) {
+  public void checkCloud(Consumer<CheckResult> results) {
     new AwsChecks(installation, api, commands, this).run(spec, results);
   }
 
@@ -184,6 +184,6 @@ final class AwsTestbed implements Testbed {
   public void close() {
     publicClient.close();
     api.close();
-    contact.close();
+    client.close();
   }
 }

@@ -5,8 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.Failover.AcceptedCalls;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.remote.Failure;
 import dev.handoff.events.spec.Address;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,8 @@ final class CallHistory implements AcceptedCalls {
   }
 
   /** Reads what CloudTrail has by now. */
-  static CallHistory read(AwsApi api, List<Address> addresses, Instant from) throws Failure {
+  static CallHistory read(AwsApi api, List<Address> addresses, Instant from)
+      throws ClusterClientException {
     List<Call> calls = new ArrayList<>();
     for (String move : MOVES) {
       JsonObject attribute = new JsonObject();

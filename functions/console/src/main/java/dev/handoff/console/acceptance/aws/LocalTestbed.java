@@ -1,26 +1,28 @@
 package dev.handoff.console.acceptance.aws;
 
-import dev.handoff.console.acceptance.Check;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.Failover;
 import dev.handoff.console.acceptance.LocalClient;
-import dev.handoff.console.acceptance.Result;
 import dev.handoff.console.acceptance.Testbed;
-import dev.handoff.console.lab.Lab;
-import dev.handoff.console.lab.LabListener;
+import dev.handoff.console.lab.aws.AwsApiServer;
 import dev.handoff.console.lab.aws.AwsCloud;
-import dev.handoff.console.lab.aws.AwsPlace;
-import dev.handoff.console.lab.cloud.LoopbackServer;
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
-import dev.handoff.console.remote.LabClient;
-import dev.handoff.console.remote.LabFile;
-import dev.handoff.console.remote.OperatorEndpoint;
-import dev.handoff.console.scenario.Stage.DeedFailed;
-import dev.handoff.console.scenario.Step;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.Lab;
+import dev.handoff.lab.LabListener;
+import dev.handoff.lab.client.LabClient;
+import dev.handoff.lab.client.LabFile;
+import dev.handoff.lab.client.OperatorEndpoint;
+import dev.handoff.lab.net.Link;
+import dev.handoff.lab.scenario.LabTarget;
+import dev.handoff.lab.scenario.ScenarioStep;
+import dev.handoff.lab.scenario.ScenarioTarget.ActionFailed;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.status.http.LocalHttpServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,20 +46,20 @@ final class LocalTestbed implements Testbed {
   private static final int ATTEMPTS = 5;
 
   private final Lab lab;
-  private final LoopbackServer server;
-  private final Contact contact;
+  private final LocalHttpServer server;
+  private final ClusterClient client;
   private final AlertQueue alerts;
   private final Map<String, Client> clients = new LinkedHashMap<>();
 
   private LocalTestbed(Lab lab, AlertQueue alerts) throws IOException {
     this.lab = lab;
     this.alerts = alerts;
-    this.server = LoopbackServer.open();
-    String token = LoopbackServer.newToken();
+    this.server = LocalHttpServer.open();
+    String token = LocalHttpServer.newToken();
     OperatorEndpoint.open(server, lab, token);
-    this.contact =
+    this.client =
         new LabClient(
-            new LabFile.Reach(
+            new LabFile.Endpoint(
                 lab.spec().cluster(), ProcessHandle.current().pid(), server.url(), token));
     lab.spec()
         .addresses()
@@ -70,12 +72,12 @@ final class LocalTestbed implements Testbed {
    * answers of local servers may take longer than the controller waits: then it begins again.
    */
   static LocalTestbed start(
-      ClusterSpec spec, AwsPlace place, AlertQueue alerts, Consumer<String> progress)
-      throws Failure {
+      ClusterSpec spec, AwsApiServer place, AlertQueue alerts, Consumer<String> progress)
+      throws ClusterClientException {
     for (int attempt = 1; ; attempt++) {
       try {
         return startOnce(spec, place, alerts, progress);
-      } catch (Failure e) {
+      } catch (ClusterClientException e) {
         if (attempt == ATTEMPTS) {
           throw e;
         }
@@ -85,8 +87,8 @@ final class LocalTestbed implements Testbed {
   }
 
   private static LocalTestbed startOnce(
-      ClusterSpec spec, AwsPlace place, AlertQueue alerts, Consumer<String> progress)
-      throws Failure {
+      ClusterSpec spec, AwsApiServer place, AlertQueue alerts, Consumer<String> progress)
+      throws ClusterClientException {
     try {
       Lab lab =
           Lab.start(
@@ -98,7 +100,7 @@ final class LocalTestbed implements Testbed {
               new TroublesOnly(progress));
       return new LocalTestbed(lab, alerts);
     } catch (IOException | SdkException e) {
-      throw new Failure(String.valueOf(e.getMessage()), false);
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
 
@@ -117,8 +119,8 @@ final class LocalTestbed implements Testbed {
   }
 
   @Override
-  public Contact contact() {
-    return contact;
+  public ClusterClient contact() {
+    return client;
   }
 
   @Override
@@ -127,34 +129,34 @@ final class LocalTestbed implements Testbed {
   }
 
   @Override
-  public Instant cause(Check failure, String node) throws Failure {
+  public Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException {
     Instant now = Instant.now();
     perform(
         switch (failure) {
-          case SERVICE_KILLED -> new Step.Kill(node, SERVICE);
-          case STORE_CUT_OFF -> new Step.Cut(node, Step.From.STORE);
-          case NODE_STOPPED -> new Step.StopNode(node);
+          case SERVICE_KILLED -> new ScenarioStep.Kill(node, SERVICE);
+          case STORE_CUT_OFF -> new ScenarioStep.Cut(node, Link.STORE);
+          case NODE_STOPPED -> new ScenarioStep.StopNode(node);
           default -> throw new IllegalArgumentException(failure + " is no failure of a node");
         });
     return now;
   }
 
   @Override
-  public void repair(Check failure, String node) throws Failure {
+  public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
     switch (failure) {
-      case STORE_CUT_OFF -> perform(new Step.Join(node, Step.From.STORE));
-      case NODE_STOPPED -> perform(new Step.StartNode(node));
+      case STORE_CUT_OFF -> perform(new ScenarioStep.Join(node, Link.STORE));
+      case NODE_STOPPED -> perform(new ScenarioStep.StartNode(node));
       default -> {
         // The beacon starts a killed service again when it is its turn.
       }
     }
   }
 
-  private void perform(Step.Deed deed) throws Failure {
+  private void perform(ScenarioStep.Action action) throws ClusterClientException {
     try {
-      lab.stage().perform(deed);
-    } catch (DeedFailed e) {
-      throw new Failure(String.valueOf(e.getMessage()), false);
+      new LabTarget(lab).perform(action);
+    } catch (ActionFailed e) {
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
 
@@ -165,20 +167,20 @@ final class LocalTestbed implements Testbed {
   }
 
   @Override
-  public Optional<List<String>> alerts() throws Failure {
+  public Optional<List<String>> alerts() throws ClusterClientException {
     return Optional.of(alerts.take());
   }
 
   @Override
-  public void checkCloud(Consumer<Result> results) {
-    Map<Check, String> missing = new LinkedHashMap<>();
-    missing.put(Check.DOCTOR, "it needs a function that AWS runs");
-    missing.put(Check.OWN_HEARTBEAT_ONLY, "a local API server checks no permissions");
-    missing.put(Check.TAG_REQUIRED, "a local API server checks no permissions");
-    missing.put(Check.SNAPSHOT, "a local API server runs no function");
-    missing.put(Check.SILENT_ALARM, "a local API server evaluates no alarms");
-    missing.forEach(
-        (check, why) -> results.accept(new Result(check, Result.Outcome.NOT_CHECKED, why)));
+  public void checkCloud(Consumer<CheckResult> results) {
+    Map<AcceptanceCheck, String> missing = new LinkedHashMap<>();
+    missing.put(AcceptanceCheck.DOCTOR, "it needs a function that AWS runs");
+    missing.put(AcceptanceCheck.OWN_HEARTBEAT_ONLY, "a local API server checks no permissions");
+    missing.put(AcceptanceCheck.TAG_REQUIRED, "a local API server checks no permissions");
+    missing.put(AcceptanceCheck.SNAPSHOT, "a local API server runs no function");
+    missing.put(AcceptanceCheck.SILENT_ALARM, "a local API server evaluates no alarms");
+    missing.forEach((check, why) ->
+        results.accept(new CheckResult(check, CheckResult.Outcome.NOT_CHECKED, why)));
   }
 
   @Override

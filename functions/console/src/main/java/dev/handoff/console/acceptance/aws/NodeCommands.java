@@ -3,8 +3,8 @@ package dev.handoff.console.acceptance.aws;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.remote.Failure;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.util.Set;
 
@@ -41,7 +41,7 @@ final class NodeCommands {
    * @return what it printed, the first 24,000 characters
    * @throws Failure if it cannot be run, or ends with another code than 0
    */
-  String run(String instance, String script) throws Failure {
+  String run(String instance, String script) throws ClusterClientException {
     long end = time.nanos() + TIMEOUT.toNanos();
     String command = send(instance, script, end);
     while (true) {
@@ -52,19 +52,20 @@ final class NodeCommands {
         return text(invocation, "StandardOutputContent");
       }
       if (!UNDER_WAY.contains(status)) {
-        throw new Failure(
+        throw new ClusterClientException(
             "a command on %s ended with %s: %s"
                 .formatted(instance, status, text(invocation, "StandardErrorContent").strip()),
             false);
       }
       if (time.nanos() > end) {
-        throw new Failure("a command on " + instance + " takes more than " + TIMEOUT, false);
+        throw new ClusterClientException(
+            "a command on " + instance + " takes more than " + TIMEOUT, false);
       }
     }
   }
 
   /** An instance that has just booted is not known to Systems Manager yet. */
-  private String send(String instance, String script, long end) throws Failure {
+  private String send(String instance, String script, long end) throws ClusterClientException {
     JsonObject commands = new JsonObject();
     commands.add("commands", list(script));
     JsonObject parameters = new JsonObject();
@@ -78,7 +79,7 @@ final class NodeCommands {
             .getAsJsonObject("Command")
             .get("CommandId")
             .getAsString();
-      } catch (Failure e) {
+      } catch (ClusterClientException e) {
         if (!String.valueOf(e.getMessage()).contains("InvalidInstanceId") || time.nanos() > end) {
           throw e;
         }
@@ -88,13 +89,13 @@ final class NodeCommands {
   }
 
   /** Empty until the service knows the command that it has just taken. */
-  private JsonObject invocation(String command, String instance) throws Failure {
+  private JsonObject invocation(String command, String instance) throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("CommandId", command);
     parameters.addProperty("InstanceId", instance);
     try {
       return api.call(Service.SSM, "GetCommandInvocation", parameters);
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       if (String.valueOf(e.getMessage()).contains("InvocationDoesNotExist")) {
         return new JsonObject();
       }

@@ -7,7 +7,7 @@ import dev.handoff.aws.ec2.Xml;
 import dev.handoff.console.acceptance.Run;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class RunResources implements Unrecorded.Ids {
   }
 
   @Override
-  public Optional<String> of(String type, JsonObject planned) throws Failure {
+  public Optional<String> of(String type, JsonObject planned) throws ClusterClientException {
     if (type.equals("aws_instance")) {
       return instances(name(planned)).stream().findFirst();
     }
@@ -94,7 +94,7 @@ final class RunResources implements Unrecorded.Ids {
     named.addProperty("QueueName", name);
     try {
       return api.call(Service.SQS, "GetQueueUrl", named).get("QueueUrl").getAsString();
-    } catch (Failure e) {
+    } catch (ClusterClientException e) {
       // There is no such queue.
       return null;
     }
@@ -109,7 +109,7 @@ final class RunResources implements Unrecorded.Ids {
     return planned.get("tags") instanceof JsonObject tags ? text(tags, "Name") : "";
   }
 
-  private List<String> listed(Listing listing, String name) throws Failure {
+  private List<String> listed(Listing listing, String name) throws ClusterClientException {
     List<String> ids = new ArrayList<>();
     for (Xml item : api.ec2(listing.action, filters(name)).items(listing.set)) {
       if (!item.text(listing.state).startsWith("delet")) {
@@ -120,7 +120,7 @@ final class RunResources implements Unrecorded.Ids {
   }
 
   /** Instances that are not terminated; empty name: all of them. */
-  private List<String> instances(String name) throws Failure {
+  private List<String> instances(String name) throws ClusterClientException {
     List<String> ids = new ArrayList<>();
     for (Xml reservation : api.ec2("DescribeInstances", filters(name)).items("reservationSet")) {
       for (Xml instance : reservation.items("instancesSet")) {
@@ -144,7 +144,7 @@ final class RunResources implements Unrecorded.Ids {
   }
 
   /** Everything that carries the run's tag and is not gone, by id or ARN. */
-  List<String> all() throws Failure {
+  List<String> all() throws ClusterClientException {
     List<String> all = new ArrayList<>(instances(""));
     for (Listing listing : EC2.values()) {
       all.addAll(listed(listing, ""));

@@ -1,10 +1,10 @@
 package dev.handoff.console.acceptance.oci;
 
 import dev.handoff.console.acceptance.NodeClock;
-import dev.handoff.console.acceptance.Waiting;
-import dev.handoff.console.acceptance.Waiting.Look;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.acceptance.Poller;
+import dev.handoff.console.acceptance.Poller.Look;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,7 +29,7 @@ final class Messages implements AutoCloseable {
   private static final Duration ANSWER = Duration.ofMinutes(1);
 
   private final Map<String, URI> urls;
-  private final Waiting waiting;
+  private final Poller waiting;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(CALL).build();
 
   /**
@@ -37,7 +37,7 @@ final class Messages implements AutoCloseable {
    */
   Messages(Map<String, URI> urls, Time time) {
     this.urls = Map.copyOf(urls);
-    this.waiting = new Waiting(time);
+    this.waiting = new Poller(time);
   }
 
   /**
@@ -46,7 +46,7 @@ final class Messages implements AutoCloseable {
    * @param word one that {@code orders.sh} knows
    * @return when that was, on the machine's clock
    */
-  Instant order(String machine, String word) throws Failure {
+  Instant order(String machine, String word) throws ClusterClientException {
     String id = UUID.randomUUID().toString();
     send(
         HttpRequest.newBuilder(urls.get(machine))
@@ -63,20 +63,21 @@ final class Messages implements AutoCloseable {
   }
 
   /** What lies there now. */
-  String read(String machine) throws Failure {
+  String read(String machine) throws ClusterClientException {
     return send(HttpRequest.newBuilder(urls.get(machine)).GET());
   }
 
-  private String send(HttpRequest.Builder request) throws Failure {
+  private String send(HttpRequest.Builder request) throws ClusterClientException {
     try {
       HttpResponse<String> answer =
           http.send(request.timeout(CALL).build(), BodyHandlers.ofString());
       if (answer.statusCode() / 100 != 2) {
-        throw new Failure("the object of a machine: status " + answer.statusCode(), false);
+        throw new ClusterClientException(
+            "the object of a machine: status " + answer.statusCode(), false);
       }
       return answer.body();
     } catch (IOException e) {
-      throw new Failure("the object of a machine cannot be reached: " + e, false);
+      throw new ClusterClientException("the object of a machine cannot be reached: " + e, false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while talking to a machine", e);

@@ -8,23 +8,23 @@ import com.oracle.bmc.objectstorage.ObjectStorage;
 import com.oracle.bmc.objectstorage.model.ObjectSummary;
 import com.oracle.bmc.objectstorage.requests.DeleteObjectRequest;
 import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
-import dev.handoff.console.acceptance.Check;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
+import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.console.acceptance.Outputs;
-import dev.handoff.console.acceptance.Result;
-import dev.handoff.console.acceptance.Result.Outcome;
 import dev.handoff.console.acceptance.Run;
 import dev.handoff.console.acceptance.Site;
 import dev.handoff.console.acceptance.Testbed;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
 import dev.handoff.console.cost.Cost;
 import dev.handoff.console.cost.OciRunCost;
-import dev.handoff.console.deployment.Deployment;
-import dev.handoff.console.deployment.Deployments;
-import dev.handoff.console.deployment.NoCredentials;
-import dev.handoff.console.deployment.OciAccess;
-import dev.handoff.console.deployment.OciDeployment;
-import dev.handoff.console.deployment.OciInstallation;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.Deployment;
+import dev.handoff.console.installation.Deployments;
+import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.OciAccess;
+import dev.handoff.console.installation.OciDeployment;
+import dev.handoff.console.installation.OciInstallation;
+import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,17 +81,17 @@ public final class OciSite implements Site {
     this.files = files;
   }
 
-  private AuthenticationDetailsProvider credentials() throws Failure {
+  private AuthenticationDetailsProvider credentials() throws ClusterClientException {
     try {
       return OciAccess.credentials(environment);
     } catch (NoCredentials e) {
-      throw new Failure(e.getMessage() + "; 'oci setup config' makes them", false);
+      throw new ClusterClientException(e.getMessage() + "; 'oci setup config' makes them", false);
     }
   }
 
   /** The compartment is the narrowest thing that a run belongs to. */
   @Override
-  public Run.Target target() throws Failure {
+  public Run.Target target() throws ClusterClientException {
     credentials();
     return new Run.Target("oci", place.region, place.compartment, null);
   }
@@ -112,7 +112,7 @@ public final class OciSite implements Site {
   }
 
   @Override
-  public Map<String, String> variables(Path folder) throws Failure {
+  public Map<String, String> variables(Path folder) throws ClusterClientException {
     Map<String, String> variables = new HashMap<>();
     variables.put("tenancy_id", credentials().getTenantId());
     variables.put("region", place.region);
@@ -162,13 +162,13 @@ public final class OciSite implements Site {
   }
 
   @Override
-  public Testbed open(JsonObject outputs, Consumer<String> progress) throws Failure {
+  public Testbed open(JsonObject outputs, Consumer<String> progress) throws ClusterClientException {
     OciTestbed testbed = new OciTestbed(installation(outputs), Outputs.spec(outputs), outputs);
     testbed.apply();
     return testbed;
   }
 
-  private OciInstallation installation(JsonObject outputs) throws Failure {
+  private OciInstallation installation(JsonObject outputs) throws ClusterClientException {
     try {
       OciDeployment deployment = Deployments.onOci(outputs.toString());
       return new OciInstallation(deployment, credentials(), environment);
@@ -179,7 +179,7 @@ public final class OciSite implements Site {
 
   /** Terraform refuses to delete a bucket that is not empty: the state of the cluster is in it. */
   @Override
-  public void prepareRemoval(Run run, JsonObject outputs) throws Failure {
+  public void prepareRemoval(Run run, JsonObject outputs) throws ClusterClientException {
     if (!outputs.has("deployment")) {
       return;
     }
@@ -187,12 +187,14 @@ public final class OciSite implements Site {
       String namespace = installation.deployment().namespace();
       String bucket = installation.deployment().name();
       if (!bucket.equals(run.id())) {
-        throw new Failure("the bucket " + bucket + " is not one of the run " + run.id(), true);
+        throw new ClusterClientException(
+            "the bucket " + bucket + " is not one of the run " + run.id(), true);
       }
       empty(installation.objectStorage(), namespace, bucket);
     } catch (BmcException e) {
       if (e.getStatusCode() != 404) {
-        throw new Failure("the run's bucket cannot be emptied: " + e.getMessage(), false);
+        throw new ClusterClientException(
+            "the run's bucket cannot be emptied: " + e.getMessage(), false);
       }
       // It is gone already.
     }
@@ -227,15 +229,18 @@ public final class OciSite implements Site {
   }
 
   @Override
-  public List<Result> forPeople(Run run) {
-    Map<Check, String> rows = new HashMap<>();
-    rows.put(Check.MAIL, "Notifications delivers to people only: did the alerts arrive?");
+  public List<CheckResult> forPeople(Run run) {
+    Map<AcceptanceCheck, String> rows = new HashMap<>();
+    rows.put(AcceptanceCheck.MAIL, "Notifications delivers to people only: did the alerts arrive?");
     rows.put(
-        Check.FIRST_ANSWER, "run 'handoff status' on an installation that was idle for a night");
-    rows.put(Check.HOURLY_SCHEDULE, "look into the function's log at the full hour");
-    rows.put(Check.ABSENT_BEATS_ALARM, "stop all beacons of an installation and look into the log");
-    List<Result> results = new ArrayList<>();
-    rows.forEach((check, what) -> results.add(new Result(check, Outcome.FOR_A_PERSON, what)));
+        AcceptanceCheck.FIRST_ANSWER,
+        "run 'handoff status' on an installation that was idle for a night");
+    rows.put(AcceptanceCheck.HOURLY_SCHEDULE, "look into the function's log at the full hour");
+    rows.put(
+        AcceptanceCheck.ABSENT_BEATS_ALARM,
+        "stop all beacons of an installation and look into the log");
+    List<CheckResult> results = new ArrayList<>();
+    rows.forEach((check, what) -> results.add(new CheckResult(check, Outcome.FOR_A_PERSON, what)));
     return results;
   }
 }

@@ -5,25 +5,25 @@ import com.oracle.bmc.core.model.Instance.LifecycleState;
 import com.oracle.bmc.core.requests.GetInstanceRequest;
 import com.oracle.bmc.core.requests.InstanceActionRequest;
 import com.oracle.bmc.model.BmcException;
-import dev.handoff.console.acceptance.Check;
+import dev.handoff.console.acceptance.AcceptanceCheck;
+import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.Failover.AcceptedCalls;
 import dev.handoff.console.acceptance.LocalClient;
 import dev.handoff.console.acceptance.Outputs;
+import dev.handoff.console.acceptance.Poller;
+import dev.handoff.console.acceptance.Poller.Look;
 import dev.handoff.console.acceptance.RemoteClient;
-import dev.handoff.console.acceptance.Result;
 import dev.handoff.console.acceptance.Testbed;
-import dev.handoff.console.acceptance.Waiting;
-import dev.handoff.console.acceptance.Waiting.Look;
-import dev.handoff.console.deployment.DeployedContact;
-import dev.handoff.console.deployment.OciInstallation;
 import dev.handoff.console.doctor.OciDoctor;
-import dev.handoff.console.lab.net.ClientLoop;
-import dev.handoff.console.lab.net.UrlQuestion;
-import dev.handoff.console.remote.Contact;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,11 +42,11 @@ final class OciTestbed implements Testbed {
   private static final Duration POWER = Duration.ofMinutes(10);
 
   private final OciInstallation installation;
-  private final Contact contact;
+  private final ClusterClient client;
   private final ClusterSpec spec;
   private final Messages messages;
-  private final Waiting waiting;
-  private final ClientLoop publicClient;
+  private final Poller waiting;
+  private final ProbeClient publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
 
   /**
@@ -55,8 +55,8 @@ final class OciTestbed implements Testbed {
   OciTestbed(OciInstallation installation, ClusterSpec spec, JsonObject outputs) {
     this.installation = installation;
     this.spec = spec;
-    this.contact = new DeployedContact(installation, spec.cluster());
-    this.waiting = new Waiting(installation.time());
+    this.client = new InstallationClient(installation, spec.cluster());
+    this.waiting = new Poller(installation.time());
     Map<String, URI> urls = new HashMap<>();
     outputs
         .getAsJsonObject("messages")
@@ -65,7 +65,7 @@ final class OciTestbed implements Testbed {
         .forEach((machine, url) -> urls.put(machine, URI.create(url.getAsString())));
     this.messages = new Messages(urls, installation.time());
     this.publicClient =
-        ClientLoop.start(new UrlQuestion(URI.create(url(Outputs.text(outputs, "public_ip")))));
+        ProbeClient.start(new UrlProbe(URI.create(url(Outputs.text(outputs, "public_ip")))));
     spec.addresses().forEach(address -> clients.put(address.name(), client(address)));
   }
 
@@ -84,14 +84,14 @@ final class OciTestbed implements Testbed {
   }
 
   /** Stores the spec; repeating that changes nothing. */
-  void apply() throws Failure {
-    Waiting.forPermissions(
-        installation.time(), () -> contact.operate(new OperatorCommand.Apply(spec)));
+  void apply() throws ClusterClientException {
+    Poller.forPermissions(
+        installation.time(), () -> client.operate(new OperatorCommand.Apply(spec)));
   }
 
   @Override
-  public Contact contact() {
-    return contact;
+  public ClusterClient contact() {
+    return client;
   }
 
   @Override
@@ -100,7 +100,7 @@ final class OciTestbed implements Testbed {
   }
 
   @Override
-  public Instant cause(Check failure, String node) throws Failure {
+  public Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException {
     return switch (failure) {
       case SERVICE_KILLED -> messages.order(node, "kill");
       case STORE_CUT_OFF -> messages.order(node, "cut");
@@ -114,7 +114,7 @@ final class OciTestbed implements Testbed {
   }
 
   @Override
-  public void repair(Check failure, String node) throws Failure {
+  public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
     switch (failure) {
       case STORE_CUT_OFF -> messages.order(node, "join");
       case NODE_STOPPED -> {
@@ -131,18 +131,19 @@ final class OciTestbed implements Testbed {
     return Objects.requireNonNull(spec.node(node).orElseThrow().instance());
   }
 
-  private void power(String node, String action) throws Failure {
+  private void power(String node, String action) throws ClusterClientException {
     try {
       installation
           .compute()
           .instanceAction(
               InstanceActionRequest.builder().instanceId(instance(node)).action(action).build());
     } catch (BmcException e) {
-      throw new Failure(action + " of " + node + " was refused: " + e.getMessage(), false);
+      throw new ClusterClientException(
+          action + " of " + node + " was refused: " + e.getMessage(), false);
     }
   }
 
-  private Look<Boolean> stopped(String node) throws Failure {
+  private Look<Boolean> stopped(String node) throws ClusterClientException {
     try {
       LifecycleState state =
           installation
@@ -152,7 +153,8 @@ final class OciTestbed implements Testbed {
               .getLifecycleState();
       return state == LifecycleState.Stopped ? Look.found(true) : Look.missing("it is " + state);
     } catch (BmcException e) {
-      throw new Failure("the state of " + node + " cannot be read: " + e.getMessage(), false);
+      throw new ClusterClientException(
+          "the state of " + node + " cannot be read: " + e.getMessage(), false);
     }
   }
 
@@ -169,17 +171,17 @@ final class OciTestbed implements Testbed {
   }
 
   @Override
-  public void checkCloud(Consumer<Result> results) {
+  public void checkCloud(Consumer<CheckResult> results) {
     List<dev.handoff.console.doctor.Check> found = new ArrayList<>();
     String version = OciTestbed.class.getPackage().getImplementationVersion();
     new OciDoctor(installation, null, version, found::add).run();
-    results.accept(Result.ofDoctor(found));
+    results.accept(CheckResult.ofDoctor(found));
   }
 
   @Override
   public void close() {
     publicClient.close();
     messages.close();
-    contact.close();
+    client.close();
   }
 }

@@ -3,7 +3,7 @@ package dev.handoff.console.acceptance.terraform;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,12 +66,12 @@ public final class Terraform {
   }
 
   /** Downloads the provider. */
-  public void init() throws Failure {
+  public void init() throws ClusterClientException {
     run("init", List.of("-input=false", "-no-color"), log());
   }
 
   /** Creates and changes what the module asks for. */
-  public void apply() throws Failure {
+  public void apply() throws ClusterClientException {
     run("apply", List.of("-input=false", "-auto-approve", "-json", WAIT_FOR_LOCK), log());
   }
 
@@ -85,7 +85,7 @@ public final class Terraform {
   /**
    * What {@link #apply} would do, and what there is now, as {@code terraform show -json} has it.
    */
-  public JsonObject plan(String... options) throws Failure {
+  public JsonObject plan(String... options) throws ClusterClientException {
     List<String> words = new ArrayList<>(List.of("-input=false", "-json", WAIT_FOR_LOCK));
     words.add("-out=" + PLAN);
     words.addAll(List.of(options));
@@ -94,7 +94,7 @@ public final class Terraform {
   }
 
   /** Carries out the last {@link #plan}. */
-  public void applyPlan() throws Failure {
+  public void applyPlan() throws ClusterClientException {
     run("apply", List.of("-input=false", "-json", WAIT_FOR_LOCK, PLAN), log());
   }
 
@@ -103,19 +103,19 @@ public final class Terraform {
    *
    * @return whether there is such a thing
    */
-  public boolean adopt(String address, String id) throws Failure {
+  public boolean adopt(String address, String id) throws ClusterClientException {
     int code =
         start("import", List.of("-input=false", "-no-color", WAIT_FOR_LOCK, address, id), log());
     return code == 0;
   }
 
   /** The module's outputs: each has a member {@code value}. */
-  public JsonObject outputs() throws Failure {
+  public JsonObject outputs() throws ClusterClientException {
     return json("output", "-json");
   }
 
   /** Addresses of the resources in the state; data sources are none. */
-  public List<String> state() throws Failure {
+  public List<String> state() throws ClusterClientException {
     Path out = module.resolve("state.txt");
     run("state", List.of("list"), empty(out));
     return read(out).lines().filter(line -> !isData(line)).toList();
@@ -179,13 +179,14 @@ public final class Terraform {
     return module.resolve("terraform.log");
   }
 
-  private JsonObject json(String command, String... options) throws Failure {
+  private JsonObject json(String command, String... options) throws ClusterClientException {
     Path out = module.resolve(command + ".json");
     run(command, List.of(options), empty(out));
     try {
       return JsonParser.parseString(read(out)).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new Failure("terraform " + command + " printed no JSON, see " + out + ": " + e, false);
+      throw new ClusterClientException(
+          "terraform " + command + " printed no JSON, see " + out + ": " + e, false);
     }
   }
 
@@ -205,11 +206,11 @@ public final class Terraform {
     }
   }
 
-  private void run(String command, List<String> options, Path out) throws Failure {
+  private void run(String command, List<String> options, Path out) throws ClusterClientException {
     long before = out.equals(log()) && Files.exists(out) ? out.toFile().length() : 0;
     int code = start(command, options, out);
     if (code != 0) {
-      throw new Failure(
+      throw new ClusterClientException(
           "terraform %s failed: %s (all of it: %s)"
               .formatted(command, new TerraformLog(out).errors(before), out),
           false);

@@ -2,7 +2,7 @@ package dev.handoff.console.acceptance.terraform;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.status.client.ClusterClientException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ public final class Unrecorded {
      * @param planned its arguments
      * @return empty if there is no such thing, or if it goes away with another one
      */
-    Optional<String> of(String type, JsonObject planned) throws Failure;
+    Optional<String> of(String type, JsonObject planned) throws ClusterClientException;
   }
 
   public Unrecorded(Terraform terraform, Ids ids, Consumer<String> progress) {
@@ -42,7 +42,7 @@ public final class Unrecorded {
    * @param stateWasLost what was created last may be missing in the state, too
    * @return whether it was killed while it created something
    */
-  public boolean adopt(boolean stateWasLost) throws Failure {
+  public boolean adopt(boolean stateWasLost) throws ClusterClientException {
     Set<String> unfinished = new TerraformLog(terraform.log()).unfinished(stateWasLost);
     if (unfinished.isEmpty()) {
       return false;

@@ -1,7 +1,7 @@
 package dev.handoff.console.lab.aws;
 
-import dev.handoff.aws.AwsClients;
-import dev.handoff.aws.AwsSettings;
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.DynamoDbFleet;
 import dev.handoff.aws.dynamodb.DynamoDbJournal;
@@ -10,12 +10,8 @@ import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.ec2.Ec2Addresses;
 import dev.handoff.aws.ec2.Ec2Fence;
 import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Limits;
+import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
-import dev.handoff.console.lab.cloud.Cloud;
-import dev.handoff.console.lab.cloud.EmbeddedFence;
-import dev.handoff.console.lab.net.Forwarder;
-import dev.handoff.console.scenario.Step.From;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Fence;
@@ -28,6 +24,10 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.lab.cloud.EmbeddedFence;
+import dev.handoff.lab.cloud.LabCloud;
+import dev.handoff.lab.net.Forwarder;
+import dev.handoff.lab.net.Link;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -51,7 +51,7 @@ import software.amazon.awssdk.services.sns.SnsClient;
  * AWS's own adapters in the lab: EC2 and SNS of an API server, DynamoDB of DynamoDB Local, because
  * compare-and-swap has to be real. What it creates on the server is left there, to be looked at.
  */
-public final class AwsCloud implements Cloud {
+public final class AwsCloud implements LabCloud {
 
   private static final String TABLES = "handoff";
 
@@ -64,18 +64,18 @@ public final class AwsCloud implements Cloud {
    * A server for tests has done what it was asked for when it answers, so moves need not be kept
    * apart as long as on AWS, where a call may take effect seconds after it was given up.
    */
-  private static final Limits LIMITS =
-      new Limits(
-          Limits.DEFAULT.attempt(),
-          Limits.DEFAULT.change(),
-          Limits.DEFAULT.read(),
+  private static final Ec2Timeouts LIMITS =
+      new Ec2Timeouts(
+          Ec2Timeouts.DEFAULT.attempt(),
+          Ec2Timeouts.DEFAULT.change(),
+          Ec2Timeouts.DEFAULT.read(),
           Duration.ofSeconds(1));
 
   private static final StaticCredentialsProvider CREDENTIALS =
       StaticCredentialsProvider.create(
-          AwsBasicCredentials.create(AwsPlace.ACCESS_KEY, AwsPlace.SECRET_KEY));
+          AwsBasicCredentials.create(AwsApiServer.ACCESS_KEY, AwsApiServer.SECRET_KEY));
 
-  private final AwsPlace place;
+  private final AwsApiServer place;
   private final LocalDynamoDb local;
   private final AwsSettings settings;
   private final DynamoDbClient dynamoDb;
@@ -99,7 +99,7 @@ public final class AwsCloud implements Cloud {
    *
    * @throws IOException if DynamoDB Local cannot be started
    */
-  public AwsCloud(AwsPlace place, Listeners listeners) throws IOException {
+  public AwsCloud(AwsApiServer place, Listeners listeners) throws IOException {
     this.place = place;
     this.listeners = listeners;
     local = LocalDynamoDb.start();
@@ -144,7 +144,7 @@ public final class AwsCloud implements Cloud {
       provided = provision.provide(spec);
       notes.addAll(provision.notes());
     }
-    String topic = sns.createTopic(t -> t.name(AwsPlace.topicName(spec))).topicArn();
+    String topic = sns.createTopic(t -> t.name(AwsApiServer.topicName(spec))).topicArn();
     notes.add("alerts: " + topic);
     return provided.alerting(topic);
   }
@@ -214,9 +214,9 @@ public final class AwsCloud implements Cloud {
         "credentials",
         "static",
         "access-key",
-        AwsPlace.ACCESS_KEY,
+        AwsApiServer.ACCESS_KEY,
         "secret-key",
-        AwsPlace.SECRET_KEY,
+        AwsApiServer.SECRET_KEY,
         "key",
         channel().key(spec, known));
   }
@@ -239,8 +239,8 @@ public final class AwsCloud implements Cloud {
   }
 
   @Override
-  public void connected(String node, From from, boolean connected) {
-    if (from == From.PEERS) {
+  public void connected(String node, Link from, boolean connected) {
+    if (from == Link.PEERS) {
       if (connected) {
         return; // Such a cut cannot exist here.
       }

@@ -176,7 +176,7 @@ final class Ec2Provision {
   private Xml call(String action, Map<String, String> parameters) {
     return switch (ec2.call(action, parameters)) {
       case Reply.Success success -> success.body();
-      case Reply.Failure failure -> throw refused(failure.inWords(action));
+      case Reply.Failure failure -> throw refused(failure.describe(action));
       case Reply.Silence silence -> throw refused(silence.detail());
     };
   }

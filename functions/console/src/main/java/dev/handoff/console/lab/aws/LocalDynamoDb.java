@@ -1,6 +1,6 @@
 package dev.handoff.console.lab.aws;
 
-import dev.handoff.console.lab.node.JavaProcess;
+import dev.handoff.lab.node.JavaProcess;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

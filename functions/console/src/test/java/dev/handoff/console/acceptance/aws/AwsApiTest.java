@@ -7,9 +7,9 @@ import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.controller.port.Time;
+import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -58,7 +58,7 @@ final class AwsApiTest {
     server.stop(0);
   }
 
-  private JsonObject lookUp() throws Failure {
+  private JsonObject lookUp() throws ClusterClientException {
     String url = "http://127.0.0.1:" + server.getAddress().getPort();
     AwsAccess access =
         new AwsAccess(Map.of("AWS_ENDPOINT_URL", url), DynamoDbLocalServer.CREDENTIALS);
@@ -86,7 +86,7 @@ final class AwsApiTest {
   }
 
   @Test
-  void aThrottledCallIsRepeatedAfterAPause() throws Failure {
+  void aThrottledCallIsRepeatedAfterAPause() throws ClusterClientException {
     errors.addAll(List.of(THROTTLED, THROTTLED));
 
     assertEquals(new JsonObject(), lookUp());
@@ -97,7 +97,7 @@ final class AwsApiTest {
   void aDeniedCallIsNotRepeated() {
     errors.add(DENIED);
 
-    assertThrows(Failure.class, this::lookUp);
+    assertThrows(ClusterClientException.class, this::lookUp);
     assertEquals(List.of(), pauses);
   }
 }

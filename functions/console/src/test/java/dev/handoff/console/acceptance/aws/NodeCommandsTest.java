@@ -9,9 +9,9 @@ import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.MotoServer;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.status.client.ClusterClientException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ final class NodeCommandsTest {
 
   /** That server runs nothing: it answers at once with success and no output. */
   @Test
-  void aCommandIsSentToAnInstanceAndItsEndIsAwaited() throws Failure {
+  void aCommandIsSentToAnInstanceAndItsEndIsAwaited() throws ClusterClientException {
     try (AwsApi api = api()) {
       NodeCommands commands = new NodeCommands(api, new SystemTime());
 
@@ -53,7 +53,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void whatATopicSendsToItsQueueIsReadOnce() throws Failure {
+  void whatATopicSendsToItsQueueIsReadOnce() throws ClusterClientException {
     try (AwsApi api = api()) {
       String url =
           api.call(Service.SQS, "CreateQueue", object("{\"QueueName\": \"alerts-of-a-run\"}"))

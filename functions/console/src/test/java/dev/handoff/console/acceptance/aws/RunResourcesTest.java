@@ -3,9 +3,9 @@ package dev.handoff.console.acceptance.aws;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
-import dev.handoff.console.deployment.AwsAccess;
-import dev.handoff.console.remote.Failure;
+import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.status.client.ClusterClientException;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,8 @@ class RunResourcesTest {
     "us-gov-west-1, aws-us-gov",
     "eusc-de-east-1, aws-eusc"
   })
-  void aPolicyIsFoundInEachPartition(String region, String partition) throws Failure {
+  void aPolicyIsFoundInEachPartition(String region, String partition)
+      throws ClusterClientException {
     AwsAccess access =
         new AwsAccess(
             Map.of(), StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test")));

@@ -1,0 +1,55 @@
+package dev.handoff.events.text;
+
+/**
+ * Sanitises external text (from a node, a cloud or a file) for display and storage: one line of
+ * limited length, without terminal control characters or invisible characters.
+ */
+public final class PlainText {
+
+  private PlainText() {}
+
+  /**
+   * Returns the text on one line. Control characters, invisible characters and unpaired surrogates
+   * appear as {@code \\u001b}.
+   *
+   * @param most how long the result may be; a longer one ends with an ellipsis
+   */
+  public static String line(String text, int most) {
+    if (text.length() <= most && isVisible(text)) {
+      return text;
+    }
+    StringBuilder shown = new StringBuilder();
+    for (int i = 0; i < text.length(); ) {
+      int c = text.codePointAt(i);
+      String next = isVisible(c) ? Character.toString(c) : String.format("\\u%04x", c);
+      i += Character.charCount(c);
+      if (shown.length() + next.length() > (i < text.length() ? most - 1 : most)) {
+        return shown.append('…').toString();
+      }
+      shown.append(next);
+    }
+    return shown.toString();
+  }
+
+  /** Uses a loop instead of a stream, because a simulation creates millions of beats. */
+  private static boolean isVisible(String text) {
+    for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+      if (!isVisible(text.codePointAt(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isVisible(int c) {
+    return switch (Character.getType(c)) {
+      case Character.CONTROL,
+          Character.FORMAT,
+          Character.LINE_SEPARATOR,
+          Character.PARAGRAPH_SEPARATOR,
+          Character.SURROGATE ->
+          false;
+      default -> true;
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** Text formats that all modules share: names, durations, times. */
+@NullMarked
+package dev.handoff.events.text;
+
+import org.jspecify.annotations.NullMarked;

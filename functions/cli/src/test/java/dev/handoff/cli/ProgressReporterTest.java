@@ -1,0 +1,34 @@
+package dev.handoff.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class ProgressReporterTest {
+
+  private final StringWriter err = new StringWriter();
+  private final AtomicLong now = new AtomicLong(7);
+  private final ProgressReporter sign = new ProgressReporter(new PrintWriter(err), now::get);
+
+  @Test
+  void whatEndsSoonSaysNothing() {
+    now.addAndGet(ProgressReporter.PACE.toNanos() - 1);
+    sign.give(() -> "soon");
+
+    assertEquals("", err.toString());
+  }
+
+  @Test
+  void whatTakesLongSaysSoOnceInAWhile() {
+    now.addAndGet(ProgressReporter.PACE.toNanos());
+    sign.give(() -> "first");
+    sign.give(() -> "at once again");
+    now.addAndGet(ProgressReporter.PACE.toNanos());
+    sign.give(() -> "second");
+
+    assertEquals("... first\n... second\n", err.toString().replace("\r", ""));
+  }
+}

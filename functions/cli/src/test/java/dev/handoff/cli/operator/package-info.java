@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.cli.operator;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,255 @@
+package dev.handoff.console.acceptance.command;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.console.acceptance.Acceptance;
+import dev.handoff.console.acceptance.AcceptancePage;
+import dev.handoff.console.acceptance.AcceptanceReport;
+import dev.handoff.console.acceptance.ReportText;
+import dev.handoff.console.acceptance.Run;
+import dev.handoff.console.acceptance.Run.Phase;
+import dev.handoff.console.acceptance.RunFolder;
+import dev.handoff.console.acceptance.Site;
+import dev.handoff.console.acceptance.terraform.Terraform;
+import dev.handoff.console.cost.Cost;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.json.Json;
+import dev.handoff.status.client.ClusterClientException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Proves on an account that failovers work there, and leaves nothing behind. */
+@Command(
+    name = "acceptance",
+    description = {
+      "Prove on your own account that failovers work there.",
+      "It creates an installation and two nodes in a network of their own with",
+      "Terraform, causes failures, measures the failovers, goes through the checklist",
+      "of the documentation, writes a report, and removes everything.",
+      "The expected cost is printed first, and nothing is created before you agree."
+    },
+    footer =
+        "Exit codes: 0 no check failed, 1 one did, 2 bad input, 3 the cloud refused or is out of"
+            + " reach.")
+public final class AcceptanceCommand implements Callable<Integer> {
+
+  private static final String NO_RUN = ": no unfinished run is there";
+
+  @Mixin private final AcceptanceSite where;
+
+  @Option(
+      names = "--folder",
+      paramLabel = "DIR",
+      defaultValue = "handoff-acceptance",
+      description = "state and reports of the run; default: ${DEFAULT-VALUE}")
+  private Path folder = Path.of("handoff-acceptance");
+
+  @Option(names = "--yes", description = "create everything without a question")
+  private boolean agreed;
+
+  @ArgGroup private @Nullable Former former;
+
+  @Option(names = "--json", description = "print the report as one JSON object")
+  private boolean json;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  private final Map<String, String> environment;
+
+  public AcceptanceCommand(Map<String, String> environment) {
+    this.environment = environment;
+    this.where = new AcceptanceSite(environment);
+  }
+
+  /** What to do with a run that was killed. */
+  static final class Former {
+    @Option(names = "--resume", description = "continue a run that was interrupted or killed")
+    boolean resume;
+
+    @Option(names = "--destroy", description = "only remove what such a run has created")
+    boolean destroy;
+  }
+
+  @Override
+  public Integer call() throws InvalidInput, ClusterClientException {
+    Path terraform =
+        Terraform.find(environment)
+            .orElseThrow(() ->
+                new InvalidInput(
+                    "neither terraform nor tofu is on the PATH; install Terraform 1.9 or later:"
+                        + " https://developer.hashicorp.com/terraform/install"));
+    return former == null ? begin(terraform) : carryOn(terraform, former.destroy);
+  }
+
+  /** Leaves no folder behind when the input is wrong, or the answer is no. */
+  private int begin(Path terraform) throws InvalidInput, ClusterClientException {
+    if (Files.exists(folder)) {
+      try (RunFolder opened = RunFolder.open(folder)) {
+        checkIsOver(opened);
+      }
+    }
+    Site site = where.site(null);
+    Run run = Run.begin(site.target(), new SystemTime().now());
+    if (!isAgreed(run, site)) {
+      err().println("nothing was created");
+      return ExitCode.BAD_INPUT;
+    }
+    try (RunFolder opened = RunFolder.open(folder)) {
+      checkIsOver(opened);
+      return carryOn(opened.begin(run, site, where.infra()), site, opened, terraform, false);
+    }
+  }
+
+  private int carryOn(Path terraform, boolean onlyRemove)
+      throws InvalidInput, ClusterClientException {
+    if (!Files.exists(folder)) {
+      throw new InvalidInput(folder + NO_RUN);
+    }
+    try (RunFolder opened = RunFolder.open(folder)) {
+      Run run = unfinished(opened).orElseThrow(() -> new InvalidInput(folder + NO_RUN));
+      return carryOn(run, where.site(run), opened, terraform, onlyRemove);
+    }
+  }
+
+  private static Optional<Run> unfinished(RunFolder opened) throws InvalidInput {
+    return opened.read().filter(run -> run.phase() != Phase.REMOVED);
+  }
+
+  private void checkIsOver(RunFolder opened) throws InvalidInput {
+    Optional<Run> found = unfinished(opened);
+    if (found.isPresent()) {
+      throw new InvalidInput(
+          "%s: the run %s is not over; --resume continues it, --destroy removes it"
+              .formatted(folder, found.get().id()));
+    }
+  }
+
+  /** Prints what would be done, and asks. */
+  private boolean isAgreed(Run run, Site site) throws InvalidInput {
+    Cost cost = site.hourlyCost();
+    err()
+        .printf(
+            "This creates in %s, with the tag %s=%s:%n",
+            run.target().describe(), Run.TAG, run.id());
+    site.creates().forEach(line -> err().println("  - " + line));
+    err()
+        .printf(
+            "It takes about %s. In the end everything is removed.%n",
+            DurationFormat.describe(site.expected()));
+    err()
+        .printf(
+            Locale.ROOT,
+            "Expected cost: at most %.2f USD, which is one whole hour (%s).%n",
+            Math.ceil(cost.usd() * 100) / 100,
+            cost.prices());
+    for (Cost.Line line : cost.lines()) {
+      err().printf(Locale.ROOT, "  %.3f  %s%n", line.usd(), line.what());
+    }
+    if (agreed) {
+      return true;
+    }
+    err().print("Create it? [y/N] ");
+    err().flush();
+    try {
+      String answer =
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+      return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
+    } catch (IOException e) {
+      throw new InvalidInput("no answer can be read; use --yes: " + e);
+    }
+  }
+
+  private int carryOn(Run run, Site site, RunFolder opened, Path terraform, boolean onlyRemove)
+      throws InvalidInput, ClusterClientException {
+    if (!site.target().equals(run.target())) {
+      throw new InvalidInput(
+          "the run %s is on %s, and this would be %s; choose the same account, region and endpoint"
+              .formatted(run.id(), run.target().describe(), site.target().describe()));
+    }
+    Acceptance acceptance =
+        new Acceptance(
+            run,
+            opened,
+            site,
+            terraform,
+            new Acceptance.Progress(
+                line -> {
+                  err().println(line);
+                  err().flush();
+                },
+                new SystemTime()));
+    try (RemovalAtExit _ = new RemovalAtExit()) {
+      Run ended = onlyRemove ? acceptance.remove() : acceptance.toItsEnd();
+      return report(AcceptanceReport.of(ended, site), opened);
+    } catch (ClusterClientException e) {
+      throw new ClusterClientException(
+          "%s%nSomething may be left; 'handoff acceptance --destroy --folder %s' removes it"
+              .formatted(e.getMessage(), folder),
+          e.kind());
+    }
+  }
+
+  /** When the process has to end, the run is interrupted and first removes everything. */
+  private static final class RemovalAtExit implements AutoCloseable {
+    private final CountDownLatch over = new CountDownLatch(1);
+    private final Thread run = Thread.currentThread();
+
+    RemovalAtExit() {
+      Runtime.getRuntime().addShutdownHook(new Thread(this::interrupt, "removal-at-exit"));
+    }
+
+    private void interrupt() {
+      run.interrupt();
+      try {
+        over.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    @Override
+    public void close() {
+      over.countDown();
+    }
+  }
+
+  private int report(AcceptanceReport report, RunFolder opened) throws ClusterClientException {
+    String text = String.join(System.lineSeparator(), ReportText.lines(report));
+    try {
+      Files.writeString(opened.report("txt"), text + System.lineSeparator());
+      Files.writeString(opened.report("json"), Json.write(report));
+      Files.writeString(opened.report("html"), AcceptancePage.html(report));
+    } catch (IOException e) {
+      throw new ClusterClientException("the report cannot be written: " + e, false);
+    }
+    out().println(json ? Json.write(report) : text);
+    err().println("The report: " + opened.report("html"));
+    return report.passed() ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private PrintWriter out() {
+    return command.commandLine().getOut();
+  }
+
+  private PrintWriter err() {
+    return command.commandLine().getErr();
+  }
+}

@@ -1,0 +1,253 @@
+package dev.handoff.console.acceptance.command;
+
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.console.acceptance.Run;
+import dev.handoff.console.acceptance.Site;
+import dev.handoff.console.acceptance.aws.AwsSite;
+import dev.handoff.console.acceptance.oci.OciSite;
+import dev.handoff.console.installation.AwsAccess;
+import dev.handoff.console.lab.aws.AwsApiServer;
+import dev.handoff.status.client.ClusterClientException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import software.amazon.awssdk.regions.Region;
+
+/** Where an acceptance run takes place, and what it installs there. */
+final class AcceptanceSite {
+
+  private static final String HOME = "handoff.home";
+  private static final int CONNECT_MILLIS = 5_000;
+
+  /** The rule of the Terraform modules. */
+  private static final Pattern EMAIL = Pattern.compile("[^@\\s]+@[^@\\s]+");
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "aws|oci",
+      defaultValue = "aws",
+      description = "AWS (default), or Oracle Cloud")
+  private CloudName cloud = CloudName.aws;
+
+  @Option(
+      names = "--region",
+      paramLabel = "REGION",
+      description = "default: AWS_REGION, or the profile's")
+  private @Nullable String region;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description = {
+        "a local AWS API server such as moto in place of an",
+        "account: beacons on this machine stand in for the",
+        "instances, and the report says what was simulated"
+      })
+  private @Nullable String endpoint;
+
+  @Option(
+      names = "--function",
+      paramLabel = "FILE",
+      description = {"the function to install;", "default: what was built here"})
+  private @Nullable Path function;
+
+  @Option(
+      names = "--package",
+      paramLabel = "FILE",
+      description = {"the beacon's .rpm for the nodes;", "default: what was built here"})
+  private @Nullable Path beacon;
+
+  @Option(
+      names = "--email",
+      paramLabel = "ADDRESS",
+      description = "also mail the run's alerts there; can be repeated")
+  private List<String> emails = new ArrayList<>();
+
+  @Mixin private final OracleOptions oracle = new OracleOptions();
+
+  /** What only Oracle Cloud needs to know. */
+  static final class OracleOptions {
+    @Option(
+        names = "--compartment",
+        paramLabel = "OCID",
+        description = "Oracle Cloud: where everything is created")
+    @Nullable String compartment;
+
+    @Option(
+        names = "--image",
+        paramLabel = "IMAGE",
+        description = "Oracle Cloud: the function's image in OCIR")
+    @Nullable String image;
+
+    @Option(
+        names = "--home-region",
+        paramLabel = "REGION",
+        description = {
+          "Oracle Cloud: where groups and policies are made;",
+          "default: the same region"
+        })
+    @Nullable String homeRegion;
+  }
+
+  private final Map<String, String> environment;
+
+  AcceptanceSite(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
+  /**
+   * What the options name.
+   *
+   * @param former the run to continue, which knows its region and endpoint; null: a new one
+   * @throws Failure if a new run is to use a local server that does not answer
+   */
+  Site site(@Nullable Run former) throws InvalidInput, ClusterClientException {
+    if (former != null) {
+      cloud = CloudName.valueOf(former.target().cloud());
+      region = region == null ? former.target().region() : region;
+      endpoint = endpoint == null ? former.target().endpoint() : endpoint;
+    }
+    for (String email : emails) {
+      if (!EMAIL.matcher(email).matches()) {
+        throw new InvalidInput("--email: '" + email + "' is not an e-mail address");
+      }
+    }
+    return switch (cloud) {
+      case aws -> aws(former != null);
+      case oci -> oci(former);
+    };
+  }
+
+  private Site aws(boolean begun) throws InvalidInput, ClusterClientException {
+    if (endpoint != null) {
+      checkLocal(endpoint);
+    }
+    if (oracle.compartment != null || oracle.image != null || oracle.homeRegion != null) {
+      throw new InvalidInput("--compartment, --image and --home-region go with --cloud oci");
+    }
+    AwsSite.Files files =
+        begun
+            ? AwsSite.Files.NONE
+            : new AwsSite.Files(
+                existing(function, "functions/aws/target", "handoff-aws-lambda.zip", "--function"),
+                beacon(),
+                emails);
+    if (endpoint != null && !begun) {
+      checkAnswers(URI.create(endpoint));
+    }
+    return new AwsSite(environment, region(), endpoint, files);
+  }
+
+  private Site oci(@Nullable Run former) throws InvalidInput {
+    if (endpoint != null || function != null) {
+      throw new InvalidInput("--endpoint and --function go with --cloud aws");
+    }
+    String compartment = former == null ? oracle.compartment : former.target().account();
+    if (region == null || compartment == null) {
+      throw new InvalidInput("--cloud oci needs --region and --compartment");
+    }
+    if (former == null && oracle.image == null) {
+      throw new InvalidInput(
+          "--cloud oci needs --image: the function's image in OCIR; see docs/oci.md");
+    }
+    return new OciSite(
+        environment,
+        new OciSite.Place(
+            region, oracle.homeRegion == null ? region : oracle.homeRegion, compartment),
+        former == null
+            ? new OciSite.Files(String.valueOf(oracle.image), beacon(), emails)
+            : OciSite.Files.NONE);
+  }
+
+  /** The same rule as for the lab: a run on a local server never reaches AWS itself. */
+  private static void checkLocal(String endpoint) throws InvalidInput {
+    try {
+      AwsApiServer.check(endpoint);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidInput("--endpoint: " + e.getMessage());
+    }
+  }
+
+  /** Terraform would try for minutes, and then blame each resource. */
+  private static void checkAnswers(URI server) throws ClusterClientException {
+    int standard = "https".equals(server.getScheme()) ? 443 : 80;
+    int port = server.getPort() < 0 ? standard : server.getPort();
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(server.getHost(), port), CONNECT_MILLIS);
+    } catch (IOException e) {
+      throw new ClusterClientException(
+          "no server answers at %s (%s); 'moto_server -p %d' starts one"
+              .formatted(server, e.getMessage(), port),
+          false);
+    }
+  }
+
+  private Region region() throws InvalidInput {
+    if (region != null) {
+      return Region.of(region);
+    }
+    return AwsAccess.of(environment)
+        .region()
+        .orElseThrow(
+            () -> new InvalidInput("the region is missing: use --region, or set AWS_REGION"));
+  }
+
+  private Path beacon() throws InvalidInput {
+    Path found = existing(beacon, "infra/packages/target", "handoff-beacon-*.rpm", "--package");
+    if (found.getFileName().toString().contains("aarch64")) {
+      throw new InvalidInput(
+          "%s is for ARM, and the nodes are x86_64; name a package for them with --package"
+              .formatted(found));
+    }
+    return found;
+  }
+
+  private static Path existing(@Nullable Path given, String folder, String pattern, String option)
+      throws InvalidInput {
+    if (given != null) {
+      if (!Files.isRegularFile(given)) {
+        throw new InvalidInput(option + " " + given + ": there is no such file");
+      }
+      return given.toAbsolutePath();
+    }
+    Path built = home().resolve(folder);
+    if (Files.isDirectory(built)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(built, pattern)) {
+        for (Path file : files) {
+          return file.toAbsolutePath();
+        }
+      } catch (IOException e) {
+        throw new InvalidInput(built + ": it cannot be read: " + e);
+      }
+    }
+    throw new InvalidInput(
+        "there is no %s in %s; './mvnw package -DskipTests' builds it, or name one with %s"
+            .formatted(pattern, built, option));
+  }
+
+  private static Path home() {
+    return Path.of(System.getProperty(HOME, "")).toAbsolutePath();
+  }
+
+  /** The folder with the Terraform modules and the policies. */
+  Path infra() throws InvalidInput {
+    Path infra = home().resolve("infra");
+    if (!Files.isDirectory(infra.resolve("terraform/acceptance"))) {
+      throw new InvalidInput(
+          "the Terraform modules are not in " + infra + "; run ./handoff from a clone of Handoff");
+    }
+    return infra;
+  }
+}

@@ -1,5 +1,0 @@
-/** The commands of the shell. */
-@NullMarked
-package dev.handoff.console.command;
-
-import org.jspecify.annotations.NullMarked;

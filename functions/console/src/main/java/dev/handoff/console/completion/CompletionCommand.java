@@ -1,0 +1,53 @@
+package dev.handoff.console.completion;
+
+import dev.handoff.cli.ExitCode;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Prints what a shell needs to complete commands and options. */
+@Command(
+    name = "completion",
+    description = {
+      "Print completion for bash and zsh.",
+      "For this shell: source <(handoff completion)",
+      "For good, in bash: handoff completion > ~/.local/share/bash-completion/completions/handoff"
+    })
+public final class CompletionCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Option(names = "--names", description = "print the names that may follow the words")
+  private boolean names;
+
+  @Parameters(paramLabel = "WORD", description = "with --names: a command line so far, after --")
+  private List<String> typed = new ArrayList<>();
+
+  private final Map<String, String> environment;
+
+  public CompletionCommand(Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
+  }
+
+  @Override
+  public Integer call() {
+    CommandSpec root = command.root();
+    PrintWriter out = command.commandLine().getOut();
+    if (names) {
+      NameCompletion.after(typed, root, environment).forEach(out::println);
+    } else {
+      out.print(AutoComplete.bash(root.name(), root.commandLine()));
+      out.print(NameCompletion.script(root));
+    }
+    out.flush();
+    return ExitCode.DONE;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.handoff.console.status;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.console.connection.TargetOptions;
+import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.status.report.HandoverReport;
+import dev.handoff.status.report.ReportPage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Writes a handover down for the post-mortem. */
+@Command(
+    name = "report",
+    description = {
+      "Write a failover down as one HTML file for the post-mortem: cause, timeline with durations,",
+      "what was seen of each node, the decision explained, the alerts. Without a group and an",
+      "epoch it is the last failover."
+    })
+public final class ReportCommand implements Callable<Integer> {
+
+  private static final String STANDARD_OUTPUT = "-";
+
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "a group, or a resource of it")
+  private @Nullable String group;
+
+  @Option(
+      names = "--epoch",
+      paramLabel = "NUMBER",
+      description = "which handover; 'handoff history --json' tells the epochs")
+  private @Nullable Long epoch;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description =
+          "where it is written, '-' for standard output; default: a name of its own, here")
+  private @Nullable String output;
+
+  @Mixin private final TargetOptions connection;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  public ReportCommand(TargetOptions connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public Integer call() throws NoController, InvalidInput, ClusterClientException {
+    HandoverReport report;
+    try (ClusterClient client = connection.open()) {
+      report = HandoverReport.of(client, group, epoch);
+    }
+    String html = ReportPage.html(report);
+    PrintWriter out = command.commandLine().getOut();
+    if (STANDARD_OUTPUT.equals(output)) {
+      out.print(html);
+      out.flush();
+      return ExitCode.DONE;
+    }
+    Path file = Path.of(output == null ? report.fileName() : output);
+    try {
+      Files.writeString(file, html);
+    } catch (IOException e) {
+      throw new InvalidInput(file + ": it cannot be written: " + e);
+    }
+    out.println(file + ": " + report.handover().describe());
+    return ExitCode.DONE;
+  }
+}

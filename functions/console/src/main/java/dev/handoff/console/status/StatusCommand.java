@@ -1,0 +1,174 @@
+package dev.handoff.console.status;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.TerminalOptions;
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.cli.text.RelativeTime;
+import dev.handoff.cli.text.Timestamps;
+import dev.handoff.console.connection.TargetOptions;
+import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.status.ClusterListText;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.Health;
+import dev.handoff.status.StatusText;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Shows what runs where. */
+@Command(
+    name = "status",
+    description = {
+      "Show whether a cluster is well, where its addresses are and who could take over,",
+      "fail-counts, bans and what else is in force. Of several clusters: a line each.",
+      "Marks: + well, ~ on the move, ! look at it, x broken.",
+      "Exit code 1: a cluster is DOWN or UNKNOWN."
+    })
+public final class StatusCommand implements Callable<Integer> {
+
+  private static final long PACE_MILLIS = 1_000;
+
+  @Mixin private final TargetOptions connection;
+
+  @Mixin private final TerminalOptions terminal;
+
+  @Option(names = "--watch", description = "show it in place every second, until q or Ctrl-C")
+  private boolean watch;
+
+  @Option(names = "--all", description = "a line for each cluster, the worst first")
+  private boolean all;
+
+  @Option(names = "--json", description = "as one JSON object a line for each cluster")
+  private boolean json;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  public StatusCommand(TargetOptions connection, TerminalOptions terminal) {
+    this.connection = connection;
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call()
+      throws NoController, ClusterClientException, InvalidInput, InterruptedException, IOException {
+    try (ClusterClient controller = connection.open()) {
+      if (watch && !json && AnsiColors.isTerminal()) {
+        watchInPlace(controller);
+        return ExitCode.DONE;
+      }
+      int columns = terminal.columns();
+      int code = print(controller, columns);
+      while (watch) {
+        Thread.sleep(PACE_MILLIS);
+        print(controller, columns);
+      }
+      return code;
+    }
+  }
+
+  private int print(ClusterClient controller, int columns) throws ClusterClientException {
+    PrintWriter out = command.commandLine().getOut();
+    boolean several = all || controller.isAboutSeveral();
+    List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
+    if (json) {
+      views.forEach(view -> out.println(line(view)));
+    } else if (several) {
+      ClusterListText.lines(views, columns, terminal.paint()).forEach(out::println);
+    } else {
+      StatusText.lines(views.getFirst(), columns, terminal.paint()).forEach(out::println);
+    }
+    out.flush();
+    return exitCode(views);
+  }
+
+  public static int exitCode(List<ClusterView> views) {
+    return views.stream()
+            .anyMatch(view -> Health.of(view).level().compareTo(Health.Level.UNKNOWN) >= 0)
+        ? ExitCode.FAILED
+        : ExitCode.DONE;
+  }
+
+  private List<String> lines(ClusterClient controller, int columns) throws ClusterClientException {
+    return all || controller.isAboutSeveral()
+        ? ClusterListText.lines(controller.overview(), columns, terminal.paint())
+        : StatusText.lines(controller.status(), columns, terminal.paint());
+  }
+
+  /** A controller that cannot be reached for a while is no reason to stop looking. */
+  private void watchInPlace(ClusterClient controller) throws ClusterClientException, IOException {
+    List<String> last = lines(controller, terminal.columns());
+    try (WatchScreen screen = WatchScreen.open()) {
+      Instant reached = Instant.now();
+      List<String> shown = framed("", last);
+      do {
+        screen.show(shown);
+        try {
+          last = lines(controller, screen.columns());
+          reached = Instant.now();
+          shown = framed("", last);
+        } catch (ClusterClientException e) {
+          String since =
+              "NOT REACHED since " + RelativeTime.moment(reached) + ": " + e.getMessage();
+          shown = framed(terminal.paint().red(since), last);
+        }
+      } while (screen.stays(PACE_MILLIS));
+    }
+  }
+
+  private List<String> framed(String notice, List<String> lines) {
+    List<String> frame = new ArrayList<>();
+    frame.add(
+        terminal
+            .paint()
+            .dim(RelativeTime.moment(Instant.now()) + ", every second; q or Ctrl-C ends"));
+    if (!notice.isEmpty()) {
+      frame.add(notice);
+    }
+    frame.addAll(lines);
+    return frame;
+  }
+
+  /** A view with its health in front: see docs/status.md. */
+  public static JsonObject line(ClusterView view) {
+    Health health = Health.of(view);
+    JsonObject line = new JsonObject();
+    line.addProperty("at", Timestamps.iso(view.at()));
+    line.addProperty("event", "status");
+    line.addProperty("level", Kebab.of(health.level()));
+    JsonArray troubles = new JsonArray();
+    health
+        .troubles()
+        .forEach(trouble -> {
+          JsonObject one = new JsonObject();
+          one.addProperty("level", Kebab.of(trouble.level()));
+          one.addProperty("words", trouble.words());
+          troubles.add(one);
+        });
+    line.add("troubles", troubles);
+    JsonParser.parseString(Json.write(view))
+        .getAsJsonObject()
+        .entrySet()
+        .forEach(member -> {
+          if (!member.getKey().equals("at")) {
+            line.add(member.getKey(), member.getValue());
+          }
+        });
+    return line;
+  }
+}

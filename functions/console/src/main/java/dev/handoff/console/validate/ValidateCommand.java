@@ -1,0 +1,100 @@
+package dev.handoff.console.validate;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.Variables;
+import dev.handoff.cli.operator.Placeholders;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.lab.scenario.ScenarioReader;
+import dev.handoff.lab.scenario.ScenarioResult;
+import dev.handoff.lab.scenario.SpecFile;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Checks a spec or a scenario without running anything. */
+@Command(
+    name = "validate",
+    description = "Check a cluster spec (or with --scenario a scenario): what is wrong, and where.")
+public final class ValidateCommand implements Callable<Integer> {
+
+  @Parameters(paramLabel = "FILE", description = "the file to check")
+  private Path file = Path.of("");
+
+  @Option(names = "--scenario", description = "it is a scenario")
+  private boolean isScenario;
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      description = "value of {{NAME}} in the file; can be repeated")
+  private Map<String, String> variables = new HashMap<>();
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Override
+  public Integer call() {
+    Variables set = new Variables(variables);
+    return isScenario ? told(ScenarioReader.read(file, set)) : told(SpecFile.read(file, set));
+  }
+
+  private int told(ScenarioResult result) {
+    return switch (result) {
+      case ScenarioResult.Invalid invalid -> refused(invalid.toString());
+      case ScenarioResult.Valid valid -> {
+        valid.warnings().forEach(out()::println);
+        out()
+            .println(
+                file
+                    + ": a scenario of "
+                    + counted(valid.scenario().steps().size(), "step", "steps")
+                    + " for "
+                    + summary(valid.scenario().spec()));
+        yield ExitCode.DONE;
+      }
+    };
+  }
+
+  private int told(SpecResult result) {
+    return switch (result) {
+      case SpecResult.Invalid invalid -> refused(invalid.toString());
+      case SpecResult.Valid valid -> {
+        valid.warnings().forEach(out()::println);
+        out().println(file + ": " + summary(valid.spec()));
+        List<String> placeholders = Placeholders.in(file, valid.spec());
+        placeholders.forEach(command.commandLine().getErr()::println);
+        yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+      }
+    };
+  }
+
+  private int refused(String problems) {
+    command.commandLine().getErr().println(problems);
+    return ExitCode.BAD_INPUT;
+  }
+
+  private PrintWriter out() {
+    return command.commandLine().getOut();
+  }
+
+  private static String summary(ClusterSpec spec) {
+    return "cluster %s with %s, %s, %s"
+        .formatted(
+            spec.cluster(),
+            counted(spec.nodes().size(), "node", "nodes"),
+            counted(spec.groups().size(), "group", "groups"),
+            counted(spec.addresses().count(), "address", "addresses"));
+  }
+
+  private static String counted(long number, String one, String many) {
+    return number + " " + (number == 1 ? one : many);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.handoff.console;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.console.status.StatusCommand;
+import dev.handoff.controller.PlayedCluster;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.status.dashboard.SimulatedClient;
+import java.time.Instant;
+import java.util.function.Supplier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every row of docs/faults.md: what status and the page say each second, against a client. */
+final class ServedInVirtualTimeTest {
+  private int answeredFor;
+  private int looks;
+
+  @ParameterizedTest
+  @MethodSource("dev.handoff.controller.PlayedCluster#faults")
+  void statusAndThePageAgreeWithAClient(String row) {
+    PlayedCluster.play(row, this::observer);
+    assertTrue(looks > 240);
+  }
+
+  private Runnable observer(PlayedCluster cluster) {
+    SimulatedClient contact = new SimulatedClient(cluster);
+    Supplier<String> title = contact.page();
+    Claims status = new Claims(cluster.spec().beat().timeout());
+    Claims page = new Claims(cluster.spec().beat().timeout());
+    return () -> {
+      Instant now = cluster.ports().time().now();
+      boolean answered = cluster.answers();
+      String claim = claim(contact);
+      status.check(now, claim, answered);
+      page.check(now, Claims.ofTitle(title.get()), answered);
+      looks++;
+      answeredFor = answered ? answeredFor + 1 : 0;
+      // Always saying "unknown" must not pass. The longest outage of an API lasts 30 s.
+      assertTrue(answeredFor < 60 || claim.equals("served"), () -> now + ": " + claim);
+    };
+  }
+
+  private static String claim(SimulatedClient contact) {
+    try {
+      return Claims.ofStatus(StatusCommand.line(contact.status()));
+    } catch (ClusterClientException _) {
+      return "unknown";
+    }
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.cib;
-
-import org.jspecify.annotations.NullMarked;

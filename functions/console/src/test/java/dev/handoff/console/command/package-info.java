@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.conversion;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.dashboard;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.deployment;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.console.installation;
+
+import org.jspecify.annotations.NullMarked;

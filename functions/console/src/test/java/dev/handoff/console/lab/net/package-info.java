@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.lab.net;
-
-import org.jspecify.annotations.NullMarked;

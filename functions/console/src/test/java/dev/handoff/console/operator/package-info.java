@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.operator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.remote;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.report;
-
-import org.jspecify.annotations.NullMarked;

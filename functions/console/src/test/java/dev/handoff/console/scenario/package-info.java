@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.scenario;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.screen;
-
-import org.jspecify.annotations.NullMarked;

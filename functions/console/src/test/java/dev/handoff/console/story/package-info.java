@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.story;
-
-import org.jspecify.annotations.NullMarked;

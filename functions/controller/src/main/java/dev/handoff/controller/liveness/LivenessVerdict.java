@@ -1,0 +1,83 @@
+package dev.handoff.controller.liveness;
+
+import dev.handoff.events.Beat;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What the evidence says about one node. */
+public sealed interface LivenessVerdict {
+
+  /** The node's beats advance, or nothing suggests a failure. */
+  record Alive(Beat beat) implements LivenessVerdict {}
+
+  /**
+   * The node may have failed, but its beat looks fresh: clocks are skewed, or a peer's report is
+   * old. It neither loses nor gets a group before a second read.
+   *
+   * @param lookAgain the time until that read
+   */
+  record Suspect(Beat beat, Duration lookAgain) implements LivenessVerdict {}
+
+  /**
+   * The node's beats have stopped, and the controller has confirmed that.
+   *
+   * @param beat the last beat; null: the stored text is malformed and does not change
+   * @param instead the malformed text; empty if nothing or a valid beat is stored
+   * @param silentFor the duration of the silence, as far as it is known
+   */
+  record Silent(@Nullable Beat beat, String instead, Duration silentFor)
+      implements LivenessVerdict {
+
+    public Silent(Beat beat, Duration silentFor) {
+      this(beat, "", silentFor);
+    }
+  }
+
+  /** The node has announced its shutdown, and has stopped its services. */
+  record Left(Beat beat) implements LivenessVerdict {}
+
+  /** The node has never sent a beat. */
+  record NeverHeard() implements LivenessVerdict {}
+
+  /**
+   * Its beat could not be read: nothing may be concluded.
+   *
+   * @param lookAgain the time after which an unchanged malformed beat allows a verdict; zero: the
+   *     store did not answer, and no wait is known to help
+   */
+  record Unreadable(String detail, Duration lookAgain) implements LivenessVerdict {
+
+    public Unreadable(String detail) {
+      this(detail, Duration.ZERO);
+    }
+  }
+
+  /** Returns the newest beat of a reachable node. */
+  default Optional<Beat> heard() {
+    return switch (this) {
+      case Alive alive -> Optional.of(alive.beat());
+      case Suspect suspect -> Optional.of(suspect.beat());
+      case Silent _, Left _, NeverHeard _, Unreadable _ -> Optional.empty();
+    };
+  }
+
+  /** Returns the newest beat, also of a node that is offline. */
+  default Optional<Beat> lastBeat() {
+    return switch (this) {
+      case Silent silent -> Optional.ofNullable(silent.beat());
+      case Left left -> Optional.of(left.beat());
+      case Alive _, Suspect _, NeverHeard _, Unreadable _ -> heard();
+    };
+  }
+
+  /** Whether a group may be given to this node. */
+  default boolean canTakeGroups() {
+    return this instanceof Alive;
+  }
+
+  /** Whether the node's groups may be taken over without its confirmation. */
+  default boolean isOffline() {
+    return this instanceof Silent || this instanceof Left;
+  }
+}

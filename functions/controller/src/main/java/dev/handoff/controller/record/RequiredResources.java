@@ -1,0 +1,45 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.Service;
+import java.util.List;
+
+/** Which resources must be up for a group to count as served. */
+public final class RequiredResources {
+  private RequiredResources() {}
+
+  /**
+   * Returns the resources that the spec starts; all of them if it stops the group. Addresses alone
+   * do not serve a group that has services.
+   */
+  public static List<Resource> of(GroupSpec group) {
+    return isStoppedBySpec(group) ? group.resources() : started(group);
+  }
+
+  /** Whether the group is served although these resources are stopped. */
+  public static boolean servesWithout(GroupSpec group, List<String> stopped) {
+    return of(group).stream().map(Resource::name).noneMatch(stopped::contains);
+  }
+
+  /** Whether {@code target-role} accounts for each of these stopped resources. */
+  public static boolean areStoppedBySpec(GroupSpec group, List<String> stopped) {
+    return started(group).stream().map(Resource::name).noneMatch(stopped::contains);
+  }
+
+  public static boolean isStoppedBySpec(GroupSpec group) {
+    List<Resource> started = started(group);
+    return started.isEmpty() || (hasService(group.resources()) && !hasService(started));
+  }
+
+  /** As in Pacemaker, a stopped resource also stops those after it. */
+  private static List<Resource> started(GroupSpec group) {
+    return group.resources().stream()
+        .takeWhile(r -> group.options(r.name()).targetRole() == GroupSpec.TargetRole.STARTED)
+        .toList();
+  }
+
+  private static boolean hasService(List<Resource> resources) {
+    return resources.stream().anyMatch(Service.class::isInstance);
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.controller.placement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package dev.handoff.lab.client;
+
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.status.BeatSnapshot;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Talks to a running lab. */
+public final class LabClient implements ClusterClient {
+
+  private static final int CONNECT_MILLIS = 2_000;
+
+  /** An operator's command may see a whole handover through. */
+  private static final int READ_MILLIS = 60_000;
+
+  private final LabFile.Endpoint reach;
+
+  public LabClient(LabFile.Endpoint reach) {
+    this.reach = reach;
+  }
+
+  @Override
+  public String operate(OperatorCommand command) throws ClusterClientException {
+    String by = System.getProperty("user.name");
+    String asked = Json.write(new OperatorEndpoint.CommandRequest(by, command));
+    return read(call("POST", "/operator", asked), String.class);
+  }
+
+  @Override
+  public ClusterView status() throws ClusterClientException {
+    return read(call("GET", "/status", null), ClusterView.class);
+  }
+
+  @Override
+  public List<JournalEntry> history(int limit) throws ClusterClientException {
+    return List.of(read(call("GET", "/history/" + limit, null), JournalEntry[].class));
+  }
+
+  @Override
+  public Answer explain(String group) throws ClusterClientException {
+    String name = URLEncoder.encode(group, StandardCharsets.UTF_8);
+    return read(call("GET", "/explain/" + name, null), Answer.class);
+  }
+
+  @Override
+  public BeatSnapshot pulse() throws ClusterClientException {
+    return read(call("GET", "/pulse", null), BeatSnapshot.class);
+  }
+
+  @Override
+  public ClusterRecord record() throws ClusterClientException {
+    return read(call("GET", "/record", null), ClusterRecord.class);
+  }
+
+  @Override
+  public String where() {
+    return "a lab on this machine";
+  }
+
+  private String call(String method, String path, @Nullable String body)
+      throws ClusterClientException {
+    try {
+      HttpURLConnection call =
+          (HttpURLConnection) URI.create(reach.url() + path).toURL().openConnection();
+      call.setRequestMethod(method);
+      call.setConnectTimeout(CONNECT_MILLIS);
+      call.setReadTimeout(READ_MILLIS);
+      call.setRequestProperty("Authorization", "Bearer " + reach.token());
+      if (body != null) {
+        call.setDoOutput(true);
+        call.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+      }
+      int status = call.getResponseCode();
+      try (InputStream in = status == 200 ? call.getInputStream() : call.getErrorStream()) {
+        String answer = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        if (status == 200) {
+          return answer;
+        }
+        throw new ClusterClientException(answer.strip(), status == OperatorEndpoint.REFUSED);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      throw new ClusterClientException(
+          "the lab at " + reach.url() + " does not answer: " + e.getMessage(), false);
+    }
+  }
+
+  private static <T> T read(String json, Class<T> type) throws ClusterClientException {
+    try {
+      return Json.read(json, type);
+    } catch (MalformedEvent e) {
+      throw new ClusterClientException("this is no answer of a lab: " + e.getMessage(), false);
+    }
+  }
+
+  /** Each call has a connection of its own: nothing is left to close. */
+  @Override
+  public void close() {}
+}

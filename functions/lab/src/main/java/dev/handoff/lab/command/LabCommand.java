@@ -1,0 +1,248 @@
+package dev.handoff.lab.command;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.Variables;
+import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Limits;
+import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.lab.scenario.FailoverScenario;
+import dev.handoff.lab.scenario.JsonReporter;
+import dev.handoff.lab.scenario.LabReporter;
+import dev.handoff.lab.scenario.LabTarget;
+import dev.handoff.lab.scenario.Scenario;
+import dev.handoff.lab.scenario.ScenarioPlayer;
+import dev.handoff.lab.scenario.ScenarioReader;
+import dev.handoff.lab.scenario.ScenarioResult;
+import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.lab.scenario.SpecFile;
+import dev.handoff.lab.scenario.TextReporter;
+import dev.handoff.lab.screen.LineMode;
+import dev.handoff.lab.screen.TerminalScreen;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a cluster on this machine. */
+@Command(
+    name = "lab",
+    description = {
+      "Run a cluster on this machine: real beacons, real services, and a cloud of its own.",
+      "With --scenario it plays a story and checks what is expected; without one you break",
+      "things yourself and watch; the default limit on moves is then 60 a minute."
+    })
+public final class LabCommand implements Callable<Integer> {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "SPEC",
+      description =
+          "the cluster spec to run; default: the quickstart's. With - it is read from"
+              + " standard input, and the lab shows one failover")
+  private @Nullable Path specFile;
+
+  @Option(names = "--scenario", paramLabel = "FILE", description = "the scenario to play")
+  private @Nullable Path scenarioFile;
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      description = "value of {{NAME}} in scenario and spec; can be repeated")
+  private Map<String, String> variables = new HashMap<>();
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "DURATION",
+      defaultValue = "1m",
+      converter = DurationWithUnit.class,
+      description = "how often the controller looks by itself; default: ${DEFAULT-VALUE}")
+  private Duration schedule = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "embedded|aws",
+      defaultValue = "embedded",
+      description = "the lab's own cloud (default), or an AWS API server such as moto")
+  private CloudKind cloud = CloudKind.embedded;
+
+  @Option(
+      names = "--endpoint",
+      paramLabel = "URL",
+      description = "that server, for example http://127.0.0.1:5000")
+  private @Nullable String endpoint;
+
+  @Option(
+      names = "--dashboard",
+      paramLabel = "PORT",
+      description = "show it as a page, too, at that port of 127.0.0.1; 0: any that is free")
+  private @Nullable Integer dashboard;
+
+  @Option(names = "--json", description = "tell everything as one JSON object a line")
+  private boolean json;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  private final ExternalCloud.Resolver servers;
+
+  /** Creates the command; {@code servers} resolves {@code --endpoint}. */
+  public LabCommand(ExternalCloud.Resolver servers) {
+    this.servers = servers;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (scenarioFile != null && specFile != null) {
+      throw new ParameterException(
+          command.commandLine(), "a scenario names its spec itself: give one of the two");
+    }
+    Variables set = new Variables(variables);
+    return scenarioFile != null ? played(scenarioFile, set) : explored(set);
+  }
+
+  private int played(Path file, Variables set) throws IOException {
+    return switch (ScenarioReader.read(file, set)) {
+      case ScenarioResult.Invalid invalid -> refused(invalid.toString());
+      case ScenarioResult.Valid valid ->
+          played(
+              valid.scenario().spec(),
+              valid.scenario().off(),
+              valid.warnings(),
+              _ -> valid.scenario());
+    };
+  }
+
+  private int played(
+      ClusterSpec spec,
+      Set<String> off,
+      List<String> warnings,
+      Function<ScenarioTarget, Scenario> scenario)
+      throws IOException {
+    LabReporter reporter = telling();
+    try (LabSession session = LabSession.start(spec, settings(spec, off), reporter)) {
+      reporter.opens(session.lab().spec(), session.lab().urls(), notes(session, warnings));
+      boolean ok =
+          new ScenarioPlayer(new LabTarget(session.lab()), reporter, new SystemTime())
+              .play(scenario.apply(new LabTarget(session.lab())));
+      return ok ? ExitCode.DONE : ExitCode.FAILED;
+    }
+  }
+
+  private LabSession.Settings settings(ClusterSpec spec, Set<String> off) {
+    if (cloud == CloudKind.aws && endpoint == null) {
+      throw new ParameterException(
+          command.commandLine(), "--cloud aws needs --endpoint URL: the AWS API server to play on");
+    }
+    if (dashboard != null && (dashboard < 0 || dashboard > 65_535)) {
+      throw new ParameterException(command.commandLine(), "a port is a number from 0 to 65535");
+    }
+    if (cloud == CloudKind.embedded && endpoint != null) {
+      throw new ParameterException(command.commandLine(), "--endpoint goes with --cloud aws");
+    }
+    try {
+      return new LabSession.Settings(
+          off, schedule, endpoint == null ? null : servers.resolve(endpoint, spec), dashboard);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(command.commandLine(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Spelt as it is typed. */
+  enum CloudKind {
+    embedded,
+    aws
+  }
+
+  private static List<String> notes(LabSession session, List<String> warnings) {
+    List<String> notes = new ArrayList<>(warnings);
+    notes.addAll(session.notes());
+    return notes;
+  }
+
+  private LabReporter telling() {
+    PrintWriter out = command.commandLine().getOut();
+    return json
+        ? new JsonReporter(out::println, command.commandLine().getErr()::println)
+        : new TextReporter(out::println, AnsiColors.ofEnvironment());
+  }
+
+  private int explored(Variables set) throws IOException {
+    Path file = specFile == null ? quickstart() : specFile;
+    boolean piped = file.toString().equals("-");
+    return switch (piped ? SpecFile.read(System.in, set) : SpecFile.read(file, set)) {
+      case SpecResult.Invalid invalid -> refused(invalid.toString());
+      case SpecResult.Valid valid when piped ->
+          played(
+              valid.spec(),
+              Set.of(),
+              valid.warnings(),
+              stage -> FailoverScenario.await(valid.spec(), stage, new SystemTime()));
+      case SpecResult.Valid valid -> {
+        if (!json && AnsiColors.isTerminal()) {
+          onScreen(forPlay(valid.spec()));
+        } else {
+          byLines(forPlay(valid.spec()));
+        }
+        yield ExitCode.DONE;
+      }
+    };
+  }
+
+  /** A person causes more moves in minutes than the default limit allows in an hour. */
+  static ClusterSpec forPlay(ClusterSpec spec) {
+    return spec.limits().equals(Limits.DEFAULT)
+        ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))
+        : spec;
+  }
+
+  private void onScreen(ClusterSpec spec) throws IOException {
+    AnsiColors colors = AnsiColors.ofEnvironment();
+    try (TerminalScreen screen = TerminalScreen.open(colors)) {
+      TextReporter story = new TextReporter(screen.lines(), colors);
+      try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), story)) {
+        story.opens(session.lab().spec(), session.lab().urls(), session.notes());
+        screen.run(session.lab());
+      }
+    }
+  }
+
+  private void byLines(ClusterSpec spec) throws IOException {
+    LabReporter reporter = telling();
+    try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), reporter)) {
+      reporter.opens(session.lab().spec(), session.lab().urls(), session.notes());
+      LineMode.run(
+          session.lab(),
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
+          json ? command.commandLine().getErr()::println : command.commandLine().getOut()::println);
+    }
+  }
+
+  private static Path quickstart() {
+    return Path.of(
+        System.getProperty("handoff.home", ""), "infra", "examples", "quickstart", "cluster.yaml");
+  }
+
+  private int refused(String problems) {
+    command.commandLine().getErr().println(problems);
+    return ExitCode.BAD_INPUT;
+  }
+}

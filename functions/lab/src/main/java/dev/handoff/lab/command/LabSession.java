@@ -1,0 +1,119 @@
+package dev.handoff.lab.command;
+
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.Lab;
+import dev.handoff.lab.LabListener;
+import dev.handoff.lab.client.LabClient;
+import dev.handoff.lab.client.LabFile;
+import dev.handoff.lab.client.OperatorEndpoint;
+import dev.handoff.lab.cloud.Database;
+import dev.handoff.lab.cloud.EmbeddedCloud;
+import dev.handoff.status.dashboard.DashboardServer;
+import dev.handoff.status.http.LocalHttpServer;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A lab with all that belongs to it, which ends with this process, however it ends. */
+public final class LabSession implements AutoCloseable {
+
+  private final LocalHttpServer server;
+  private final Lab lab;
+  private final LabFile file;
+  private final @Nullable DashboardServer page;
+  private final Thread farewell = new Thread(this::end, "farewell");
+  private boolean ended;
+
+  /**
+   * How a lab is to be run.
+   *
+   * @param off nodes that are not switched on yet
+   * @param schedule how often the controller looks by itself
+   * @param aws the API server to play on; null: the embedded cloud
+   * @param dashboard the port of a page; null: none is wanted
+   */
+  public record Settings(
+      Set<String> off,
+      Duration schedule,
+      @Nullable ExternalCloud aws,
+      @Nullable Integer dashboard) {}
+
+  private LabSession(ClusterSpec spec, Settings settings, LabListener listener) throws IOException {
+    ExternalCloud aws = settings.aws();
+    server = LocalHttpServer.open();
+    lab =
+        Lab.start(
+            spec,
+            settings.off(),
+            aws == null
+                ? (alerts, urgent, machines) ->
+                    new EmbeddedCloud(Database.inMemory(), server, alerts, urgent, machines)
+                : aws.factory(listener),
+            settings.schedule(),
+            listener);
+    String token = LocalHttpServer.newToken();
+    OperatorEndpoint.open(server, lab, token);
+    file = LabFile.write(LabFile.directory(), spec.cluster(), server.url(), token);
+    page = settings.dashboard() == null ? null : page(settings.dashboard(), token);
+    Runtime.getRuntime().addShutdownHook(farewell);
+  }
+
+  /** It reads as any other process of this user would. */
+  private DashboardServer page(int port, String token) throws IOException {
+    String cluster = lab.spec().cluster();
+    long pid = ProcessHandle.current().pid();
+    LabClient client = new LabClient(new LabFile.Endpoint(cluster, pid, server.url(), token));
+    try {
+      return DashboardServer.open(client, port, new SystemTime());
+    } catch (IOException e) {
+      end();
+      throw new IOException("port %d of 127.0.0.1 cannot be had".formatted(port), e);
+    }
+  }
+
+  public static LabSession start(ClusterSpec spec, Settings settings, LabListener listener)
+      throws IOException {
+    return new LabSession(spec, settings, listener);
+  }
+
+  /** What a person should know about this lab. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>(lab.notes());
+    if (page != null) {
+      notes.add("The page is " + page.address());
+    }
+    return notes;
+  }
+
+  /** Where the page is; null: none was wanted. */
+  public @Nullable URI page() {
+    return page == null ? null : page.address();
+  }
+
+  public Lab lab() {
+    return lab;
+  }
+
+  @Override
+  public void close() {
+    end();
+  }
+
+  /** Once: at the end of the command, or when the process is told to end. */
+  private synchronized void end() {
+    if (!ended) {
+      ended = true;
+      if (page != null) {
+        page.close();
+      }
+      lab.close();
+      server.close();
+      file.close();
+    }
+  }
+}

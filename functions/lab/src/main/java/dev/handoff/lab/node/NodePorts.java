@@ -1,0 +1,96 @@
+package dev.handoff.lab.node;
+
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.Check;
+import dev.handoff.events.spec.Service;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Which port a service listens on at each node. All nodes of the lab share one machine, so the port
+ * that a spec names is another one on every node, as if each had a published port of a container.
+ */
+public final class NodePorts {
+
+  private record Key(String node, String service) {}
+
+  private final Map<Key, Integer> ports = new ConcurrentHashMap<>();
+
+  /** The port of a service on a node; the same one for as long as the lab runs. */
+  public int of(String node, String service) {
+    return ports.computeIfAbsent(new Key(node, service), key -> anyFree());
+  }
+
+  /**
+   * The port that the spec gives a service: its own, or else the one that its monitors ask on the
+   * loopback.
+   */
+  public static Optional<Integer> named(Service service) {
+    Integer port = service.port();
+    return port != null
+        ? Optional.of(port)
+        : service.monitors().stream().flatMap(m -> loopbackPort(m.check()).stream()).findFirst();
+  }
+
+  /**
+   * The service that an address leads to: the first that has a port, or else the first that the lab
+   * plays. It is of the address's group, or of a group that must run with it.
+   */
+  public static Optional<Service> behind(ClusterSpec spec, Address address) {
+    Set<GroupSpec> groups = new LinkedHashSet<>(spec.groupOf(address.name()).stream().toList());
+    for (Constraint constraint : spec.constraints()) {
+      if (constraint instanceof Constraint.Colocation c && c.score().isInfinity()) {
+        List<GroupSpec> pair =
+            Stream.of(c.group(), c.with()).flatMap(name -> spec.groupOf(name).stream()).toList();
+        if (!Collections.disjoint(groups, pair)) {
+          groups.addAll(pair);
+        }
+      }
+    }
+    List<Service> services = groups.stream().flatMap(group -> group.services().stream()).toList();
+    return Stream.concat(
+            services.stream().filter(s -> named(s).isPresent()),
+            services.stream().filter(LabPlans::isPlayed))
+        .findFirst();
+  }
+
+  static Optional<Integer> loopbackPort(Check check) {
+    return switch (check) {
+      case Check.Http http -> {
+        URI uri = URI.create(http.url());
+        yield isLoopback(String.valueOf(uri.getHost()))
+            ? Optional.of(
+                uri.getPort() >= 0 ? uri.getPort() : http.url().startsWith("https") ? 443 : 80)
+            : Optional.empty();
+      }
+      case Check.Tcp tcp -> isLoopback(tcp.host()) ? Optional.of(tcp.port()) : Optional.empty();
+      case Check.Command _, Check.Own _ -> Optional.empty();
+      case Check.PidFile _, Check.Processes _ -> Optional.empty();
+    };
+  }
+
+  static boolean isLoopback(String host) {
+    return host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]");
+  }
+
+  private static int anyFree() {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException("no free port on loopback", e);
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.handoff.lab.scenario;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Makes a scenario for any spec: the node that serves a group dies, and another takes over. */
+public final class FailoverScenario {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private FailoverScenario() {}
+
+  /**
+   * Waits up to a minute for a group to become active, and returns its failover. A group with an
+   * address is preferred. If it does not become active, the scenario explains why and fails.
+   */
+  public static Scenario await(ClusterSpec spec, ScenarioTarget stage, Time time) {
+    GroupSpec group =
+        Collections.min(
+            spec.groups(),
+            Comparator.comparing((GroupSpec g) ->
+                    !g.isManaged() || g.targetRole() == GroupSpec.TargetRole.STOPPED)
+                .thenComparing(g -> g.addresses().isEmpty()));
+    String name = group.name();
+    new ExpectationChecker(stage, time, 0, Set.of())
+        .await(new Expectation.GroupIs(name, null, Expectation.State.ACTIVE, TIMEOUT));
+    new IdleWaiter(stage, time, spec.beat().interval()).await();
+    String owner = stage.record().map(record -> record.group(name).owner()).orElse(null);
+    ScenarioStep active =
+        new ScenarioStep.Expect(
+            new Expectation.GroupIs(name, owner, Expectation.State.ACTIVE, Duration.ZERO));
+    List<ScenarioStep> steps =
+        owner == null
+            ? List.of(new ScenarioStep.Explain(name), active)
+            : List.of(
+                active,
+                new ScenarioStep.StopNode(owner),
+                new ScenarioStep.Expect(
+                    new Expectation.TakenOver(name, owner, TIMEOUT.plus(spec.beat().timeout()))),
+                new ScenarioStep.Status("after the failover"));
+    return new Scenario(
+        "failover of " + name,
+        spec,
+        Set.of(),
+        IntStream.range(0, steps.size())
+            .mapToObj(i -> new Scenario.Placed(i + 1, "step " + (i + 1), steps.get(i)))
+            .toList());
+  }
+}

@@ -1,0 +1,130 @@
+package dev.handoff.lab.scenario;
+
+import dev.handoff.controller.Operator.Reply;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Alert;
+import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.Service;
+import dev.handoff.lab.InstanceCount;
+import dev.handoff.lab.Lab;
+import dev.handoff.lab.net.OutageLog;
+import dev.handoff.lab.node.LabMachine;
+import dev.handoff.lab.node.LabPlans;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ExplanationText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The lab as a stage: deeds are done to its real processes. */
+public final class LabTarget implements ScenarioTarget {
+
+  private final Lab lab;
+
+  public LabTarget(Lab lab) {
+    this.lab = lab;
+  }
+
+  @Override
+  public void perform(ScenarioStep.Action action) throws ActionFailed {
+    try {
+      switch (action) {
+        case ScenarioStep.Kill d ->
+            running(machine(d.node()).kill(d.resource()), d.resource(), d.node());
+        case ScenarioStep.Hang d ->
+            running(machine(d.node()).hang(d.resource()), d.resource(), d.node());
+        case ScenarioStep.Resume d ->
+            running(machine(d.node()).resume(d.resource()), d.resource(), d.node());
+        case ScenarioStep.Fail d -> fail(d);
+        case ScenarioStep.Mend d ->
+            Files.deleteIfExists(lab.directory().fault(d.node(), d.resource()));
+        case ScenarioStep.StopNode d -> machine(d.node()).powerOff();
+        case ScenarioStep.ShutDownNode d -> machine(d.node()).shutDown();
+        case ScenarioStep.StartNode d -> machine(d.node()).boot();
+        case ScenarioStep.FreezeNode d -> machine(d.node()).freeze();
+        case ScenarioStep.ThawNode d -> machine(d.node()).thaw();
+        case ScenarioStep.Cut d -> lab.connected(d.node(), d.from(), false);
+        case ScenarioStep.Join d -> lab.connected(d.node(), d.from(), true);
+        case ScenarioStep.Run d -> {
+          switch (lab.operate(d.command(), "the scenario")) {
+            case Reply.Done _ -> {}
+            case Reply.Refused refused -> throw new ActionFailed("refused: " + refused.why());
+            case Reply.Unavailable no -> throw new ActionFailed("not possible now: " + no.why());
+          }
+        }
+      }
+    } catch (IOException | UnsupportedOperationException e) {
+      throw new ActionFailed(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private LabMachine machine(String node) throws ActionFailed {
+    return lab.machine(node).orElseThrow(() -> new ActionFailed("there is no node " + node));
+  }
+
+  private static void running(boolean was, String service, String node) throws ActionFailed {
+    if (!was) {
+      throw new ActionFailed(service + " does not run on " + node);
+    }
+  }
+
+  private void fail(ScenarioStep.Fail deed) throws ActionFailed, IOException {
+    Resource resource =
+        lab.spec()
+            .groupOf(deed.resource())
+            .flatMap(group -> group.resource(deed.resource()))
+            .orElse(null);
+    if (!(resource instanceof Service service) || !LabPlans.isPlayed(service)) {
+      throw new ActionFailed(
+          deed.resource() + " is a program of your own: the lab cannot tell it what to answer");
+    }
+    Path file = lab.directory().fault(deed.node(), deed.resource());
+    Files.createDirectories(file.getParent());
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    Files.writeString(next, Integer.toString(deed.status()));
+    Files.move(next, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  @Override
+  public Optional<ClusterRecord> record() {
+    return lab.record();
+  }
+
+  @Override
+  public Optional<ClusterView> view() {
+    return lab.view();
+  }
+
+  @Override
+  public List<String> explain(String group) {
+    return lab.explain(group).map(ExplanationText::lines).orElse(List.of());
+  }
+
+  @Override
+  public void count(String service) {
+    lab.headcounts().begin(service);
+  }
+
+  @Override
+  public InstanceCount headcount(String service) {
+    return lab.headcounts().of(service);
+  }
+
+  @Override
+  public Place place(String address) {
+    return lab.place(address);
+  }
+
+  @Override
+  public Optional<OutageLog> gaps(String address) {
+    return lab.gaps(address);
+  }
+
+  @Override
+  public List<Alert> alerts() {
+    return lab.alerts();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.handoff.lab.screen;
+
+import java.util.HashMap;
+import java.util.List;
+import org.jline.reader.impl.LineReaderImpl;
+import org.jline.terminal.Terminal;
+import org.jline.utils.AttributedString;
+import org.jline.utils.Status;
+
+/** A line reader with a panel below it. Both move the cursor, so both draw under one lock. */
+final class PanelReader extends LineReaderImpl {
+  private List<AttributedString> shown = List.of();
+  private boolean closed;
+
+  PanelReader(Terminal terminal) {
+    super(terminal, "handoff", new HashMap<>());
+  }
+
+  /** Draws the panel, unless it is closed. Any thread may call this. */
+  void showPanel(List<AttributedString> lines) {
+    lock.lock();
+    try {
+      Status panel = closed ? null : Status.getStatus(terminal);
+      if (panel != null && !lines.equals(shown)) {
+        shown = lines;
+        panel.update(lines);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Erases the panel and gives its rows back to the terminal. */
+  void closePanel() {
+    lock.lock();
+    try {
+      showPanel(List.of());
+      closed = true;
+      Status.getExistingStatus(terminal).ifPresent(Status::close);
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.handoff.lab.screen;
+
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.text.TimeText;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ClusterView.AddressView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.ClusterView.ServiceView;
+import dev.handoff.status.Health;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** One line for each node, group and address, in the order of the spec. The height is constant. */
+public final class PanelText {
+
+  private PanelText() {}
+
+  public static List<String> lines(ClusterView view) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "cluster "
+            + view.cluster()
+            + ": "
+            + Health.of(view).level()
+            + (view.maintenance()
+                ? "  maintenance "
+                    + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")
+                : "")
+            + (view.hold() == null ? "" : "  ON HOLD: " + view.hold()));
+    for (NodeView node : view.nodes()) {
+      lines.add("  node %-14s %s".formatted(node.name(), words(node) + services(view, node)));
+    }
+    for (GroupView group : view.groups()) {
+      lines.add(
+          "  group %-13s %s"
+              .formatted(
+                  group.name(),
+                  group.service().describe()
+                      + (group.detail() == null ? "" : "; " + group.detail())));
+    }
+    for (AddressView address : view.addresses()) {
+      String served = address.url() == null ? "" : "  " + address.url();
+      lines.add("  address %-11s %s%s".formatted(address.name(), address.place(), served));
+    }
+    return lines;
+  }
+
+  private static String words(NodeView node) {
+    String presence =
+        switch (node.presence()) {
+          case "present" -> "up";
+          case "overdue" -> "no recent beat";
+          case "silent" -> "SILENT";
+          case "left" -> "shut down";
+          default -> "not heard yet";
+        };
+    return node.standby() ? presence + ", standby" : presence;
+  }
+
+  private static String services(ClusterView view, NodeView node) {
+    return view.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> service.node().equals(node.name()))
+        .filter(service -> !service.state().equals("stopped") || service.failCount() > 0)
+        .map(service -> "; " + service.name() + " " + service.state() + failures(service))
+        .collect(Collectors.joining());
+  }
+
+  private static String failures(ServiceView service) {
+    if (service.failCount() >= ResourceReport.FATAL) {
+      return " (did not start)";
+    }
+    return service.failCount() == 0
+        ? ""
+        : " (failed %d of %s)".formatted(service.failCount(), service.threshold());
+  }
+}

@@ -1,0 +1,156 @@
+package dev.handoff.lab.screen;
+
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.cli.text.LineWrapper;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.lab.Lab;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jline.reader.Completer;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.completer.StringsCompleter;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStringBuilder;
+
+/**
+ * The lab on a terminal: the story scrolls by, below it a prompt, and at the bottom a panel that
+ * shows the cluster as it is now.
+ */
+public final class TerminalScreen implements AutoCloseable {
+
+  private static final long PACE_NANOS = 200_000_000;
+
+  private final Terminal terminal;
+  private final PanelReader reader;
+  private final AnsiColors colors;
+  private volatile boolean closed;
+
+  public TerminalScreen(Terminal terminal, AnsiColors colors) {
+    this.terminal = terminal;
+    this.colors = colors;
+    reader = new PanelReader(terminal);
+    reader.setCompleter(completer(List.of()));
+  }
+
+  /** Takes over the terminal of this process. */
+  public static TerminalScreen open(AnsiColors colors) throws IOException {
+    return new TerminalScreen(TerminalBuilder.builder().system(true).dumb(true).build(), colors);
+  }
+
+  /** Shows a line above the prompt, from any thread. */
+  public Consumer<String> lines() {
+    return line -> wrapped(AttributedString.fromAnsi(line)).forEach(reader::printAbove);
+  }
+
+  /** Breaks a line between words, and keeps its colours and its indentation. */
+  private List<AttributedString> wrapped(AttributedString line) {
+    String plain = line.toString();
+    if (plain.length() <= columns()) {
+      return List.of(line);
+    }
+    String margin = " ".repeat(plain.length() - plain.stripLeading().length());
+    List<AttributedString> parts = new ArrayList<>();
+    int end = 0;
+    for (String part : LineWrapper.lines(margin, margin + "    ", plain.strip(), columns())) {
+      String words = part.stripLeading();
+      int start = plain.indexOf(words, end);
+      end = start + words.length();
+      parts.add(
+          new AttributedStringBuilder()
+              .append(" ".repeat(part.length() - words.length()))
+              .append(line.subSequence(start, end))
+              .toAttributedString());
+    }
+    return parts;
+  }
+
+  private int columns() {
+    int columns = terminal.getSize().getColumns();
+    return columns < 20 ? 80 : columns;
+  }
+
+  /** Runs until the person leaves: by {@code quit}, Ctrl-C or Ctrl-D. */
+  public void run(Lab lab) {
+    FaultCommandParser names = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
+    reader.setCompleter(
+        completer(
+            Stream.of(
+                    names.nodes(),
+                    names.services(),
+                    lab.spec().groups().stream().map(GroupSpec::name).toList())
+                .flatMap(List::stream)
+                .toList()));
+    LabHelp.welcome(lab).forEach(lines());
+    Thread.ofVirtual().name("panel").start(() -> keepPanel(lab));
+    Prompt prompt = new Prompt(lab, lines());
+    boolean goOn = true;
+    while (goOn) {
+      try {
+        goOn = prompt.perform(reader.readLine(colors.bold("handoff> ")));
+      } catch (UserInterruptException | EndOfFileException e) {
+        goOn = false;
+      }
+    }
+  }
+
+  private void keepPanel(Lab lab) {
+    while (!closed) {
+      showPanel(lab.view().map(PanelText::lines).orElse(List.of("no cluster")));
+      LockSupport.parkNanos(PACE_NANOS);
+    }
+  }
+
+  /** Replaces the panel. It takes at most half of the screen, and long lines end after a word. */
+  public void showPanel(List<String> lines) {
+    int width = columns();
+    reader.showPanel(
+        Stream.concat(Stream.of("-".repeat(width - 1)), lines.stream())
+            .limit(Math.max(3, terminal.getSize().getRows() / 2))
+            .map(line ->
+                line.length() < width
+                    ? line
+                    : LineWrapper.lines("", "", line, width - 3).getFirst() + " …")
+            .map(line -> AttributedString.fromAnsi(coloured(line)))
+            .toList());
+  }
+
+  private String coloured(String line) {
+    if (!colors.isOn()) {
+      return line;
+    }
+    return line.replace("SILENT", colors.red("SILENT"))
+        .replace("ON HOLD", colors.red("ON HOLD"))
+        .replace("NOT SERVED", colors.red("NOT SERVED"))
+        .replace("NOT KNOWN", colors.yellow("NOT KNOWN"))
+        .replace(" served by", " " + colors.green("served") + " by");
+  }
+
+  private static Completer completer(List<String> names) {
+    List<String> words = new ArrayList<>(FaultCommandParser.VERBS);
+    words.addAll(
+        List.of("move", "ban", "clear", "cleanup", "standby", "online", "maintenance", "apply"));
+    words.addAll(List.of("status", "history", "help", "quit"));
+    words.addAll(names);
+    return new StringsCompleter(words);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    reader.closePanel();
+    try {
+      terminal.close();
+    } catch (IOException e) {
+      // The terminal is gone: nothing of it has to be restored.
+      closed = true;
+    }
+  }
+}

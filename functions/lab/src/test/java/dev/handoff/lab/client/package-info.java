@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab.cloud;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab.net;
+
+import org.jspecify.annotations.NullMarked;

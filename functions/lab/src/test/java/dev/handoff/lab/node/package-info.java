@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.lab.scenario;
+
+import org.jspecify.annotations.NullMarked;

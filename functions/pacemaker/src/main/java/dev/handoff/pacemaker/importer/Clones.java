@@ -1,0 +1,259 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.pacemaker.model.Configuration;
+import dev.handoff.pacemaker.model.ConfiguredConstraint;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Entry.Clone;
+import dev.handoff.pacemaker.model.Entry.Group;
+import dev.handoff.pacemaker.model.Entry.Primitive;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.Settings.Setting;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes from a layout what is not placed on one node. Pings become probes, fence devices become
+ * {@code fence: stop}, and plain clones become services with {@code runs: everywhere}.
+ */
+final class Clones {
+  /** Agents that need Corosync's membership. */
+  private static final Set<String> LOCK_MANAGERS =
+      Set.of("controld", "o2cb", "lvmlockd", "clvm", "clvmd");
+
+  private static final Set<String> CLONE_OPTIONS =
+      Set.of(
+          "clone-max",
+          "clone-node-max",
+          "interleave",
+          "globally-unique",
+          "notify",
+          "promotable",
+          "target-role",
+          "priority");
+
+  private final Configuration from;
+  private final Remarks remarks;
+  private final Layout layout;
+  private final Probes probes;
+
+  Clones(Conversion conversion, Layout layout, Probes probes) {
+    this.from = conversion.from();
+    this.remarks = conversion.findings();
+    this.layout = layout;
+    this.probes = probes;
+  }
+
+  void dissolve() throws Malformed {
+    List<Clone> plain = new ArrayList<>();
+    for (Entry entry : List.copyOf(layout.entries())) {
+      remarks.about(entry.id());
+      List<String> obstacles = entry instanceof Clone clone ? obstacles(clone) : List.of();
+      if (TargetCloud.primitives(entry).allMatch(p -> p.agent().standard().equals("stonith"))) {
+        replace(entry, "the controller fences through the cloud, without a device");
+      } else if (!obstacles.isEmpty()) {
+        layout.entries().remove(entry);
+        String agents =
+            TargetCloud.primitives(entry)
+                .map(p -> p.id() + " " + p.agent())
+                .collect(Collectors.joining(", "));
+        remarks.leftOut(
+            entry.line(),
+            "clone %s (%s)".formatted(entry.id(), agents),
+            String.join("; ", obstacles));
+      } else if (TargetCloud.primitives(entry).allMatch(Probes::isProbe)) {
+        addProbes(entry);
+        Probes.dismissMeta(entry, remarks);
+        replace(entry, "a probe runs on every node");
+      } else if (entry instanceof Clone clone) {
+        addProbes(clone);
+        plain.add(clone);
+      }
+    }
+    for (Clone clone : plain) {
+      runEverywhere(clone);
+    }
+  }
+
+  private void addProbes(Entry entry) throws Malformed {
+    for (Primitive ping : TargetCloud.primitives(entry).filter(Probes::isProbe).toList()) {
+      probes.add(ping);
+      layout.replaced().add(ping.id());
+    }
+  }
+
+  private void replace(Entry entry, String why) {
+    Set<String> ids = Layout.ids(entry);
+    layout.entries().remove(entry);
+    layout.replaced().addAll(ids);
+    remarks.changed(entry.line(), entry.id(), why);
+    for (ConfiguredConstraint constraint : takeConstraints(ids)) {
+      if (constraint instanceof Order
+          || !TargetCloud.primitives(entry).allMatch(Probes::isProbe)
+          || !constraint.settings().value("score", "").startsWith("-")) {
+        remarks.notNeeded(constraint.line(), Layout.describe(constraint), why);
+      } else {
+        remarks.leftOut(constraint.line(), Layout.describe(constraint), why);
+      }
+    }
+  }
+
+  private List<ConfiguredConstraint> takeConstraints(Set<String> ids) {
+    Predicate<ConfiguredConstraint> names = c -> !Collections.disjoint(Layout.ends(c), ids);
+    List<ConfiguredConstraint> taken = layout.constraints().stream().filter(names).toList();
+    layout.constraints().removeIf(names);
+    return taken;
+  }
+
+  /** All reasons why a clone is more than the same service on every node. */
+  private List<String> obstacles(Clone clone) throws Malformed {
+    List<String> reasons = new ArrayList<>();
+    Settings meta = clone.meta();
+    Setting max = meta.get("clone-max");
+    if (clone.promotable()) {
+      reasons.add("it is promotable, and a spec has no roles");
+    }
+    if (meta.isTrue("globally-unique")) {
+      reasons.add("its instances differ (globally-unique)");
+    }
+    if (meta.isTrue("notify")
+        && TargetCloud.primitives(clone)
+            .anyMatch(p -> p.agent().standard().equals("ocf") && !Probes.isProbe(p))) {
+      reasons.add("its agent expects notifications");
+    }
+    if (max != null
+        && SettingValues.score(clone.id() + ": clone-max", max).value()
+            < (from.nodes().isEmpty() ? 2 : from.nodes().size())) {
+      reasons.add("it runs on only some nodes (clone-max)");
+    }
+    if (TargetCloud.primitives(clone).anyMatch(Addresses::isAddress)) {
+      reasons.add("a cloud routes an address to one node only");
+    }
+    if (TargetCloud.primitives(clone).anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
+      reasons.add("it needs Corosync");
+    }
+    if (TargetCloud.primitives(clone)
+        .anyMatch(p ->
+            inherited(p, clone)
+                .orElse(from.defaults().meta())
+                .value("target-role", "")
+                .equalsIgnoreCase("Stopped"))) {
+      reasons.add("it is stopped");
+    }
+    return reasons;
+  }
+
+  private static Settings inherited(Primitive member, Clone clone) {
+    return member.meta().orElse(clone.of().meta()).orElse(clone.meta());
+  }
+
+  /** The services join the first group that they must run with, or get a group of their own. */
+  private void runEverywhere(Clone clone) {
+    Set<String> ids = Layout.ids(clone);
+    List<ConfiguredConstraint> constraints = takeConstraints(ids);
+    List<Primitive> services =
+        TargetCloud.primitives(clone)
+            .filter(p -> !Probes.isProbe(p))
+            .map(p -> service(p, clone))
+            .toList();
+    layout.entries().remove(clone);
+    services.forEach(service -> layout.everywhere().add(service.id()));
+    Entry host = host(constraints);
+    Set<String> together = new HashSet<>(ids);
+    if (host == null) {
+      Setting priority = clone.meta().get("priority");
+      layout
+          .entries()
+          .add(
+              new Group(
+                  clone.id(),
+                  clone.line(),
+                  priority == null ? Settings.NONE : new Settings(Map.of("priority", priority)),
+                  services));
+    } else {
+      together.addAll(Layout.ids(host));
+      join(host, services, constraints);
+    }
+    remarks.changed(
+        clone.line(),
+        "clone " + clone.id(),
+        "it runs on every node at all times (runs: everywhere)"
+            + (host == null ? "" : ", also where " + host.id() + " is not"));
+    for (ConfiguredConstraint constraint : constraints) {
+      report(constraint, together);
+    }
+  }
+
+  private void report(ConfiguredConstraint constraint, Set<String> together) {
+    List<String> ends = Layout.ends(constraint);
+    remarks.about(ends.getFirst());
+    boolean apart = constraint.settings().value("score", "").startsWith("-");
+    if (apart || (Layout.isMandatory(constraint) && !together.containsAll(ends))) {
+      remarks.leftOut(
+          constraint.line(),
+          Layout.describe(constraint),
+          "a service with 'runs: everywhere' runs on every node, and only its own group waits for"
+              + " it");
+    } else {
+      remarks.notNeeded(
+          constraint.line(), Layout.describe(constraint), "the service runs on every node");
+    }
+  }
+
+  /** The service must not inherit from the group that it joins, nor add to its stickiness. */
+  private Primitive service(Primitive member, Clone clone) {
+    Map<String, Setting> meta = new LinkedHashMap<>(inherited(member, clone).byName());
+    meta.keySet().removeAll(CLONE_OPTIONS);
+    if (meta.remove("ordered") != null && clone.meta().isTrue("ordered")) {
+      remarks
+          .about(member.id())
+          .leftOut(
+              clone.line(), clone.id() + ": ordered=true", "nodes start the service independently");
+    }
+    meta.put("resource-stickiness", new Setting("0", clone.line()));
+    for (String name : List.of("migration-threshold", "failure-timeout", "is-managed")) {
+      meta.putIfAbsent(
+          name, new Setting(from.defaults().meta().value(name, "default"), clone.line()));
+    }
+    return new Primitive(
+        member.id(),
+        member.line(),
+        member.agent(),
+        member.parameters(),
+        new Settings(meta),
+        member.operations());
+  }
+
+  private @Nullable Entry host(List<ConfiguredConstraint> constraints) {
+    return constraints.stream()
+        .filter(c -> c instanceof Colocation && Layout.isMandatory(c))
+        .flatMap(c -> Layout.ends(c).stream())
+        .sorted()
+        .flatMap(id -> Stream.ofNullable(layout.rootOf(id)))
+        .filter(entry -> !(entry instanceof Clone))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Services that the host needs come before its members, others after them. */
+  private void join(Entry host, List<Primitive> services, List<ConfiguredConstraint> constraints) {
+    boolean needed =
+        constraints.stream()
+            .anyMatch(
+                c -> Layout.isMandatory(c) && Layout.ids(host).contains(Layout.ends(c).getFirst()));
+    List<Primitive> members = new ArrayList<>(TargetCloud.primitives(host).toList());
+    members.addAll(needed ? 0 : members.size(), services);
+    layout.regroup(host, members);
+  }
+}

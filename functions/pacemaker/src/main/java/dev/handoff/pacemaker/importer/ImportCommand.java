@@ -1,0 +1,99 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.pacemaker.importer.ImportResult.Imported;
+import dev.handoff.pacemaker.importer.ImportResult.Refused;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Turns a Pacemaker or keepalived configuration into a cluster spec. */
+@Command(
+    name = "import",
+    description = {
+      "Turn a Pacemaker or keepalived configuration into a cluster spec.",
+      "It reads CIB XML, what 'crm configure show' or 'pcs config' prints, and",
+      "keepalived.conf with its notify scripts. What was not carried over is marked",
+      "'fill in' in the spec and listed on standard error; the exit code is then 1."
+    })
+public final class ImportCommand implements Callable<Integer> {
+
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "the configuration; - for standard input")
+  private Path file = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "MORE",
+      description = "keepalived.conf of the other nodes, and scripts that are not beside it")
+  private List<Path> more = new ArrayList<>();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "where the spec goes, a file that is not there yet (standard output)")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "aws|oci",
+      description = "whose ids the placeholders look like (as the agents suggest, else aws)")
+  private @Nullable TargetCloud cloud;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Override
+  public Integer call() throws IOException {
+    String specName = output == null ? "spec" : output.toString();
+    ImportResult result =
+        new Importer(file.toString(), specName, cloud).read(file, more.toArray(Path[]::new));
+    PrintWriter err = command.commandLine().getErr();
+    return switch (result) {
+      case Refused refused -> {
+        err.println(refused.why());
+        yield ExitCode.BAD_INPUT;
+      }
+      case Imported imported -> {
+        if (!isWritten(imported.spec(), err)) {
+          yield ExitCode.BAD_INPUT;
+        }
+        imported.remarks().forEach(err::println);
+        imported.problems().forEach(err::println);
+        yield imported.problems().isEmpty() && imported.complete()
+            ? ExitCode.DONE
+            : ExitCode.FAILED;
+      }
+    };
+  }
+
+  /** A spec that somebody has already worked on is never overwritten. */
+  private boolean isWritten(String spec, PrintWriter err) throws IOException {
+    if (output == null) {
+      PrintWriter out = command.commandLine().getOut();
+      out.print(spec);
+      out.flush();
+      return true;
+    }
+    try {
+      Files.writeString(output, spec, StandardOpenOption.CREATE_NEW);
+      return true;
+    } catch (FileAlreadyExistsException e) {
+      err.println(output + ": is there already; remove it, or choose another file");
+      return false;
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.pacemaker.cib.ConfigurationReader;
+import dev.handoff.pacemaker.crm.CrmReader;
+import dev.handoff.pacemaker.keepalived.ConfReader;
+import dev.handoff.pacemaker.keepalived.Source;
+import dev.handoff.pacemaker.model.Configuration;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.pcs.PcsReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code handoff import}: a Pacemaker or keepalived configuration in, a cluster spec out. The form
+ * of the input (CIB XML, {@code crm configure show}, {@code pcs config}) is told by its content.
+ *
+ * <p>What only the operator can know stands in the spec as a placeholder of legal form, on a line
+ * that ends with {@code # fill in: …}.
+ */
+public final class Importer {
+
+  /** More than any configuration; the reader of CIBs has the same limit. */
+  private static final int MOST_BYTES = 8 << 20;
+
+  private final String file;
+  private final String specName;
+  private final @Nullable TargetCloud cloud;
+
+  /**
+   * Prepares an import.
+   *
+   * @param file what messages call the configuration
+   * @param specName what messages call the spec
+   * @param cloud for which cloud placeholders are written; null: as the agents suggest
+   */
+  public Importer(String file, String specName, @Nullable TargetCloud cloud) {
+    this.file = file;
+    this.specName = specName;
+    this.cloud = cloud;
+  }
+
+  /**
+   * Imports a file.
+   *
+   * @param more for keepalived: the configurations of the other nodes, and scripts
+   */
+  public ImportResult read(Path path, Path... more) {
+    try {
+      List<Source> sources = new ArrayList<>(List.of(load(file, path)));
+      for (Path other : more) {
+        sources.add(load(other.toString(), other));
+      }
+      return converted(sources, new NearbyFiles(sources));
+    } catch (Malformed e) {
+      return new ImportResult.Refused(e.shown(file));
+    }
+  }
+
+  /** Imports a configuration. */
+  public ImportResult read(byte[] bytes) {
+    try {
+      return converted(List.of(decoded(file, bytes)), (_, _) -> List.of());
+    } catch (Malformed e) {
+      return new ImportResult.Refused(e.shown(file));
+    }
+  }
+
+  private static Source load(String name, Path path) throws Malformed {
+    try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
+      return decoded(name, in.readNBytes(MOST_BYTES + 1));
+    } catch (NoSuchFileException e) {
+      throw new Malformed(name, 0, 0, "there is no such file");
+    } catch (IOException e) {
+      throw new Malformed(name, 0, 0, "cannot be read: " + e.getMessage());
+    }
+  }
+
+  private ImportResult converted(List<Source> sources, Source.Finder finder) throws Malformed {
+    List<Source> confs =
+        sources.stream().filter(source -> ConfReader.recognizes(source.text())).toList();
+    if (!confs.isEmpty()) {
+      return new KeepalivedImport(new Remarks(file), finder).convert(confs, cloud, specName);
+    }
+    if (sources.size() > 1) {
+      throw new Malformed(
+          0, 0, "only keepalived has several files: give one Pacemaker configuration");
+    }
+    return PacemakerImport.convert(
+        configuration(sources.getFirst().text()), cloud, new Remarks(file), specName);
+  }
+
+  private static Configuration configuration(String printed) throws Malformed {
+    String text = withoutMessages(printed);
+    List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
+    if (lines.isEmpty()) {
+      throw new Malformed(0, 0, "empty");
+    }
+    if (lines.getFirst().startsWith("<")) {
+      return ConfigurationReader.read(text.getBytes(StandardCharsets.UTF_8));
+    }
+    for (String line : lines) {
+      if (PcsReader.begins(line)) {
+        return PcsReader.read(text);
+      } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
+        return CrmReader.read(text, ConfigurationReader::readElement);
+      } else if (line.matches("(sudo )?pcs .*")) {
+        throw new Malformed(
+            0,
+            0,
+            "these are pcs commands, and pcs adds defaults when it runs them: import the output of"
+                + " 'pcs cluster cib'");
+      }
+    }
+    throw new Malformed(
+        1,
+        1,
+        "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs config'"
+            + " prints");
+  }
+
+  private static Source decoded(String name, byte[] bytes) throws Malformed {
+    if (bytes.length > MOST_BYTES) {
+      throw new Malformed(
+          name, 0, 0, "larger than " + (MOST_BYTES >> 20) + " MB: no configuration");
+    }
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
+    } catch (CharacterCodingException e) {
+      throw new Malformed(name, 0, 0, "not a text in UTF-8");
+    }
+  }
+
+  /** Removes colours and the messages that the tools print; line numbers stay the same. */
+  private static String withoutMessages(String text) {
+    return text.replaceAll("\\e\\[[0-9;]*m", "")
+        .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
+  }
+}

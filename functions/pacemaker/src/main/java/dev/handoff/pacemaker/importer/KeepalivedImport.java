@@ -1,0 +1,223 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.pacemaker.importer.Remark.Kind;
+import dev.handoff.pacemaker.keepalived.ConfReader;
+import dev.handoff.pacemaker.keepalived.Directive;
+import dev.handoff.pacemaker.keepalived.Source;
+import dev.handoff.pacemaker.model.Malformed;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the keepalived.conf of each node, with its notify scripts, into one spec. */
+final class KeepalivedImport {
+  /** Keywords that concern only VRRP or the keepalived process. */
+  private static final String NOT_NEEDED =
+      "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|vrrp_(?!instance|sync_group|track_file).*|dont_track_primary|enable_script_security|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries";
+
+  private final Remarks remarks;
+  private final Names names;
+  private final Source.Finder finder;
+  private final Map<String, Directive> confs = new LinkedHashMap<>();
+
+  /** The group of each virtual router. Nodes may give the same router different names. */
+  private final Map<String, VrrpGroup> routers = new LinkedHashMap<>();
+
+  private final Set<Directive> reported = new HashSet<>();
+
+  KeepalivedImport(Remarks remarks, Source.Finder finder) {
+    this.remarks = remarks;
+    this.names = new Names(remarks);
+    this.finder = finder;
+  }
+
+  /**
+   * Converts the configurations.
+   *
+   * @param cloud for which cloud placeholders are written; null: as the scripts suggest
+   * @throws Malformed if a file is malformed, or if nothing can be carried over
+   */
+  ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
+      throws Malformed {
+    List<Directive> read = new ArrayList<>();
+    for (Source source : sources) {
+      read.add(ConfReader.read(source, finder));
+    }
+    List<String> nodeNames = nodeNames(read);
+    for (int i = 0; i < read.size(); i++) {
+      remarks.in(read.get(i).file());
+      addNode(names.declareNode(nodeNames.get(i), 0), read.get(i));
+    }
+    remarks.about("");
+    List<String> nodes = Stream.concat(confs.keySet().stream(), missingPeers().stream()).toList();
+    read.forEach(this::reportRest);
+    Map<String, List<Field>> groups = new LinkedHashMap<>();
+    List<String> locations = new ArrayList<>();
+    for (VrrpGroup group : new LinkedHashSet<>(routers.values())) {
+      List<Field> fields = group.fields(names);
+      if (!fields.isEmpty()) {
+        groups.put(group.name(), fields);
+        nodes.forEach(node -> locations.add(group.location(node, confs.containsKey(node))));
+      }
+    }
+    if (groups.isEmpty()) {
+      throw remarks.nothingToImport();
+    }
+    TargetCloud target =
+        cloud != null
+            ? cloud
+            : routers.values().stream().anyMatch(VrrpGroup::usesOci)
+                ? TargetCloud.OCI
+                : TargetCloud.AWS;
+    Map<String, List<Field>> machines = new LinkedHashMap<>();
+    nodes.forEach(node -> machines.put(node, target.placeholders(node)));
+    SpecWriter text = new SpecWriter(specName, "keepalived", remarks, names);
+    text.head(List.of(Field.toFillIn("cluster", "imported", "the name of the cluster")));
+    text.section("nodes", machines);
+    text.section("groups", groups);
+    text.constraints(locations);
+    return text.result();
+  }
+
+  /** The first kind of name that tells all nodes apart: router_id, own address, or a number. */
+  private static List<String> nodeNames(List<Directive> confs) {
+    List<String> ids =
+        confs.stream()
+            .map(conf ->
+                conf.take("global_defs").stream()
+                    .map(block -> block.value("router_id", ""))
+                    .collect(Collectors.joining()))
+            .toList();
+    List<String> addresses =
+        confs.stream()
+            .map(conf ->
+                ownAddresses(conf).stream().findFirst().map(KeepalivedImport::hostName).orElse(""))
+            .toList();
+    return Stream.of(ids, addresses)
+        .filter(all -> !all.contains("") && Set.copyOf(all).size() == confs.size())
+        .findFirst()
+        .orElseGet(() -> IntStream.rangeClosed(1, confs.size()).mapToObj(i -> "node" + i).toList());
+  }
+
+  private static List<String> ownAddresses(Directive conf) {
+    return conf.take("vrrp_instance").stream()
+        .map(instance -> instance.value("unicast_src_ip", instance.value("mcast_src_ip", "")))
+        .filter(ip -> !ip.isEmpty())
+        .toList();
+  }
+
+  private static String hostName(String address) {
+    return "ip-" + address.replaceAll("[.:]", "-");
+  }
+
+  private void addNode(String node, Directive conf) throws Malformed {
+    confs.put(node, conf);
+    Map<String, Integer> uses = new HashMap<>();
+    Map<Directive, VrrpGroup> synced = new HashMap<>();
+    for (Directive instance : conf.take("vrrp_instance")) {
+      String id = instance.value("virtual_router_id", instance.word(1));
+      Directive owner =
+          conf.take("vrrp_sync_group").stream()
+              .filter(sync ->
+                  sync.items("group").stream()
+                      .anyMatch(line -> line.words().contains(instance.word(1))))
+              .findFirst()
+              .orElse(instance);
+      // An id may be used again on another interface.
+      VrrpGroup group =
+          routers.computeIfAbsent(
+              id + "/" + uses.merge(id, 1, Integer::sum),
+              _ ->
+                  synced.computeIfAbsent(
+                      owner,
+                      _ ->
+                          new VrrpGroup(names.free(owner.word(1), owner.line()), remarks, finder)));
+      group.addInstance(node, conf, instance);
+      if (!owner.equals(instance)) {
+        group.addBlock(conf, owner);
+      }
+      instance.items("unicast_peer");
+      reportRest(instance);
+    }
+  }
+
+  /** Names for the peers whose configuration was not given. A cluster has at least two nodes. */
+  private List<String> missingPeers() {
+    Directive first = confs.values().iterator().next();
+    List<String> own =
+        confs.values().stream().flatMap(conf -> ownAddresses(conf).stream()).toList();
+    List<String> peers =
+        first.take("vrrp_instance").stream()
+            .map(instance -> instance.items("unicast_peer"))
+            .max(Comparator.comparingInt(List::size))
+            .orElse(List.of())
+            .stream()
+            .map(line -> line.word(0))
+            .filter(ip -> !ownAddresses(first).contains(ip))
+            .toList();
+    List<String> missing =
+        (peers.isEmpty()
+                ? Stream.of("peer")
+                : peers.stream().filter(ip -> !own.contains(ip)).map(KeepalivedImport::hostName))
+            .limit(Math.max(0, Math.max(1, peers.size()) + 1 - confs.size()))
+            .map(peer -> names.declareNode(peer, 0))
+            .toList();
+    missing.forEach(peer ->
+        remarks.add(
+            Kind.LEFT_OUT,
+            first,
+            "the configuration of " + peer,
+            "its priority is a guess: give the keepalived.conf of every node"));
+    return missing;
+  }
+
+  private void reportRest(Directive block) {
+    for (Directive line : block.rest().toList()) {
+      String keyword = line.word(0);
+      if (!reported.add(line)) {
+        continue;
+      }
+      if (keyword.matches(NOT_NEEDED)
+          || (keyword.matches("(script_)?user") && line.word(1).equals("root"))) {
+        remarks.in(line.file()).lineNotNeeded(line.line(), keyword);
+      } else {
+        remarks.add(
+            Kind.LEFT_OUT,
+            line,
+            (keyword + " " + Quoting.shown(keyword.replace("pass", "passw"), line.word(1))).strip(),
+            why(keyword));
+      }
+    }
+  }
+
+  private static String why(String keyword) {
+    return switch (keyword) {
+      case "virtual_server", "virtual_server_group" ->
+          "Handoff does not balance load: keep keepalived for this block";
+      case "virtual_routes", "virtual_rules", "static_routes", "static_rules", "static_ipaddress" ->
+          "Handoff does not manage a node's own routing: add a service of type command";
+      case "track_interface", "track_file", "vrrp_track_file" ->
+          "write a probe and a location rule";
+      case "preempt_delay" ->
+          "a group returns at once, or never with resource-stickiness: INFINITY";
+      case "user", "script_user" -> "the beacon runs checks as root";
+      case "include" -> "not found: put it beside keepalived.conf";
+      default ->
+          keyword.matches("smtp_.*|notification_email.*")
+              ? "mail is sent through the topic of 'alerts'"
+              : keyword.startsWith("@")
+                  ? "lines for one host are not read: give each node its own file"
+                  : "Handoff has no such setting";
+    };
+  }
+}

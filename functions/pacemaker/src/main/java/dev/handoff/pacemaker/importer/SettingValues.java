@@ -1,0 +1,91 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.events.spec.Score;
+import dev.handoff.events.text.Durations;
+import dev.handoff.pacemaker.cib.InvalidCib;
+import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings.Setting;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Values of settings, read as Pacemaker reads them. */
+final class SettingValues {
+
+  private SettingValues() {}
+
+  static Score score(String what, Setting setting) throws Malformed {
+    try {
+      return Values.score(what, setting.value());
+    } catch (InvalidCib e) {
+      throw malformed(setting, e);
+    }
+  }
+
+  static boolean truth(String what, Setting setting) throws Malformed {
+    try {
+      return Values.bool(what, setting.value(), false);
+    } catch (InvalidCib e) {
+      throw malformed(setting, e);
+    }
+  }
+
+  static Duration interval(String what, Setting setting, Remarks remarks) throws Malformed {
+    try {
+      Duration interval = Values.interval(what, setting.value());
+      if (interval.isNegative() || interval.toDays() > 36_500) {
+        throw new Malformed(setting.line(), 0, what + ": longer than anybody waits");
+      }
+      if (!Values.isExactInterval(setting.value())) {
+        remarks.changed(
+            setting.line(),
+            what + "=" + Quoting.shortened(setting.value()),
+            "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
+                .formatted(Durations.shown(interval)));
+      }
+      return interval;
+    } catch (InvalidCib e) {
+      throw malformed(setting, e);
+    }
+  }
+
+  private static Malformed malformed(Setting setting, InvalidCib e) {
+    return new Malformed(setting.line(), 0, Quoting.shortened(String.valueOf(e.getMessage())));
+  }
+
+  /** The interval as the spec writes it, within what the spec allows. */
+  static String within(Range range, String what, Setting setting, Remarks remarks)
+      throws Malformed {
+    Duration asked = interval(what, setting, remarks);
+    Duration given =
+        asked.compareTo(range.least()) < 0
+            ? range.least()
+            : asked.compareTo(range.most()) > 0 ? range.most() : asked;
+    if (!given.equals(asked)) {
+      remarks.changed(
+          setting.line(),
+          what + "=" + Quoting.shortened(setting.value()),
+          "a spec allows from %s to %s: %s"
+              .formatted(
+                  Durations.shown(range.least()),
+                  Durations.shown(range.most()),
+                  Durations.shown(given)));
+    }
+    return Durations.shown(Duration.ofMillis(given.toMillis()));
+  }
+
+  /** The timeout of an operation. If it is absent or zero, it is Pacemaker's default of 20 s. */
+  static String timeout(String what, @Nullable Setting setting, Remarks remarks) throws Malformed {
+    return setting == null || interval(what, setting, remarks).isZero()
+        ? "20s"
+        : within(Range.OF_ACTION, what, setting, remarks);
+  }
+
+  /** The shortest and the longest time that a spec allows. */
+  record Range(Duration least, Duration most) {
+    static final Range OF_ACTION = new Range(Duration.ofMillis(100), Duration.ofHours(1));
+    static final Range OF_MONITOR = new Range(Duration.ofMillis(100), Duration.ofHours(24));
+    static final Range OF_DAMPENING = new Range(Duration.ZERO, Duration.ofHours(1));
+    static final Range OF_FORGIVING = new Range(Duration.ZERO, Duration.ofDays(365));
+  }
+}

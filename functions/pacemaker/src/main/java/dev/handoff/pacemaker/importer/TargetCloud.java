@@ -1,0 +1,64 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Entry.Primitive;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The cloud that placeholders are written for. */
+public enum TargetCloud {
+  AWS,
+  OCI;
+
+  /** OCI if an agent of OCI is there; all else may be of AWS. */
+  static TargetCloud of(List<Entry> resources) {
+    boolean oci =
+        resources.stream()
+            .flatMap(TargetCloud::primitives)
+            .anyMatch(p -> p.agent().type().toLowerCase(Locale.ROOT).startsWith("oci"));
+    return oci ? OCI : AWS;
+  }
+
+  /** The unsupported cloud that an agent or a command line tool belongs to, or null. */
+  static @Nullable String unsupported(String program) {
+    return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
+      case "azure", "az" -> "Azure";
+      case "gcp", "gce", "gcloud" -> "Google Cloud";
+      case "aliyun" -> "Alibaba Cloud";
+      case "openstack" -> "OpenStack";
+      case "powervs", "ibmcloud" -> "IBM Cloud";
+      case "hcloud" -> "Hetzner Cloud";
+      case "doctl" -> "DigitalOcean";
+      default -> null;
+    };
+  }
+
+  static Stream<Primitive> primitives(Entry entry) {
+    return switch (entry) {
+      case Primitive primitive -> Stream.of(primitive);
+      case Entry.Group group -> group.members().stream();
+      case Entry.Clone clone -> primitives(clone.of());
+    };
+  }
+
+  /** The fields of a node that only the operator knows. */
+  List<Field> placeholders(String node) {
+    return List.of(
+        Field.toFillIn("instance", instance(node), "the machine of " + node),
+        Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
+  }
+
+  String instance(String node) {
+    return (this == AWS ? "i-FILL-IN-" : "ocid1.instance.FILL-IN-") + node;
+  }
+
+  String networkInterface(String node) {
+    return (this == AWS ? "eni-FILL-IN-" : "ocid1.vnic.FILL-IN-") + node;
+  }
+
+  String routeTable(String address) {
+    return (this == AWS ? "rtb-FILL-IN-" : "ocid1.routetable.FILL-IN-") + address;
+  }
+}

@@ -1,0 +1,191 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.events.text.Durations;
+import dev.handoff.pacemaker.importer.Remark.Kind;
+import dev.handoff.pacemaker.keepalived.Directive;
+import dev.handoff.pacemaker.keepalived.ShellWords;
+import dev.handoff.pacemaker.model.Malformed;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Turns the tracked scripts and processes of one group into external services that are monitored on
+ * every node. A node where one fails loses the group and cannot take it.
+ */
+final class VrrpChecks {
+  private static final Pattern PROCESS =
+      Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0|pidof|pgrep(?: -x)?) (\\w[\\w.-]*)");
+
+  /**
+   * A check.
+   *
+   * @param weight what it changes the priority by; 0 if a failure is a fault
+   * @param asks the words of its command, or the name of its process
+   */
+  private record Tracked(
+      Directive at, int weight, List<String> asks, String monitor, int fall, Duration recovery) {}
+
+  private final Remarks remarks;
+  private final Map<String, Tracked> checks = new LinkedHashMap<>();
+  private final Map<String, Set<Directive>> trackers = new HashMap<>();
+
+  VrrpChecks(Remarks remarks) {
+    this.remarks = remarks;
+  }
+
+  /** Reads what an instance or a sync group of a configuration tracks. */
+  void read(Directive conf, Directive block) throws Malformed {
+    for (String kind : List.of("script", "process")) {
+      for (Directive use : block.items("track_" + kind)) {
+        List<Directive> found =
+            conf.take(kind.equals("script") ? "vrrp_script" : "vrrp_track_process", use.word(0));
+        if (found.isEmpty() || ShellWords.split(found.getFirst().value(kind, "")).isEmpty()) {
+          remarks.add(Kind.LEFT_OUT, use, use.word(0), "no check of that name is defined");
+          continue;
+        }
+        if (Stream.concat(Stream.of(use), found.getFirst().take("weight").stream())
+            .anyMatch(line -> line.words().contains("reverse"))) {
+          remarks.add(Kind.LEFT_OUT, use, use.word(0), "a monitor cannot be reversed");
+          continue;
+        }
+        Tracked check = check(found.getFirst(), use, kind);
+        Tracked known = checks.putIfAbsent(use.word(0), check);
+        trackers.computeIfAbsent(use.word(0), _ -> new HashSet<>()).add(conf);
+        if (known != null
+            && (!known.monitor().equals(check.monitor())
+                || known.weight() != check.weight()
+                || known.fall() != check.fall())) {
+          remarks.add(
+              Kind.LEFT_OUT,
+              check.at(),
+              use.word(0),
+              "all nodes have the same checks: the spec has that of " + known.at().file());
+        }
+      }
+    }
+  }
+
+  private Tracked check(Directive block, Directive use, String kind) throws Malformed {
+    String text = block.value(kind, "").strip();
+    Matcher process = PROCESS.matcher(kind.equals("script") ? text : "pidof " + text);
+    List<String> asks = process.matches() ? List.of(process.group(1)) : command(kind, text);
+    int quorum = (int) block.number("quorum", 1);
+    String question =
+        process.matches()
+            ? "process: {name: "
+                + Quoting.yaml(asks.getFirst())
+                + (quorum > 1 ? ", at-least: " + quorum : "")
+                + "}"
+            : "command: " + asks.stream().map(Quoting::yaml).toList();
+    if (!process.matches()) {
+      noteCommand(block, use, asks);
+    }
+
+    double interval = block.number("interval", 1);
+    double timeout = block.number("timeout", interval);
+    // A failure must still count when the next check has ended.
+    double recovery =
+        Math.max(Math.max(10, 2 * interval + timeout), interval * block.number("rise", 1));
+    String monitor =
+        "{%s, interval: %s, timeout: %s}"
+            .formatted(
+                question, Durations.shown(seconds(interval)), Durations.shown(seconds(timeout)));
+    return new Tracked(
+        block,
+        (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0)),
+        asks,
+        monitor,
+        (int) Math.max(1, block.number("fall", 1)),
+        seconds(recovery));
+  }
+
+  private static Duration seconds(double seconds) {
+    return Duration.ofMillis(Math.clamp(Math.round(seconds * 1000), 100, 3_600_000));
+  }
+
+  /** Reports checks that get more effect than they had, given the difference of the priorities. */
+  void reportStricter(int gap, boolean preempts, int nodes) {
+    checks.forEach((name, check) -> {
+      if (check.weight() != 0) {
+        boolean decisive = preempts && Math.abs(check.weight()) > gap;
+        remarks.add(
+            decisive ? Kind.CHANGED : Kind.LEFT_OUT,
+            check.at(),
+            name + ": weight " + check.weight(),
+            decisive
+                ? "a node where the check fails cannot have the group"
+                : "in keepalived this check alone moves nothing; here it moves the group, unless"
+                    + " you add on-fail: ignore");
+      }
+      if (trackers.getOrDefault(name, Set.of()).size() < nodes) {
+        remarks.add(
+            Kind.LEFT_OUT,
+            check.at(),
+            name,
+            "only some nodes track it; here it must pass on every node");
+      }
+    });
+  }
+
+  /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
+  List<Field> monitorsOf(String unit) {
+    Predicate<Tracked> names =
+        check -> check.asks().contains(unit) || check.asks().contains(unit + ".service");
+    List<String> monitors = checks.values().stream().filter(names).map(Tracked::monitor).toList();
+    checks.values().stream()
+        .filter(names)
+        .forEach(check ->
+            remarks.add(
+                Kind.CHANGED,
+                check.at(),
+                check.at().word(1),
+                "it monitors " + unit + ", which is restarted when it fails"));
+    checks.values().removeIf(names);
+    return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
+  }
+
+  /** The services of the checks with, or of those without a weight. */
+  Map<String, List<Field>> services(boolean weighted) {
+    Map<String, List<Field>> services = new LinkedHashMap<>();
+    checks.forEach((name, check) -> {
+      if ((check.weight() != 0) == weighted) {
+        services.put(
+            name,
+            List.of(
+                Field.of("type", "external"),
+                Field.of("runs", "everywhere"),
+                Field.of("monitor", check.monitor()),
+                Field.of("migration-threshold", Integer.toString(check.fall())),
+                Field.of("failure-timeout", Durations.shown(check.recovery()))));
+      }
+    });
+    return services;
+  }
+
+  private static List<String> command(String kind, String text) {
+    return kind.equals("process")
+        ? List.of("pidof", text)
+        : text.matches(".*[|&;<>$`\\[].*")
+            ? List.of("/bin/sh", "-c", text)
+            : ShellWords.split(text);
+  }
+
+  private void noteCommand(Directive block, Directive use, List<String> asks) {
+    remarks.add(
+        Kind.NOTE,
+        block,
+        use.word(0),
+        "the beacon runs it as root once beacon.yaml allows "
+            + asks.getFirst()
+            + "; it must report by its exit code, not by stopping keepalived");
+  }
+}

@@ -1,0 +1,146 @@
+package dev.handoff.pacemaker.importer;
+
+import dev.handoff.pacemaker.importer.Remark.Kind;
+import dev.handoff.pacemaker.keepalived.Directive;
+import dev.handoff.pacemaker.keepalived.Source;
+import dev.handoff.pacemaker.model.Malformed;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** One group of the spec: a VRRP instance, or the instances of a sync group, on all nodes. */
+final class VrrpGroup {
+  private final String name;
+  private final Remarks remarks;
+  private final VrrpAddresses addresses;
+  private final VrrpChecks checks;
+  private final NotifyScripts scripts;
+  private final Map<String, Role> roles = new LinkedHashMap<>();
+
+  private record Role(Directive instance, int priority, boolean master, boolean preempts) {}
+
+  VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
+    this.name = name;
+    this.remarks = remarks;
+    this.addresses = new VrrpAddresses(name, remarks);
+    this.checks = new VrrpChecks(remarks);
+    this.scripts = new NotifyScripts(addresses, remarks, finder);
+  }
+
+  String name() {
+    return name;
+  }
+
+  boolean usesOci() {
+    return addresses.usesOci();
+  }
+
+  /** Adds an instance of a node's configuration. */
+  void addInstance(String node, Directive conf, Directive instance) throws Malformed {
+    addBlock(conf, instance);
+    instance.items("virtual_ipaddress").forEach(addresses::add);
+    instance.items("virtual_ipaddress_excluded").forEach(addresses::add);
+    boolean master = instance.value("state", "BACKUP").equals("MASTER");
+    List<Directive> nopreempt = instance.take("nopreempt");
+    instance.take("preempt");
+    if (master && !nopreempt.isEmpty()) {
+      remarks.add(
+          Kind.CHANGED,
+          nopreempt.getFirst(),
+          "nopreempt",
+          "it applies here, although keepalived needs state BACKUP for it");
+    }
+    Role role =
+        new Role(
+            instance,
+            Math.clamp((long) instance.number("priority", 100), 1, 255),
+            master,
+            nopreempt.isEmpty());
+    Role known = roles.putIfAbsent(node, role);
+    if (known != null
+        && (known.priority() != role.priority() || known.preempts() != role.preempts())) {
+      remarks.add(
+          Kind.CHANGED,
+          instance,
+          instance.word(1),
+          "its group has the priority and the preemption of " + known.instance().word(1));
+    }
+    instance
+        .take("advert_int")
+        .forEach(line ->
+            remarks.add(
+                Kind.CHANGED,
+                line,
+                "advert_int",
+                "a node is lost after 8 s of silence; 'beat' changes that"));
+  }
+
+  /** Adds the checks and scripts of an instance or a sync group. */
+  void addBlock(Directive conf, Directive block) throws Malformed {
+    remarks.about(name);
+    checks.read(conf, block);
+    scripts.read(block);
+  }
+
+  /** The fields of the group; none if it has no resources. */
+  List<Field> fields(Names names) {
+    remarks.about(name);
+    Set<String> units = scripts.convert();
+    List<Role> ranked =
+        roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
+    Role first = ranked.getFirst();
+    checks.reportStricter(
+        ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0,
+        ranked.getLast().preempts(),
+        ranked.size());
+    Map<String, List<Field>> services = new LinkedHashMap<>();
+    units.forEach(unit ->
+        services.put(
+            unit,
+            Stream.concat(
+                    Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
+                    checks.monitorsOf(unit).stream())
+                .toList()));
+    Map<String, List<Field>> resources = new LinkedHashMap<>();
+    BiConsumer<String, List<Field>> add = (id, fields) -> resources.put(names.free(id, 0), fields);
+    remarks.in(first.instance().file());
+    // A fault takes the address down, so such a check comes before it. A lower priority does not.
+    checks.services(false).forEach(add);
+    addresses
+        .resources()
+        .forEach(fields ->
+            resources.put(names.generated(name + "-" + fields.getFirst().yaml()), fields));
+    services.forEach(add);
+    checks.services(true).forEach(add);
+    if (addresses.resources().isEmpty()) {
+      remarks.add(Kind.LEFT_OUT, first.instance(), name, "no address was found for it: add one");
+    }
+    if (resources.isEmpty()) {
+      return List.of();
+    }
+    names.put(name, new Names.Named(name, name, -1));
+    return first.preempts()
+        ? List.of(Field.of("resources", resources))
+        : List.of(Field.of("resource-stickiness", "INFINITY"), Field.of("resources", resources));
+  }
+
+  /**
+   * The location of the group on a node: its priority there.
+   *
+   * @param configured false for a peer whose configuration was not given
+   */
+  String location(String node, boolean configured) {
+    Role role = roles.get(node);
+    Role other = roles.values().iterator().next();
+    String score =
+        role != null
+            ? "" + role.priority()
+            : configured ? "-INFINITY" : "" + (other.priority() + (other.master() ? -1 : 1));
+    return "{type: location, group: %s, node: %s, score: %s}"
+        .formatted(Quoting.yaml(name), Quoting.yaml(node), score);
+  }
+}

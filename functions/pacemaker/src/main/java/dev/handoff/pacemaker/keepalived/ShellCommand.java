@@ -1,0 +1,45 @@
+package dev.handoff.pacemaker.keepalived;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A command that a script would run.
+ *
+ * @param words program and arguments; a value that is only known at run time contains {@code $}
+ * @param conditional whether it depends on a condition that could not be evaluated
+ */
+public record ShellCommand(String file, int line, List<String> words, boolean conditional) {
+  public ShellCommand {
+    words = List.copyOf(words);
+  }
+
+  /** The program without its directory. */
+  public String program() {
+    return words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1);
+  }
+
+  /** The values of an option, given as {@code --name a b} or {@code --name=a}. */
+  public List<String> values(String option) {
+    return words.stream()
+        .flatMap(word -> Stream.of(word.split(word.startsWith("--") ? "=" : " +", -1)))
+        .dropWhile(word -> !word.equals(option))
+        .skip(1)
+        .takeWhile(word -> !word.matches("-.*|[0-9&]?>.*"))
+        .toList();
+  }
+
+  /** The first value of an option, or an empty text. */
+  public String value(String option) {
+    return values(option).stream().findFirst().orElse("");
+  }
+
+  /** The program with its subcommands. Other arguments may be secret and are not shown. */
+  public String summary() {
+    return Stream.concat(
+            Stream.of(program()),
+            words.stream().skip(1).limit(3).takeWhile(word -> word.matches("ec2|[a-z][a-z.-]*")))
+        .collect(Collectors.joining(" "));
+  }
+}

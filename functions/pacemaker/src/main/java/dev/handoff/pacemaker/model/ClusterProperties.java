@@ -1,0 +1,72 @@
+package dev.handoff.pacemaker.model;
+
+import java.util.Map;
+import java.util.Set;
+
+/** The names of Pacemaker's cluster properties, from version 1.1 to 3.0. */
+public final class ClusterProperties {
+  /** The older name of each property that Pacemaker 3.0 renamed. */
+  private static final Map<String, String> RENAMED =
+      Map.of(
+          "fencing-enabled",
+          "stonith-enabled",
+          "fencing-action",
+          "stonith-action",
+          "fencing-reaction",
+          "fence-reaction",
+          "fencing-timeout",
+          "stonith-timeout",
+          "fencing-watchdog-timeout",
+          "stonith-watchdog-timeout",
+          "fencing-max-attempts",
+          "stonith-max-attempts",
+          "stop-removed-resources",
+          "stop-orphan-resources",
+          "cancel-removed-actions",
+          "stop-orphan-actions");
+
+  private static final Set<String> INTERNAL =
+      words(
+          """
+          dc-version cluster-infrastructure last-lrm-refresh have-watchdog dc-deadtime
+          cluster-recheck-interval election-timeout shutdown-escalation cluster-delay
+          join-integration-timeout join-finalization-timeout transition-delay load-threshold
+          crmd-integration-timeout crmd-finalization-timeout crmd-transition-delay
+          node-action-limit batch-limit migration-limit cluster-ipc-limit expected-quorum-votes
+          pe-error-series-max pe-warn-series-max pe-input-series-max node-pending-timeout
+          stonith-timeout stonith-max-attempts concurrent-fencing priority-fencing-delay
+          stop-orphan-actions remove-after-stop
+          """);
+
+  private static final Set<String> BEHAVIOUR =
+      words(
+          """
+          cluster-name no-quorum-policy shutdown-lock shutdown-lock-limit enable-acl
+          symmetric-cluster maintenance-mode start-failure-is-fatal enable-startup-probes
+          fence-remote-without-quorum stonith-enabled stonith-action fence-reaction
+          stonith-watchdog-timeout startup-fencing stop-all-resources stop-orphan-resources
+          node-health-strategy node-health-base node-health-green node-health-yellow
+          node-health-red placement-strategy
+          """);
+
+  private ClusterProperties() {}
+
+  private static Set<String> words(String text) {
+    return Set.of(text.strip().split("\\s+", -1));
+  }
+
+  /** The name that Pacemaker 2.1 has for a property. */
+  public static String oldName(String name) {
+    return RENAMED.getOrDefault(name, name);
+  }
+
+  /** Whether a property only tunes or describes Pacemaker's own daemons. */
+  public static boolean isInternal(String name) {
+    return INTERNAL.contains(oldName(name));
+  }
+
+  /** Whether it is a property of Pacemaker, under its old or its new name. */
+  public static boolean isKnown(String name) {
+    return isInternal(name) || BEHAVIOUR.contains(oldName(name));
+  }
+}

@@ -1,0 +1,209 @@
+package dev.handoff.pacemaker.simulate;
+
+import dev.handoff.events.spec.Meta;
+import dev.handoff.pacemaker.cib.Element;
+import dev.handoff.pacemaker.cib.InvalidCib;
+import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.placement.Candidate;
+import dev.handoff.placement.Candidate.Availability;
+import dev.handoff.placement.Member;
+import dev.handoff.placement.Member.FailCount;
+import dev.handoff.placement.Member.Failure;
+import dev.handoff.placement.Member.Observed;
+import dev.handoff.placement.Member.Reaction;
+import dev.handoff.placement.Member.Settings;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.Unit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the configured resources with what the status section tells of them. */
+final class Observations {
+
+  private final Cib cib;
+  private final Nodes nodes;
+  private final Resources resources;
+  private final FailCounts failCounts;
+
+  Observations(Cib cib, Nodes nodes, Resources resources) throws InvalidCib {
+    this.cib = cib;
+    this.nodes = nodes;
+    this.resources = resources;
+    this.failCounts = new FailCounts(cib, nodes);
+    cib.attempt(this::refuseManagedStrangers);
+  }
+
+  List<Unit> units() throws InvalidCib {
+    List<Unit> units = new ArrayList<>();
+    for (Resources.Root root : resources.roots()) {
+      PlacementConstraint.Clone clone = resources.clones().get(root.id());
+      cib.attempt(() ->
+          units.addAll(
+              clone == null
+                  ? List.of(unit(root, ""))
+                  : new CloneInstances(this, root, clone).units(nodes)));
+    }
+    return units;
+  }
+
+  /** A root, or with a suffix such as {@code :0} an instance of a unique clone. */
+  Unit unit(Resources.Root root, String suffix) throws InvalidCib, UnsupportedCib {
+    List<Member> members = new ArrayList<>();
+    for (Resource resource : root.members()) {
+      members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
+    }
+    return new Unit(root.id() + suffix, root.priority(), members, root.group());
+  }
+
+  /** A resource with its history on some nodes. */
+  Member member(Resource resource, List<Candidate> on) throws InvalidCib, UnsupportedCib {
+    Settings settings = resource.settings();
+    Duration timeout = settings.meta().failureTimeout();
+    List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
+    List<String> activeOn = new ArrayList<>();
+    List<Failure> failures = new ArrayList<>();
+    boolean managed = settings.managed() && !cib.options().isOn("maintenance-mode", false);
+    for (Candidate node : on) {
+      List<Element> operations = operations(node.name(), resource.id());
+      if (operations.isEmpty() || isSafelyDown(node, managed)) {
+        continue;
+      }
+      History history =
+          new History(cib, resource, timeout, failCounts.on(counts, node.name()), managed);
+      history.replay(operations);
+      timeout = history.failureTimeout();
+      if (history.isActive() && node.availability() == Availability.OFFLINE) {
+        throw new UnsupportedCib("node %s would have to be fenced".formatted(node.name()));
+      }
+      if (history.isActive()) {
+        activeOn.add(node.name());
+      }
+      if (history.isForgiven()) {
+        counts.removeIf(count -> count.node().equals(node.name()));
+      }
+      failures.addAll(failures(resource, node, history, managed));
+    }
+    if (activeOn.size() > 1) {
+      throw new UnsupportedCib(
+          "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
+    }
+    if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
+      settings = settings.with(withoutTimeout(settings.meta()));
+    }
+    return new Member(resource.id(), settings, new Observed(activeOn, counts, failures));
+  }
+
+  private static Meta withoutTimeout(Meta meta) {
+    return new Meta(
+        meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO);
+  }
+
+  /** Whether an operation that is configured to block has failed where there is a fail-count. */
+  private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws InvalidCib {
+    if (!resource.settings().meta().failureTimeout().isPositive()) {
+      return false;
+    }
+    for (FailCount count : counts) {
+      if (count.count() > 0) {
+        for (Element operation : operations(count.node(), resource.id())) {
+          if (OnFail.blocks(resource, operation)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * In maintenance a failed resource is to be recovered once that is over, and what is ordered
+   * after it waits; one that is not managed for good is not waited for.
+   */
+  private boolean isInMaintenance(Resource resource, Candidate node) throws InvalidCib {
+    return resource.maintenance()
+        || node.availability() == Availability.MAINTENANCE
+        || cib.options().isOn("maintenance-mode", false);
+  }
+
+  private boolean isOtherAgent(Resource resource, Candidate node) {
+    return entries(node.name()).stream()
+        .anyMatch(e -> resource.id().equals(e.get("id")) && !resource.hasAgentOf(e));
+  }
+
+  private List<Element> operations(String node, String resource) {
+    for (Element entry : entries(node)) {
+      if (resource.equals(entry.get("id"))) {
+        return entry.children("lrm_rsc_op");
+      }
+    }
+    return List.of();
+  }
+
+  List<Element> entries(String node) {
+    Element state = nodes.state(node);
+    Element lrm = state == null ? null : state.child("lrm");
+    Element list = lrm == null ? null : lrm.child("lrm_resources");
+    return list == null ? List.of() : list.children("lrm_resource");
+  }
+
+  /**
+   * Resources that run but are not configured any more are stopped, which touches nothing else;
+   * where they are to be left alone they would count as load.
+   */
+  private void refuseManagedStrangers() throws InvalidCib, UnsupportedCib {
+    boolean stopped =
+        cib.options().isOn("stop-orphan-resources", true)
+            && !cib.options().isOn("maintenance-mode", false);
+    for (Candidate node : nodes.candidates()) {
+      for (Element entry : entries(node.name())) {
+        @Nullable String id = entry.get("id");
+        boolean stranger =
+            id != null && resources.get(id) == null && !isConfigured(CloneIndex.withoutNumber(id));
+        if (stranger && !entry.children("lrm_rsc_op").isEmpty()) {
+          if (!stopped || (cib.options().fencing() && isFailed(entry))) {
+            throw new UnsupportedCib("resource %s is not configured but known".formatted(id));
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean isFailed(Element entry) throws InvalidCib {
+    for (Element operation : entry.children("lrm_rsc_op")) {
+      if (Operation.targetRc(operation) != Operation.rc(operation)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Failure> failures(
+      Resource resource, Candidate node, History history, boolean managed)
+      throws InvalidCib, UnsupportedCib {
+    List<Failure> failures = new ArrayList<>();
+    if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RESTART));
+    }
+    if (history.isToRecover() && (managed || isInMaintenance(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RECOVER));
+    }
+    for (Reaction reaction : history.reactions()) {
+      failures.add(new Failure(node.name(), reaction));
+    }
+    return failures;
+  }
+
+  private boolean isSafelyDown(Candidate node, boolean managed) {
+    return node.availability() == Availability.OFFLINE
+        && (!cib.options().fencing()
+            || (managed
+                && cib.fencesLostNodes()
+                && !Values.isTrue(node.attributes().get("maintenance"))));
+  }
+
+  private boolean isConfigured(String id) {
+    return cib.section("resources").all().anyMatch(e -> id.equals(e.get("id")));
+  }
+}

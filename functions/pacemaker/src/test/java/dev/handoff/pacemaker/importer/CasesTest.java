@@ -1,0 +1,185 @@
+package dev.handoff.pacemaker.importer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Score;
+import dev.handoff.pacemaker.importer.ImportResult.Imported;
+import dev.handoff.pacemaker.simulate.Simulate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Forms that real tools print, and configurations that real clusters have. */
+final class CasesTest {
+  private static final String TWO =
+      """
+      node n1
+      node n2
+      primitive vip IPaddr2 ip=10.0.0.5
+      primitive web systemd:web op monitor interval=5s
+      """;
+
+  private static Imported imported(String name) {
+    return Samples.imported(Samples.text("cases/" + name));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          a1-label-crm.txt | 0 | defaults: resource-stickiness: 1 nodes:
+          a2-ids-pcs-0.12.txt | 0 | defaults: resource-stickiness: 100 nodes:
+          a3-bare-word-crm.txt | 0 | address: 10.0.0.5
+          a4-score-attribute-crm.txt | 1 | vip: # fill in: location of vip (best): score-attribute
+          a5-warning-crm.txt | 0 | address: 10.0.0.5
+          a6-script-crm.txt | 0 | address: 10.0.0.5
+          a7-resource-config-pcs.txt | 1 | address: 10.0.0.5 prefix: 24
+          a7-resource-config-pcs.txt | 1 | import the output of 'pcs cluster cib'
+          b1-parameters-by-rule-crm.txt | 1 | address: 10.0.0.5 prefix: 24
+          b1-parameters-by-rule-crm.txt | 1 | vip: # fill in: vip: nic: set by a rule
+          b3-both-orders.xml | 0 | then: b} - {type: order, first: a, then: b, mandatory: false}
+          b5-fencing-enabled.xml | 0 | unit: nginx
+          b6-node-attributes-pcs.txt | 1 | does not print node attributes, 'pcs cluster cib' does
+          b7-xml-statement-crm.txt | 0 | web: type: systemd unit: nginx monitor: {interval: 10s
+          b8-monitor-without-timeout-crm.txt | 0 | monitor: {interval: 1s, timeout: 20s}
+          c1-drbd.xml | 5 | WebFS: # fill in: WebFS depends on WebData, which was left out
+          c1-drbd.xml | 5 | WebSite: # fill in: WebSite depends on WebData
+          c1-drbd.xml | 5 | managed: false WebSite:
+          c2-cloned-service.xml | 0 | prefix: 24 lb-haproxy: type: systemd
+          c2-cloned-service.xml | 0 | runs: everywhere
+          c4-deep-monitors.xml | 0 | parameters: OCF_CHECK_LEVEL: 10
+          c4-deep-monitors.xml | 0 | monitor: {interval: 30s, timeout: 30s}
+          c5-cloned-ping.xml | 0 | probes: pingd: type: ping hosts: ["10.0.0.1", "10.0.0.2"]
+          """)
+  void givesTheExpectedSpec(String name, int losses, String part) {
+    Imported imported = imported(name);
+
+    Samples.assertSpecContains(imported, part);
+    assertEquals(
+        losses, imported.remarks().stream().filter(r -> r.contains("not carried over")).count());
+    assertEquals(losses == 0, imported.complete());
+  }
+
+  @Test
+  void pcsCommandsAreRefusedWithTheCommandThatHelps() {
+    assertTrue(
+        Samples.refusal(Samples.text("cases/a8-commands-pcs.txt")).endsWith("'pcs cluster cib'"));
+  }
+
+  @Test
+  void everyMemberOfANegativeSetStaysApartFromAllBeforeIt() {
+    assertEquals(
+        Stream.of("ba", "ca", "cb")
+            .map(pair ->
+                new Constraint.Colocation(
+                    pair.substring(0, 1), pair.substring(1), Score.MINUS_INFINITY, null))
+            .toList(),
+        Samples.spec(imported("b2-negative-set.xml")).constraints());
+  }
+
+  @Test
+  void rulesNameTheNodes() {
+    assertEquals(
+        List.of("db1", "db2"),
+        Samples.spec(imported("b4-nodes-in-rules-crm.txt")).nodes().stream()
+            .map(NodeSpec::name)
+            .toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fencing-enabled | fencing-enabled | web on n1
+          in_ccm="true" crmd="online" | in_ccm="1750000000" crmd="1750000001" | web on n1
+          fencing-enabled | fencing-on | web stopped; unknown properties, ignored: fencing-on
+          </resources> | <clone id="c"><primitive id="p"/></clone></resources> | web on n1, p:0 on n2, p:1 on n1
+          </resources> | <bundle id="a"/><master id="b"/></resources> | unsupported: <bundle id="a">; <master id="b">
+          """)
+  void simulatesACibOfPacemakerThree(
+      String part, String replacement, String expected, @TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("cib.xml"),
+            Samples.text("cases/b5-fencing-enabled.xml").replace(part, replacement));
+
+    assertEquals(
+        List.of(file + ": " + expected), new Simulate(Instant.EPOCH, false).lines(List.of(file)));
+  }
+
+  @Test
+  void bothAgentsOfAnAddressBecomeOneGroup() {
+    Imported imported = imported("c3-awsvip-apart.xml");
+
+    assertEquals(
+        List.of(List.of("os-ip", "lb")),
+        Samples.spec(imported).groups().stream()
+            .map(g -> g.resources().stream().map(r -> r.name()).toList())
+            .toList());
+    assertTrue(imported.complete());
+  }
+
+  @Test
+  void operationsThatAreNotNeededShareOneRemark() {
+    assertEquals(
+        1,
+        imported("c5-cloned-ping.xml").remarks().stream()
+            .filter(r -> r.contains("not needed"))
+            .count());
+  }
+
+  @Test
+  void anUnsupportedCloudIsNamedFirst() {
+    Imported imported = Samples.imported(TWO + "property x=1\nprimitive lb azure-lb port=61000");
+
+    assertTrue(imported.remarks().getFirst().contains("cloud not supported: lb"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1m30s, 1m, 1m", "1.5m, 1m, 1m", "1h30m, 1h, 1h", "0.5s, 0s, 20s", "1d, 0s, 20s"})
+  void anIntervalIsReadAsPacemakerReadsItWithARemark(String written, String read, String timeout) {
+    Imported imported =
+        Samples.imported(
+            "primitive p lsb:p op monitor interval=%1$s op start timeout=%1$s".formatted(written));
+
+    Samples.assertSpecContains(imported, "start-timeout: " + timeout);
+    assertTrue(
+        imported
+            .remarks()
+            .toString()
+            .contains("interval=" + written + ": Pacemaker reads this as " + read));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          clone c web meta promotable=true clone-max=1 | has no roles; it runs on only some nodes
+          clone c web meta target-role=Stopped | it is stopped
+          clone c web/location l c -inf: n1 | c: # fill in: location of c
+          primitive e ethmonitor/clone c e/location l vip rule -inf: link ne 1 | node attribute link
+          primitive b portblock/group g b web | web: # fill in: web depends on b
+          property fencing-on=1 | fencing-on=1: not a known property
+          """)
+  void marksALossInTheSpec(String statements, String mark) {
+    Imported imported = Samples.imported(TWO + statements.replace('/', '\n'));
+
+    Samples.assertSpecContains(imported, mark);
+    assertFalse(imported.complete());
+  }
+}

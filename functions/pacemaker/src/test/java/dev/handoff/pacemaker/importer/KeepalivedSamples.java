@@ -1,0 +1,35 @@
+package dev.handoff.pacemaker.importer;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.handoff.pacemaker.importer.ImportResult.Imported;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Clusters of keepalived, written after the forms that public configurations have. */
+public final class KeepalivedSamples {
+  static final Path FOLDER =
+      Path.of("src/test/resources/dev/handoff/pacemaker/importer/keepalived");
+
+  private KeepalivedSamples() {}
+
+  public static List<String> names() throws IOException {
+    try (Stream<Path> folders = Files.list(FOLDER)) {
+      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
+    }
+  }
+
+  public static Imported imported(String name) {
+    Path first = FOLDER.resolve(name).resolve("a.conf");
+    Path[] others =
+        Stream.of("b.conf", "c.conf")
+            .map(first::resolveSibling)
+            .filter(Files::exists)
+            .toArray(Path[]::new);
+    return assertInstanceOf(
+        Imported.class, new Importer(first.toString(), "spec", null).read(first, others));
+  }
+}

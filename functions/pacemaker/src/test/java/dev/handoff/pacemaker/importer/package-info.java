@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.pacemaker.importer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package dev.handoff.pacemaker.simulate;
+
+import dev.handoff.controller.decision.PlacementPreview;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Service;
+import dev.handoff.placement.Candidate;
+import dev.handoff.placement.Member;
+import dev.handoff.placement.Placement;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.Unit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Places a spec as the controller does, in the situation that the status of a CIB describes. */
+final class SpecPlacement {
+  private SpecPlacement() {}
+
+  /** The node of each resource, without the services that run everywhere. */
+  static Map<String, String> of(ClusterSpec spec, PlacementProblem cib) {
+    ClusterRecord record = Operations.create(spec, 1, cib.now(), null);
+    PlacementProblem configured =
+        PlacementPreview.of(
+                new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()))
+            .problem();
+    Map<String, Member.Observed> seen = new HashMap<>();
+    cib.units().forEach(unit -> unit.members().forEach(m -> seen.put(m.name(), m.observed())));
+    List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
+    List<Candidate> nodes =
+        IntStream.range(0, cib.nodes().size())
+            .mapToObj(i -> configured.nodes().get(i).in(cib.nodes().get(i).availability()))
+            .toList();
+    // The beats report no services; those that run everywhere count as healthy.
+    List<PlacementConstraint> wishes =
+        configured.constraints().stream()
+            .filter(w ->
+                !(w instanceof PlacementConstraint.OnNode on
+                    && on.origin() == PlacementConstraint.Origin.NOT_READY))
+            .toList();
+    Map<String, String> placement =
+        Differential.nodes(
+            Placement.place(
+                new PlacementProblem(cib.now(), configured.policy(), nodes, units, wishes)));
+    spec.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> spec.addresses().noneMatch(a -> a.name().equals(service.name())))
+        .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+        .forEach(service -> placement.remove(service.name()));
+    return placement;
+  }
+
+  private static Unit observed(Unit unit, Map<String, Member.Observed> seen) {
+    return new Unit(
+        unit.name(),
+        unit.priority(),
+        unit.members().stream()
+            .map(m -> new Member(m.name(), m.settings(), seen.getOrDefault(m.name(), m.observed())))
+            .toList(),
+        unit.group());
+  }
+
+  /** A beat of each node, with the attributes for which the spec has a probe. */
+  private static Map<String, NodeReading> readings(ClusterSpec spec, PlacementProblem cib) {
+    Map<String, NodeReading> readings = new TreeMap<>();
+    for (Candidate node : cib.nodes()) {
+      Map<String, String> measured = new TreeMap<>(node.attributes());
+      measured.keySet().retainAll(spec.probes().stream().map(Probe::name).toList());
+      Beat beat =
+          new Beat(
+              spec.cluster(),
+              node.name(),
+              "boot",
+              1,
+              Duration.ZERO,
+              cib.now(),
+              false,
+              false,
+              "",
+              List.of(),
+              List.of(),
+              measured,
+              List.of());
+      readings.put(node.name(), new NodeReading.Heard(beat, null));
+    }
+    return readings;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.pacemaker.simulate;
+
+import org.jspecify.annotations.NullMarked;

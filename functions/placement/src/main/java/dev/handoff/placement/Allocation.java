@@ -1,0 +1,258 @@
+package dev.handoff.placement;
+
+import dev.handoff.events.spec.GroupSpec.TargetRole;
+import dev.handoff.placement.Recorder.Source;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Chooses a node for each resource: units by priority, then by definition; a group's members in
+ * order; the primary of a colocation before its dependents.
+ */
+final class Allocation {
+
+  private final ScoreTable table;
+  private final Links links;
+  private final DependentScores pull;
+
+  /** The chosen node, or -1. */
+  private final int[] node;
+
+  /** Ends that are not decided yet. */
+  private final boolean[] open;
+
+  private final boolean[] underWay;
+
+  /** How many resources this pass has given to each node. */
+  private final int[] load;
+
+  /** The node that the clone instance being placed keeps if no other is better, or -1. */
+  private int preferred = -1;
+
+  private Allocation(ScoreTable table, Links links) {
+    this.table = table;
+    this.links = links;
+    this.pull = new DependentScores(table, links);
+    int ends = table.memberCount + table.unitCount();
+    node = new int[table.memberCount];
+    open = new boolean[ends];
+    underWay = new boolean[ends];
+    load = new int[table.nodeCount];
+    Arrays.fill(open, true);
+    Arrays.fill(node, -1);
+  }
+
+  /** The chosen node of each member, or -1. */
+  static int[] of(ScoreTable table, Links links) {
+    Allocation allocation = new Allocation(table, links);
+    for (int unit : allocation.inOrder()) {
+      allocation.assign(table.endOf(unit));
+    }
+    return allocation.node;
+  }
+
+  private int[] inOrder() {
+    int count = table.unitCount();
+    int[] order = new int[count];
+    boolean sorted = true;
+    for (int unit = 0; unit < count; unit++) {
+      order[unit] = unit;
+      sorted &= unit == 0 || table.unit(unit - 1).priority() >= table.unit(unit).priority();
+    }
+    if (sorted) {
+      return order;
+    }
+    List<Integer> units = new ArrayList<>(count);
+    for (int unit : order) {
+      units.add(unit);
+    }
+    units.sort(Comparator.comparingInt((Integer unit) -> -table.unit(unit).priority()));
+    return units.stream().mapToInt(Integer::intValue).toArray();
+  }
+
+  private void assign(int end) {
+    int head = table.clones.isHead(end) ? end : table.clones.headOf(end);
+    if (head >= 0) {
+      assignClone(head);
+    } else {
+      assignEnd(end);
+    }
+  }
+
+  private void assignClone(int head) {
+    if (open[head] && !underWay[head]) {
+      underWay[head] = true;
+      List.copyOf(links.thisWith(head)).forEach(link -> assign(link.primary()));
+      new CloneDistribution(table, links, head, this::assignInstance).run();
+      open[head] = false;
+    }
+  }
+
+  /** Places an instance. If it gets another node than a preferred one, it is open again. */
+  private int assignInstance(int instance, int prefer) {
+    int first = table.firstMember(instance);
+    int[] scores = table.row(first);
+    int mark = table.recorder.mark();
+    preferred = prefer;
+    assignEnd(instance);
+    preferred = -1;
+    int chosen = node[first];
+    if (prefer >= 0 && chosen >= 0 && chosen != prefer) {
+      table.setRow(first, scores);
+      table.recorder.forget(mark);
+      open[instance] = true;
+      for (int member = first; member <= table.lastMember(instance); member++) {
+        if (node[member] >= 0) {
+          load[node[member]]--;
+        }
+        node[member] = -1;
+        open[member] = true;
+      }
+    }
+    return chosen;
+  }
+
+  private void assignEnd(int end) {
+    if (table.isGroup(end)) {
+      assignGroup(end);
+    } else {
+      assignMember(end);
+    }
+  }
+
+  private void assignGroup(int group) {
+    if (!open[group] || underWay[group]) {
+      return;
+    }
+    underWay[group] = true;
+    links.expand(group);
+    for (int member = table.firstMember(group); member <= table.lastMember(group); member++) {
+      assignMember(member);
+    }
+    underWay[group] = false;
+    open[group] = false;
+  }
+
+  private void assignMember(int member) {
+    int unit = table.unitOf[member];
+    if (table.unit(unit).group() && !underWay[table.memberCount + unit]) {
+      assignGroup(table.memberCount + unit);
+    }
+    if (!open[member] || underWay[member]) {
+      return;
+    }
+    underWay[member] = true;
+    // The list may grow while a primary's group expands. Those additions are ignored.
+    for (Link link : List.copyOf(links.thisWith(member))) {
+      assign(link.primary());
+      follow(member, link);
+    }
+    pull.into(member);
+    finish(member);
+    underWay[member] = false;
+  }
+
+  /** Lets a dependent feel where its primary has gone. */
+  private void follow(int dependent, Link link) {
+    if (open[link.primary()]) {
+      return;
+    }
+    if (table.clones.isHead(link.primary())) {
+      followClone(dependent, link);
+      return;
+    }
+    int primary =
+        link.mandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
+    if (open[primary]) {
+      return;
+    }
+    int at = node[primary];
+    if (at < 0 && link.score() < 0) {
+      return;
+    }
+    int[] row = table.row(dependent);
+    int mark = table.recorder.mark();
+    for (int n = 0; n < table.nodeCount; n++) {
+      int change = change(link.score(), n, at);
+      if (row[n] != Sum.ABSENT && change != 0) {
+        row[n] = Sum.of(change, row[n]);
+        table.recorder.add(dependent, n, change, Source.FOLLOWS, link);
+      }
+    }
+    if (link.absolute() || table.anyAllowed(row)) {
+      table.setRow(dependent, row);
+    } else {
+      table.recorder.forget(mark);
+    }
+  }
+
+  private void followClone(int dependent, Link link) {
+    List<Integer> instances = table.clones.instances(link.primary());
+    List<Integer> usable =
+        instances.stream()
+            .filter(i -> nodeOf(i) >= 0 && !table.blocked[table.firstMember(i)])
+            .toList();
+    if (table.clones.interleaves(link.dependent(), link.primary()) && !usable.isEmpty()) {
+      Comparator<Integer> best =
+          Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, nodeOf(i)))
+              .thenComparingInt(i -> load[nodeOf(i)])
+              .thenComparing(i -> table.nodes.get(nodeOf(i)));
+      follow(dependent, link.to(Collections.min(usable, best)));
+    } else if (link.mandatory()) {
+      List<Integer> nodes = usable.stream().map(this::nodeOf).toList();
+      for (int n = 0; n < table.nodeCount; n++) {
+        if (!nodes.contains(n)) {
+          table.add(dependent, n, -Sum.INFINITY, Source.FOLLOWS, link);
+        }
+      }
+    } else {
+      instances.forEach(instance -> follow(dependent, link.to(instance)));
+    }
+  }
+
+  private int nodeOf(int end) {
+    return node[table.firstMember(end)];
+  }
+
+  private static int change(int score, int node, int primaryAt) {
+    if (primaryAt < 0) {
+      return -score;
+    }
+    if (node == primaryAt) {
+      return score < Sum.INFINITY ? score : 0;
+    }
+    return score >= Sum.INFINITY ? -score : 0;
+  }
+
+  private void finish(int member) {
+    open[member] = false;
+    if (isToStop(member)) {
+      table.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
+    }
+    table.recorder.decided(member, load);
+    if (!table.managed[member]) {
+      give(member, table.current[member]);
+    } else if (!table.problem.policy().stopAll()) {
+      int best = BestNode.of(table, load, member);
+      boolean keeps =
+          preferred >= 0
+              && best >= 0
+              && table.worth(member, preferred) >= table.worth(member, best);
+      give(member, keeps ? preferred : best);
+    }
+  }
+
+  private boolean isToStop(int member) {
+    return table.members[member].settings().targetRole() == TargetRole.STOPPED;
+  }
+
+  private void give(int member, int chosen) {
+    node[member] = chosen;
+    if (chosen >= 0) {
+      load[chosen]++;
+    }
+  }
+}

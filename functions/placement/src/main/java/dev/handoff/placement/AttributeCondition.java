@@ -1,0 +1,32 @@
+package dev.handoff.placement;
+
+import dev.handoff.events.spec.Rule;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A part of a location rule that tests one node attribute. */
+public record AttributeCondition(String attribute, Rule rule) {
+
+  /** Returns all such parts of a rule, in order. */
+  public static Stream<AttributeCondition> in(Rule rule) {
+    return switch (rule) {
+      case Rule.Defined r -> Stream.of(new AttributeCondition(r.attribute(), r));
+      case Rule.NotDefined r -> Stream.of(new AttributeCondition(r.attribute(), r));
+      case Rule.Compare r -> Stream.of(new AttributeCondition(r.attribute(), r));
+      case Rule.Between _ -> Stream.empty();
+      case Rule.All r -> r.rules().stream().flatMap(AttributeCondition::in);
+      case Rule.Any r -> r.rules().stream().flatMap(AttributeCondition::in);
+    };
+  }
+
+  /** Whether the test has different results for two sets of attributes. */
+  public boolean distinguishes(Map<String, String> one, Map<String, String> other) {
+    return holds(one) != holds(other);
+  }
+
+  private boolean holds(Map<String, String> attributes) {
+    return RuleTest.holds(
+        rule, new Candidate("", Candidate.Availability.ONLINE, attributes), Instant.EPOCH);
+  }
+}

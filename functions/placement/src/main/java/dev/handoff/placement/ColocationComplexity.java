@@ -1,0 +1,82 @@
+package dev.handoff.placement;
+
+import java.util.Optional;
+
+/**
+ * Counts the steps that placement would take along colocations. The scores of dependents reach a
+ * resource along every path, each with its own factor and clipping, so paths cannot be merged.
+ * Where colocations fan out and join again, each such diamond doubles the number of paths.
+ * Pacemaker's scheduler then also runs for hours.
+ */
+final class ColocationComplexity {
+
+  /** Far above any hand-written cluster. Placement then takes tens of milliseconds. */
+  static final int MOST_STEPS = 200_000;
+
+  /** Limits the recursion: each link of a path is a nested call. */
+  static final int LONGEST_PATH = 400;
+
+  private final ScoreTable table;
+  private final Links links;
+  private final boolean[] onPath;
+  private int steps;
+  private boolean tooLong;
+
+  private ColocationComplexity(ScoreTable table) {
+    this.table = table;
+    this.links = new Links(table);
+    this.onPath = new boolean[table.memberCount + table.unitCount()];
+  }
+
+  /** Why the problem cannot be placed in bounded time; nothing if it can. */
+  static Optional<String> of(PlacementProblem problem) {
+    ScoreTable table = new ScoreTable(problem, Recorder.NONE);
+    ColocationComplexity walk = new ColocationComplexity(table);
+    for (int member = 0; member < table.memberCount && !walk.over(); member++) {
+      walk.follow(member, 0);
+    }
+    if (walk.tooLong) {
+      return Optional.of(
+          "colocations form a chain of more than %d resources".formatted(LONGEST_PATH));
+    }
+    return walk.steps > MOST_STEPS
+        ? Optional.of(
+            "colocations fan out and meet again so often that they form more than %d paths"
+                .formatted(MOST_STEPS))
+        : Optional.empty();
+  }
+
+  private boolean over() {
+    return tooLong || steps > MOST_STEPS;
+  }
+
+  /** Visits every dependent of the end, as {@link DependentScores} will. */
+  private void follow(int end, int depth) {
+    for (Link link : links.withThis(end)) {
+      visit(link.dependent(), depth + 1);
+    }
+    if (!table.isGroup(end)) {
+      int unit = table.unitOf[end];
+      boolean lastOfGroup = table.unit(unit).group() && table.firstOf[unit + 1] - 1 == end;
+      if (lastOfGroup) {
+        for (Link link : links.withThis(table.memberCount + unit)) {
+          visit(link.dependent(), depth + 1);
+        }
+      }
+    }
+  }
+
+  private void visit(int end, int depth) {
+    steps++;
+    tooLong |= depth > LONGEST_PATH;
+    if (onPath[end] || over()) {
+      return;
+    }
+    onPath[end] = true;
+    if (table.isGroup(end)) {
+      visit(table.firstMember(end), depth + 1);
+    }
+    follow(table.lastMember(end), depth);
+    onPath[end] = false;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.handoff.placement;
+
+import dev.handoff.placement.Candidate.Availability;
+import dev.handoff.placement.Member.Failure;
+import dev.handoff.placement.Member.Reaction;
+import dev.handoff.placement.Policy.Quorum;
+
+/** Creates the stop and the start of each member, before orders are considered. */
+record InitialSteps(ScoreTable table, Steps steps) {
+  void plan(int member, int[] chosen) {
+    int current = table.current[member];
+    boolean active = current >= 0;
+    boolean managed = table.managed[member];
+    boolean runs = managed ? chosen[member] >= 0 : active;
+    boolean anew = active && runs && (chosen[member] != current || isToRecover(member));
+    if (active) {
+      steps.create(Steps.stop(member), managed && (!runs || anew), managed);
+    }
+    if (runs && !(active && table.blocked[member])) {
+      Quorum quorum = table.problem.policy().quorum();
+      boolean runnable =
+          quorum == Quorum.HELD || (quorum == Quorum.LOST_FREEZE && active && !isToRestart(member));
+      steps.create(Steps.start(member), runnable && (!active || anew), runnable);
+    }
+  }
+
+  private boolean isToRecover(int member) {
+    for (Failure failure : table.members[member].observed().failures()) {
+      if (table.nodes.indexOf(failure.node()) == table.current[member]
+          && isRecovered(failure.reaction(), member)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Its configuration has changed, and its node is one where that is looked at. */
+  private boolean isToRestart(int member) {
+    Availability there = table.availability[table.current[member]];
+    if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {
+      return false;
+    }
+    for (Failure failure : table.members[member].observed().failures()) {
+      if (failure.reaction() == Reaction.RESTART) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isRecovered(Reaction reaction, int member) {
+    return switch (reaction) {
+      case RECOVER -> true;
+      case RESTART -> table.managed[member] && isToRestart(member);
+      case STOP, STANDBY, BAN -> table.managed[member];
+      case IGNORE, BLOCK, STUCK -> false;
+    };
+  }
+}

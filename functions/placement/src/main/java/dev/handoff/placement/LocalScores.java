@@ -1,0 +1,158 @@
+package dev.handoff.placement;
+
+import dev.handoff.events.spec.Meta;
+import dev.handoff.placement.Member.FailCount;
+import dev.handoff.placement.Member.Failure;
+import dev.handoff.placement.Member.Reaction;
+import dev.handoff.placement.Recorder.Source;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A resource's own score on each node: past failures, locations, stickiness and fail-counts, in
+ * this order. The order matters only where finite sums are clipped.
+ */
+final class LocalScores {
+
+  private final ScoreTable table;
+
+  private LocalScores(ScoreTable table) {
+    this.table = table;
+  }
+
+  static void fill(ScoreTable table) {
+    LocalScores scores = new LocalScores(table);
+    for (int member = 0; member < table.memberCount; member++) {
+      scores.history(member);
+    }
+    scores.locations();
+    for (int member = 0; member < table.memberCount; member++) {
+      scores.stickiness(member);
+      scores.failCounts(member);
+    }
+  }
+
+  private void history(int member) {
+    for (Failure failure : table.members[member].observed().failures()) {
+      int node = table.nodes.indexOf(failure.node());
+      if (!table.isOnline(node)) {
+        continue;
+      }
+      switch (failure.reaction()) {
+        case STOP -> table.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
+        case BAN, STUCK -> table.clones.ban(member, node, Source.FAILURE, failure);
+        case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> {}
+      }
+    }
+    if (!table.managed[member] && table.current[member] >= 0) {
+      table.add(
+          member, table.current[member], Sum.INFINITY, Source.UNMANAGED, table.members[member]);
+    }
+  }
+
+  private void locations() {
+    List<PlacementConstraint> wishes = table.problem.constraints();
+    for (int i = wishes.size() - 1; i >= 0; i--) {
+      switch (wishes.get(i)) {
+        case PlacementConstraint.OnNode wish -> onNode(wish);
+        case PlacementConstraint.ByRule wish -> byRule(wish);
+        case PlacementConstraint.Colocation wish -> {}
+        case PlacementConstraint.Order wish -> {}
+        case PlacementConstraint.Clone wish -> {}
+      }
+    }
+  }
+
+  private void onNode(PlacementConstraint.OnNode wish) {
+    int end = table.ends.indexOf(wish.subject());
+    int node = table.nodes.indexOf(wish.node());
+    if (end >= 0 && node >= 0 && !wish.isOver(table.problem.now())) {
+      locate(end, node, wish.score().value(), Source.LOCATION, wish);
+    }
+  }
+
+  private void byRule(PlacementConstraint.ByRule wish) {
+    int end = table.ends.indexOf(wish.subject());
+    if (end < 0) {
+      return;
+    }
+    for (int node = 0; node < table.nodeCount; node++) {
+      Candidate candidate = table.problem.nodes().get(node);
+      if (RuleTest.holds(wish.rule(), candidate, table.problem.now())) {
+        locate(end, node, wish.score().value(), Source.RULE, wish);
+      }
+    }
+  }
+
+  /** A group's location counts once, through its first member; the others only get to know it. */
+  private void locate(int end, int node, int score, Source source, PlacementConstraint wish) {
+    if (table.clones.isHead(end)) {
+      table.clones.instances(end).forEach(instance -> locate(instance, node, score, source, wish));
+    }
+    int first = table.firstMember(end);
+    table.add(first, node, score, source, wish);
+    for (int member = first + 1; member <= table.lastMember(end); member++) {
+      if (table.score(member, node) == Sum.ABSENT) {
+        table.scores[member * table.nodeCount + node] = 0;
+      }
+    }
+  }
+
+  private void stickiness(int member) {
+    int stickiness = table.members[member].settings().meta().resourceStickiness().value();
+    int node = table.current[member];
+    if (table.managed[member]
+        && stickiness >= 1
+        && table.activeOn[member] == 1
+        && table.score(member, node) != Sum.ABSENT) {
+      table.add(member, node, stickiness, Source.STICKINESS, table.members[member]);
+    }
+  }
+
+  private void failCounts(int member) {
+    Member m = table.members[member];
+    if (m.observed().failCounts().isEmpty() || ignoresFailures(m)) {
+      return;
+    }
+    for (FailCount failCount : m.observed().failCounts()) {
+      int node = table.nodes.indexOf(failCount.node());
+      if (node >= 0 && bans(m, failCount, table.problem.now())) {
+        table.clones.ban(member, node, Source.FAILURES, failCount);
+      }
+    }
+  }
+
+  private boolean ignoresFailures(Member member) {
+    for (Failure failure : member.observed().failures()) {
+      if (failure.reaction() == Reaction.IGNORE
+          && table.isOnline(table.nodes.indexOf(failure.node()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the fail-count has reached the threshold and has not expired. */
+  static boolean bans(Member member, FailCount failCount, Instant now) {
+    int threshold = member.settings().meta().migrationThreshold().value();
+    return Meta.isAtThreshold(failCount.count(), threshold)
+        && failCount.count() > 0
+        && !hasExpired(member, failCount, now);
+  }
+
+  /** A blocked operation's failures never expire; at equality a failure still counts. */
+  static boolean hasExpired(Member member, FailCount failCount, Instant now) {
+    Meta meta = member.settings().meta();
+    Duration timeout = meta.failureTimeout();
+    if (failCount.last() == null || !timeout.isPositive()) {
+      return false;
+    }
+    for (Failure failure : member.observed().failures()) {
+      if (failure.reaction() == Reaction.BLOCK) {
+        return false;
+      }
+    }
+    return now.isAfter(failCount.last().plus(timeout));
+  }
+}

@@ -1,0 +1,46 @@
+package dev.handoff.placement;
+
+/**
+ * One step waits for another.
+ *
+ * @param kind the effects: a sum of the constants of this class
+ */
+record Ordering(int first, int then, int kind) {
+
+  /** If the first is required, so is the other. */
+  static final int IMPLIES_THEN = 1;
+
+  /** If the second step is required, so is the first. */
+  static final int IMPLIES_FIRST = 2;
+
+  /** The other is runnable only if the first is. */
+  static final int RUNNABLE_LEFT = 4;
+
+  /** A stop that goes before the same resource's start, or before the stop of its predecessor. */
+  static final int RESTART = 8;
+
+  /** Holds in one direction only. */
+  static final int ASYMMETRICAL = 16;
+
+  /** Between resources that are kept apart: matters only where they meet on a node. */
+  static final int APART = 32;
+
+  /** A group's pseudo-step is part of the graph because a member's step is. */
+  static final int SHOWS_FIRST = 64;
+
+  static final int SHOWS_THEN = 128;
+
+  /** Orders two steps only if both happen. Pacemaker calls this optional. */
+  static final int IN_TURN = 256;
+
+  private static final int CONSEQUENTIAL = SHOWS_FIRST - 1;
+
+  boolean has(int kinds) {
+    return (kind & kinds) != 0;
+  }
+
+  /** Whether it does more than order two steps that both happen. */
+  boolean isConsequential() {
+    return (kind & CONSEQUENTIAL) != 0;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.handoff.placement;
+
+import dev.handoff.placement.PlacementResult.MemberPlacement;
+import dev.handoff.placement.PlacementResult.UnitPlacement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides where everything runs, exactly as Pacemaker's scheduler does for groups and primitives
+ * without fencing. A pure function.
+ */
+public final class Placement {
+
+  private Placement() {}
+
+  /**
+   * Returns why a problem must not be placed: its colocations would take unbounded time. The caller
+   * checks this once when it receives a configuration, and refuses it then.
+   */
+  public static Optional<String> obstacle(PlacementProblem problem) {
+    return ColocationComplexity.of(problem);
+  }
+
+  /** Places every unit of the problem. */
+  public static PlacementResult place(PlacementProblem problem) {
+    ScoreTable table = new ScoreTable(problem, Recorder.NONE);
+    LocalScores.fill(table);
+    Links links = new Links(table);
+    int[] chosen = Allocation.of(table, links);
+    if (Transition.matters(table, chosen)) {
+      return result(table, new Transition(table, links, chosen).outcome());
+    }
+    return result(table, chosen);
+  }
+
+  /**
+   * Places every unit of the problem, and explains why. It runs the same placement, and records the
+   * terms of each score.
+   *
+   * @return in the order of the problem's units
+   */
+  public static List<Explanation> explain(PlacementProblem problem) {
+    ScoreTrace ledger = new ScoreTrace(problem);
+    ScoreTable table = new ScoreTable(problem, ledger);
+    LocalScores.fill(table);
+    Links links = new Links(table);
+    int[] chosen = Allocation.of(table, links);
+    Transition transition =
+        Transition.matters(table, chosen) ? new Transition(table, links, chosen) : null;
+    int[] settled = transition == null ? chosen : transition.outcome();
+    return new Explainer(table, ledger, chosen, settled, transition).explanations();
+  }
+
+  /** Explains the unit of that name, or the one that has a member of that name. */
+  public static Optional<Explanation> explain(PlacementProblem problem, String unitOrMember) {
+    return explain(problem).stream()
+        .filter(explanation ->
+            explanation.unit().equals(unitOrMember)
+                || explanation.members().stream()
+                    .anyMatch(member -> member.member().equals(unitOrMember)))
+        .findFirst();
+  }
+
+  private static PlacementResult result(ScoreTable table, int[] chosen) {
+    UnitPlacement[] units = new UnitPlacement[table.unitCount()];
+    for (int unit = 0; unit < units.length; unit++) {
+      int first = table.firstOf[unit];
+      MemberPlacement[] members = new MemberPlacement[table.firstOf[unit + 1] - first];
+      for (int i = 0; i < members.length; i++) {
+        int node = chosen[first + i];
+        members[i] =
+            new MemberPlacement(
+                table.members[first + i].name(), node < 0 ? null : table.nodes.get(node));
+      }
+      units[unit] = new UnitPlacement(table.unit(unit).name(), List.of(members));
+    }
+    return new PlacementResult(Arrays.asList(units));
+  }
+}

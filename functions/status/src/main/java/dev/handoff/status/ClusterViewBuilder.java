@@ -1,0 +1,287 @@
+package dev.handoff.status;
+
+import dev.handoff.controller.decision.PlacementPreview;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Deletion;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RequiredResources;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Warning;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Meta;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.status.ClusterView.AddressView;
+import dev.handoff.status.ClusterView.BarView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.IncidentView;
+import dev.handoff.status.ClusterView.ManualPreference;
+import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.ClusterView.ServiceView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a view together, of what the controller has recorded and what the nodes say. */
+final class ClusterViewBuilder {
+
+  private final ClusterRecord record;
+  private final Map<String, NodeReading> readings;
+  private final Instant now;
+  private final PlacementPreview preview;
+  private final Serving serving;
+
+  /**
+   * Looks at a cluster.
+   *
+   * @param readings of each node, by name
+   * @param now the controller's clock
+   */
+  ClusterViewBuilder(
+      ClusterRecord record,
+      Map<String, NodeReading> readings,
+      Map<String, Place> places,
+      Instant now) {
+    this.serving = new Serving(record, readings, places, now);
+    this.record = record;
+    this.readings = Map.copyOf(readings);
+    this.now = now;
+    this.preview =
+        PlacementPreview.of(new Evidence(record, readings, Map.of(), Duration.ZERO, now));
+  }
+
+  /**
+   * The view.
+   *
+   * @param urls where addresses are served, by name; empty outside of the lab
+   */
+  ClusterView view(List<Located> located, Map<String, String> urls) {
+    Hold hold = record.hold();
+    Deletion deletion = record.deletion();
+    return new ClusterView(
+        record.spec().cluster(),
+        now,
+        record.maintenance(),
+        hold == null ? null : hold.describe(),
+        deletion == null ? null : deletion.policy().describe(),
+        record.spec().nodes().stream().map(this::node).toList(),
+        record.spec().groups().stream().map(this::group).toList(),
+        located.stream().map(each -> address(each, urls)).toList(),
+        record.spec().constraints().stream().map(SpecSummary::words).toList(),
+        record.constraints().stream()
+            .filter(constraint -> !constraint.isOver(now))
+            .map(constraint ->
+                new ManualPreference(
+                    constraint.group(),
+                    constraint.node(),
+                    Kebab.of(constraint.kind()),
+                    constraint.until(),
+                    constraint.lift()))
+            .toList(),
+        record.incidents().stream()
+            .filter(incident -> incident.isOpen() && !incident.about().startsWith("wish "))
+            .filter(incident -> !incident.about().startsWith("warning "))
+            .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
+            .toList(),
+        preview.warnings().stream().filter(ClusterViewBuilder::isListed).toList(),
+        record.maintenanceUntil());
+  }
+
+  private static boolean isListed(Warning warning) {
+    return switch (warning.kind()) {
+      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START, FAILURE_NOT_HANDLED, ADDRESS_CONTESTED ->
+          true;
+      case GROUP_DOWN, MAINTENANCE, MAINTENANCE_ENDING, STANDBY, BAN -> false;
+    };
+  }
+
+  private NodeView node(NodeSpec node) {
+    NodeRecord known = record.node(node.name());
+    Map<String, String> attributes = new TreeMap<>(node.attributes());
+    if (isPresent(node.name())) {
+      beat(node.name()).ifPresent(beat -> attributes.putAll(beat.measured()));
+    }
+    if (serving.isOverdue(node.name())) {
+      return new NodeView(
+          node.name(),
+          "overdue",
+          known.standby(),
+          attributes,
+          beat(node.name()).map(Beat::sent).orElse(null));
+    }
+    return new NodeView(node.name(), Kebab.of(known.presence()), known.standby(), attributes);
+  }
+
+  private boolean isPresent(String node) {
+    return record.node(node).presence() == NodeRecord.Presence.PRESENT && !serving.isOverdue(node);
+  }
+
+  private Optional<Beat> beat(String node) {
+    return readings.get(node) instanceof NodeReading.Heard heard
+        ? Optional.of(heard.beat())
+        : Optional.empty();
+  }
+
+  private GroupView group(GroupSpec group) {
+    Assignment assignment = record.group(group.name());
+    List<ServiceView> services = new ArrayList<>();
+    for (Service service : group.services()) {
+      for (NodeSpec node : record.spec().nodes()) {
+        services.add(service(group, service, node));
+      }
+    }
+    return new GroupView(
+        group.name(),
+        ClusterView.state(assignment),
+        assignment.owner(),
+        assignment.epoch(),
+        detail(group, assignment),
+        Stream.concat(reasons(assignment), unasked(assignment)).toList(),
+        group.resources().stream().map(Resource::name).toList(),
+        services,
+        group.managed(),
+        others(assignment).filter(node -> couldTake(group.name(), node)).toList(),
+        others(assignment)
+            .filter(node -> !couldTake(group.name(), node))
+            .map(node -> bar(group.name(), node))
+            .toList(),
+        serving.of(group));
+  }
+
+  private Stream<String> others(Assignment assignment) {
+    return record.spec().nodes().stream()
+        .map(NodeSpec::name)
+        .filter(node -> !node.equals(assignment.owner()));
+  }
+
+  private boolean couldTake(String group, String node) {
+    return !serving.isOverdue(node) && preview.couldTake(group, node);
+  }
+
+  private BarView bar(String group, String node) {
+    if (serving.isOverdue(node)) {
+      return new BarView(node, "no recent beat", List.of());
+    }
+    return new BarView(
+        node, String.join("; ", preview.obstacles(group, node)), preview.remedies(group, node));
+  }
+
+  private @Nullable String detail(GroupSpec group, Assignment assignment) {
+    if (assignment.hold() != null) {
+      return assignment.hold().describe(group.name(), now);
+    }
+    return switch (assignment.phase()) {
+      case Phase.Stopped stopped when stopped.reasons().isEmpty() -> null;
+      case Phase.Stopped _ ->
+          assignment.epoch() == 0 ? "waits for its first start" : "no node may run it";
+      case Phase.PartiallyActive _ -> running(group, assignment);
+      case Phase.Settled _ -> null;
+      case Phase.Releasing releasing ->
+          "waits for "
+              + String.join(", ", assignment.otherHolders())
+              + " to let go: "
+              + releasing.handover().cause().describe();
+      case Phase.Moving moving -> "its addresses move: " + moving.handover().cause().describe();
+      case Phase.Starting starting ->
+          "its services start: " + starting.handover().cause().describe();
+    };
+  }
+
+  /** What of a group runs, and what does not. */
+  private static String running(GroupSpec group, Assignment assignment) {
+    List<String> stopped = assignment.inactive();
+    String rest =
+        group.resources().stream()
+            .map(Resource::name)
+            .filter(resource -> !stopped.contains(resource))
+            .collect(Collectors.joining(", "));
+    boolean wanted = RequiredResources.areStoppedBySpec(group, stopped);
+    return "%s there, %s stopped: %s"
+        .formatted(
+            rest, String.join(", ", stopped), wanted ? "target-role" : "no node may run all of it");
+  }
+
+  private static Stream<String> reasons(Assignment assignment) {
+    return switch (assignment.phase()) {
+      case Phase.Stopped stopped -> stopped.reasons().stream();
+      case Phase.PartiallyActive partial -> partial.reasons().stream();
+      case Phase.Settled _, Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> Stream.empty();
+    };
+  }
+
+  /** Why a service that the spec has added is not started yet. */
+  private Stream<String> unasked(Assignment assignment) {
+    return assignment.awaitingProbes().stream()
+        .flatMap(service -> others(assignment).flatMap(node -> unasked(service, node)));
+  }
+
+  private Stream<String> unasked(String service, String node) {
+    Optional<ResourceReport.State> told =
+        beat(node).flatMap(beat -> beat.resource(service)).map(ResourceReport::state);
+    boolean tells = told.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();
+    if (!tells && isPresent(node)) {
+      return Stream.of(
+          "%s waits: %s has not reported yet whether it runs there".formatted(service, node));
+    }
+    return told.filter(state -> tells && state != ResourceReport.State.STOPPED).stream()
+        .map(state -> "%s waits: it is %s on %s".formatted(service, Kebab.of(state), node));
+  }
+
+  private ServiceView service(GroupSpec group, Service service, NodeSpec node) {
+    Meta meta = group.options(service.name()).meta();
+    var failures = record.node(node.name()).failures(service.name());
+    ResourceReport report =
+        beat(node.name()).flatMap(beat -> beat.resource(service.name())).orElse(null);
+    boolean heard = isPresent(node.name());
+    return new ServiceView(
+        service.name(),
+        SpecSummary.kind(service),
+        node.name(),
+        report == null || !heard ? "unknown" : Kebab.of(report.state()),
+        failures.count(),
+        meta.migrationThreshold().toString(),
+        failures.last(),
+        failures.count() == 0 ? null : failures.detail(),
+        failures.count() == 0 ? null : failures.expiry(meta.failureTimeout()),
+        report == null || (failures.count() == 0 && mayDescribeAPastFailure(report))
+            ? null
+            : report.detail());
+  }
+
+  /** A node repeats its last failure until it learns that this is forgiven. That is no warning. */
+  private static boolean mayDescribeAPastFailure(ResourceReport report) {
+    return report.failures() > 0
+        && report.state() != ResourceReport.State.FAILED
+        && report.state() != ResourceReport.State.UNKNOWN;
+  }
+
+  private static AddressView address(Located located, Map<String, String> urls) {
+    Address address = located.address();
+    String node = located.place() instanceof Place.AtNode at ? at.node() : null;
+    return new AddressView(
+        address.name(),
+        Kebab.of(address.getClass()) + " " + address.displayName(),
+        node,
+        ClusterView.words(located.place()),
+        urls.get(address.name()));
+  }
+}

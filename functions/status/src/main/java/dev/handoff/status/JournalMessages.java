@@ -1,0 +1,152 @@
+package dev.handoff.status;
+
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.Timestamps;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
+import org.jspecify.annotations.Nullable;
+
+/** Says what happened to somebody who has never seen a cluster. */
+public final class JournalMessages {
+
+  private JournalMessages() {}
+
+  /** One line, without its end. */
+  public static String of(ClusterEvent happening) {
+    return switch (happening) {
+      case ClusterEvent.SpecApplied h ->
+          "the spec is stored"
+              + (h.by() == null ? "" : " by " + h.by())
+              + ": "
+              + String.join(", ", h.changes());
+      case ClusterEvent.OperatorActed h ->
+          (h.by() == null ? "the operator" : h.by()) + " asked for: " + h.command().describe();
+      case ClusterEvent.ClusterDestroyed h ->
+          "the cluster is forgotten: " + h.disposal().describe() + addresses(h);
+      case ClusterEvent.NodeReturned h -> h.node() + " is heard";
+      case ClusterEvent.NodeSilent h ->
+          h.node() + " is lost: no sign of life for " + DurationFormat.describe(h.silentFor());
+      case ClusterEvent.ProbeChanged h ->
+          h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
+      case ClusterEvent.NodeLeft h -> h.node() + " says goodbye: it shuts down on purpose";
+      case ClusterEvent.ResourceFailed h ->
+          h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
+      case ClusterEvent.ResourceRecovered h -> recovered(h);
+      case ClusterEvent.WarningRaised h -> "warning: " + h.warning().describe();
+      case ClusterEvent.WarningCleared h -> "warning cleared: " + h.warning().title();
+      case ClusterEvent.ConstraintExpiring h -> expires(h);
+      case ClusterEvent.HandoverBegun h -> begun(h);
+      case ClusterEvent.OwnerChanged h -> changed(h);
+      case ClusterEvent.GroupStopped h ->
+          h.group() + " is stopped (" + h.cause().describe() + ")" + reasons(h);
+      case ClusterEvent.GroupPartiallyActive h ->
+          "%s: %s on %s, %s stopped (%s): %s"
+              .formatted(
+                  h.group() + (h.cause().isWantedStop() ? "" : " is not served"),
+                  String.join(", ", h.running()),
+                  h.node(),
+                  String.join(", ", h.stopped()),
+                  h.cause().describe(),
+                  String.join("; ", h.reasons()));
+      case ClusterEvent.StartFailed h ->
+          h.group() + " did not start on " + h.node() + ": " + h.detail();
+      case ClusterEvent.AddressMoveRefused h ->
+          h.address() + " does not move, and is tried again: " + h.detail();
+      case ClusterEvent.DriftFound h ->
+          h.address()
+              + " was found "
+              + (h.foundAt() == null ? "nowhere" : h.foundAt())
+              + " and is brought back";
+      case ClusterEvent.Held h ->
+          about(h.group())
+              + "on hold: "
+              + h.hold().describe()
+              + (h.hold() instanceof Hold.MoveLimitReached
+                  ? " ('handoff cleanup " + h.group() + "' ends that)"
+                  : "");
+      case ClusterEvent.HoldEnded h ->
+          about(h.group()) + "no longer on hold: " + h.hold().describe();
+    };
+  }
+
+  private static String recovered(ClusterEvent.ResourceRecovered h) {
+    String after = h.lasted().isZero() ? "" : " after " + DurationFormat.describe(h.lasted());
+    return h.resource() + " runs on " + h.node() + " again" + after;
+  }
+
+  private static String expires(ClusterEvent.ConstraintExpiring h) {
+    String wish = h.ban() ? "the ban of " : "the move of ";
+    String where = h.ban() ? " from " : " to ";
+    String then = h.goesTo() == null ? "it stays" : "it goes to " + h.goesTo() + " then";
+    return wish
+        + h.group()
+        + where
+        + h.node()
+        + " ends at "
+        + Timestamps.iso(h.until())
+        + "; "
+        + then;
+  }
+
+  private static String begun(ClusterEvent.HandoverBegun h) {
+    String why = " (" + h.cause().describe() + ")";
+    if (h.to() == null) {
+      return h.group() + " has to stop" + why;
+    }
+    return h.from() == null
+        ? h.group() + " goes to " + h.to() + why
+        : h.group() + " leaves " + h.from() + " and goes to " + h.to() + why;
+  }
+
+  private static String changed(ClusterEvent.OwnerChanged h) {
+    String addresses = h.addresses().isEmpty() ? "" : " with " + String.join(", ", h.addresses());
+    return "%s runs on %s%s; noticed after %s, address moved in %s, serving in %s"
+        .formatted(
+            h.group(),
+            h.to(),
+            addresses,
+            DurationFormat.describe(h.detect()),
+            DurationFormat.describe(h.move()),
+            DurationFormat.describe(h.serve()));
+  }
+
+  private static String because(@Nullable String detail) {
+    return detail == null ? "" : " (" + detail + ")";
+  }
+
+  private static String counted(ClusterEvent.ResourceFailed h) {
+    if (h.onFail() != null) {
+      return switch (h.onFail()) {
+        case STOP -> ": it is to stay stopped until cleanup";
+        case STANDBY -> ": " + h.node() + " is on standby until cleanup";
+        case BLOCK -> ": it is left as it is until cleanup";
+        case RESTART, IGNORE -> "";
+      };
+    }
+    if (h.failCount() >= ResourceReport.FATAL) {
+      return ": it may not run there until that is forgiven";
+    }
+    if (h.threshold() <= 0 || h.threshold() >= ResourceReport.FATAL) {
+      return ": failure " + h.failCount();
+    }
+    return h.failCount() >= h.threshold()
+        ? ": failure " + h.failCount() + " of " + h.threshold() + ", so it has to leave"
+        : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is started again there";
+  }
+
+  private static String reasons(ClusterEvent.GroupStopped h) {
+    return h.reasons().isEmpty() ? "" : ": " + String.join("; ", h.reasons());
+  }
+
+  private static String about(@Nullable String group) {
+    return group == null ? "the cluster is " : group + " is ";
+  }
+
+  private static String addresses(ClusterEvent.ClusterDestroyed h) {
+    StringBuilder words = new StringBuilder();
+    h.addresses()
+        .forEach((shown, where) -> words.append("; ").append(shown).append(" ").append(where));
+    return words.toString();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.handoff.status.dashboard;
+
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.JournalMessages;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal as lanes of time, one for each group and each node, and one for the whole cluster.
+ *
+ * @param from the beginning: nothing before it is shown
+ * @param to now
+ * @param lanes groups first, then nodes, then the cluster
+ */
+record Timeline(Instant from, Instant to, List<Lane> lanes) {
+
+  Timeline {
+    lanes = List.copyOf(lanes);
+  }
+
+  /**
+   * What became of one thing.
+   *
+   * @param kind group, node or cluster
+   * @param spans oldest first, without overlap; there may be gaps, of which nothing is known
+   * @param marks oldest first
+   */
+  record Lane(String kind, String name, List<Span> spans, List<Mark> marks) {
+    Lane {
+      spans = List.copyOf(spans);
+      marks = List.copyOf(marks);
+    }
+  }
+
+  /**
+   * A time during which something was as it was.
+   *
+   * @param to null: it still is
+   * @param what of a group: on, moving, stopped, partial, down, unknown, held; of a node: present,
+   *     silent, left; of the cluster: held, maintenance
+   * @param node where the group was, or where it went
+   * @param text in words
+   * @param epoch of the handover that it is, or that it came of; null: it is not known
+   */
+  record Span(
+      Instant from,
+      @Nullable Instant to,
+      String what,
+      @Nullable String node,
+      String text,
+      @Nullable Long epoch) {}
+
+  /**
+   * Something that took no time.
+   *
+   * @param what the kind of journal entry
+   * @param entry number of the journal entry
+   */
+  record Mark(Instant at, String what, long entry, String text) {}
+
+  /**
+   * Draws it up.
+   *
+   * @param entries oldest first, from before {@code from} too where there are any
+   * @param from where it is to begin
+   */
+  static Timeline of(ClusterView view, List<JournalEntry> entries, Instant from) {
+    LaneAssembler weaver = new LaneAssembler(view);
+    entries.forEach(weaver::read);
+    return new Timeline(from, view.at(), weaver.lanes(from));
+  }
+
+  /** Reads the journal from its beginning, and keeps what is open. */
+  private static final class LaneAssembler {
+
+    private final ClusterView view;
+    private final Map<String, LaneBuilder> groups = new LinkedHashMap<>();
+    private final Map<String, LaneBuilder> nodes = new LinkedHashMap<>();
+    private final LaneBuilder cluster;
+
+    LaneAssembler(ClusterView view) {
+      this.view = view;
+      cluster = new LaneBuilder("cluster", "cluster");
+      view.groups().forEach(g -> groups.put(g.name(), new LaneBuilder("group", g.name())));
+      view.nodes().forEach(n -> nodes.put(n.name(), new LaneBuilder("node", n.name())));
+    }
+
+    List<Lane> lanes(Instant from) {
+      List<Lane> lanes = new ArrayList<>();
+      for (GroupView group : view.groups()) {
+        LaneBuilder draft = draft(groups, "group", group.name());
+        if (group.owner() != null && group.state().equals("active")) {
+          draft.wasAllAlong(from, "on", group.owner(), "on " + group.owner());
+        }
+        ServiceStatus service = group.service();
+        if (service.outage() == Outage.LASTING) {
+          draft.becomes(
+              Objects.requireNonNullElse(service.since(), view.at()),
+              service.isDown() ? "down" : "unknown",
+              null,
+              service.sentence(group.name()),
+              null);
+        }
+        lanes.add(draft.since(from));
+      }
+      for (NodeView node : view.nodes()) {
+        LaneBuilder draft = draft(nodes, "node", node.name());
+        if (!node.presence().equals("unseen")) {
+          String presence = node.presence().equals("overdue") ? "present" : node.presence();
+          draft.wasAllAlong(from, presence, null, presence);
+        }
+        if (node.lastHeard() != null) {
+          draft.becomes(node.lastHeard(), "silent", null, "no recent beat", null);
+        }
+        lanes.add(draft.since(from));
+      }
+      Lane all = cluster.since(from);
+      if (!all.spans().isEmpty() || !all.marks().isEmpty()) {
+        lanes.add(all);
+      }
+      return lanes;
+    }
+
+    void read(JournalEntry entry) {
+      Instant at = entry.at();
+      String text = JournalMessages.of(entry.happening());
+      switch (entry.happening()) {
+        case ClusterEvent.HandoverBegun h -> {
+          LaneBuilder lane = group(h.group());
+          if (h.from() != null) {
+            lane.before(at, "on", h.from(), "on " + h.from());
+          }
+          lane.becomes(at, "moving", h.to(), text, h.epoch());
+        }
+        case ClusterEvent.OwnerChanged h ->
+            group(h.group()).becomes(at, "on", h.to(), "on " + h.to(), h.epoch());
+        case ClusterEvent.GroupStopped h ->
+            group(h.group()).becomes(at, "stopped", null, text, h.epoch());
+        case ClusterEvent.GroupPartiallyActive h ->
+            group(h.group())
+                .becomes(
+                    at, h.cause().isWantedStop() ? "partial" : "down", h.node(), text, h.epoch());
+        case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.ResourceFailed h ->
+            groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
+        // A restart that helped is over before anybody could see it; the list tells of it.
+        case ClusterEvent.ResourceRecovered _ -> {}
+        case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
+        case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
+        case ClusterEvent.NodeReturned h ->
+            node(h.node()).becomes(at, "present", null, "present", null);
+        case ClusterEvent.NodeSilent h -> {
+          Instant since = at.minus(h.silentFor());
+          LaneBuilder lane = node(h.node());
+          lane.before(since, "present", null, "present");
+          lane.becomes(since, "silent", null, text, null);
+        }
+        case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
+        case ClusterEvent.NodeLeft h -> {
+          node(h.node()).before(at, "present", null, "present");
+          node(h.node()).becomes(at, "left", null, text, null);
+        }
+        case ClusterEvent.Held h -> held(entry, h, text);
+        case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
+        case ClusterEvent.OperatorActed h -> {
+          if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
+            if (maintenance.on()) {
+              cluster.becomes(at, "maintenance", null, "maintenance is on", null);
+            } else {
+              cluster.goesOn(at);
+            }
+          }
+          cluster.mark(entry, text);
+        }
+        case ClusterEvent.SpecApplied _, ClusterEvent.ClusterDestroyed _ ->
+            cluster.mark(entry, text);
+      }
+    }
+
+    /** A parked group is still served. While every node is silent, no group is known to be. */
+    private void held(JournalEntry entry, ClusterEvent.Held held, String text) {
+      if (held.hold() instanceof Hold.MoveLimitReached) {
+        lane(held.group()).mark(entry, text);
+        return;
+      }
+      lane(held.group()).becomes(entry.at(), "held", null, text, null);
+      if (held.hold() instanceof Hold.AllSilent) {
+        groups.values().forEach(lane -> lane.becomes(entry.at(), "unknown", null, text, null));
+      }
+    }
+
+    private void holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended, String text) {
+      if (ended.hold() instanceof Hold.MoveLimitReached) {
+        lane(ended.group()).mark(entry, text);
+        return;
+      }
+      lane(ended.group()).goesOn(entry.at());
+      if (ended.hold() instanceof Hold.AllSilent) {
+        groups.values().forEach(lane -> lane.goesOn(entry.at()));
+      }
+    }
+
+    private LaneBuilder lane(@Nullable String group) {
+      return group == null ? cluster : group(group);
+    }
+
+    private LaneBuilder group(String name) {
+      return draft(groups, "group", name);
+    }
+
+    private LaneBuilder node(String name) {
+      return draft(nodes, "node", name);
+    }
+
+    private static LaneBuilder draft(Map<String, LaneBuilder> drafts, String kind, String name) {
+      return drafts.computeIfAbsent(name, key -> new LaneBuilder(kind, name));
+    }
+
+    private Optional<String> groupOf(String resource) {
+      return view.groups().stream()
+          .filter(group -> group.members().contains(resource))
+          .map(GroupView::name)
+          .findFirst();
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.handoff.status.report;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.ClusterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What of a journal belongs to a handover: what led to it, its course, and what came of it.
+ *
+ * @param entries oldest first
+ */
+record IncidentExcerpt(List<JournalEntry> entries) {
+
+  /** What is older did not lead to it. */
+  static final Duration BEFORE = Duration.ofHours(1);
+
+  /** What people did about it, and what returned. */
+  static final Duration AFTER = Duration.ofMinutes(15);
+
+  IncidentExcerpt {
+    entries = List.copyOf(entries);
+  }
+
+  /**
+   * Reads it out.
+   *
+   * @param all oldest first
+   */
+  static IncidentExcerpt of(Handover handover, List<JournalEntry> all, ClusterSpec spec) {
+    Instant from = beginning(handover, all);
+    Instant end = handover.ended();
+    Instant until = end == null ? Instant.MAX : end.plus(AFTER);
+    List<JournalEntry> mine = new ArrayList<>();
+    for (JournalEntry entry : all) {
+      boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
+      if (inTime && isAbout(handover, entry.happening(), spec)) {
+        if (isLaterDecision(handover, entry)) {
+          break; // The next handover has a report of its own.
+        }
+        mine.add(entry);
+      }
+    }
+    return new IncidentExcerpt(mine);
+  }
+
+  /** When the group's last handover was over, or an hour before. */
+  private static Instant beginning(Handover handover, List<JournalEntry> all) {
+    Instant earliest = handover.begun().minus(BEFORE);
+    return HandoverFinder.of(all).stream()
+        .filter(former -> former.group().equals(handover.group()))
+        .filter(former -> former.entry() < handover.entry())
+        .map(Handover::ended)
+        .filter(Objects::nonNull)
+        .filter(ended -> ended.isAfter(earliest))
+        .reduce((first, second) -> second)
+        .orElse(earliest);
+  }
+
+  private static boolean isLaterDecision(Handover handover, JournalEntry entry) {
+    return entry.number() > handover.entry()
+        && entry.happening() instanceof ClusterEvent.HandoverBegun(String group, _, _, _, _)
+        && group.equals(handover.group());
+  }
+
+  private static boolean isAbout(Handover handover, ClusterEvent happening, ClusterSpec spec) {
+    String group = groupOf(happening, spec);
+    return group == null || group.equals(handover.group());
+  }
+
+  /** Null: it is about all of them. */
+  private static @Nullable String groupOf(ClusterEvent happening, ClusterSpec spec) {
+    return switch (happening) {
+      case ClusterEvent.ResourceFailed h ->
+          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.ResourceRecovered h ->
+          spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
+      case ClusterEvent.WarningRaised h -> h.warning().group();
+      case ClusterEvent.WarningCleared h -> h.warning().group();
+      case ClusterEvent.ConstraintExpiring h -> h.group();
+      case ClusterEvent.HandoverBegun h -> h.group();
+      case ClusterEvent.OwnerChanged h -> h.group();
+      case ClusterEvent.GroupStopped h -> h.group();
+      case ClusterEvent.GroupPartiallyActive h -> h.group();
+      case ClusterEvent.StartFailed h -> h.group();
+      case ClusterEvent.AddressMoveRefused h -> h.group();
+      case ClusterEvent.DriftFound h -> h.group();
+      case ClusterEvent.Held h -> h.group();
+      case ClusterEvent.HoldEnded h -> h.group();
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.NodeReturned _,
+          ClusterEvent.NodeSilent _,
+          ClusterEvent.ProbeChanged _,
+          ClusterEvent.NodeLeft _ ->
+          null;
+    };
+  }
+
+  /** What came of a node itself, or of what ran there. */
+  List<JournalEntry> of(String node) {
+    return entries.stream()
+        .filter(entry -> nodeOf(entry.happening()).filter(node::equals).isPresent())
+        .toList();
+  }
+
+  private static Optional<String> nodeOf(ClusterEvent happening) {
+    return switch (happening) {
+      case ClusterEvent.ResourceFailed h -> Optional.of(h.node());
+      case ClusterEvent.ResourceRecovered h -> Optional.of(h.node());
+      case ClusterEvent.NodeReturned h -> Optional.of(h.node());
+      case ClusterEvent.NodeSilent h -> Optional.of(h.node());
+      case ClusterEvent.ProbeChanged h -> Optional.of(h.node());
+      case ClusterEvent.NodeLeft h -> Optional.of(h.node());
+      case ClusterEvent.StartFailed h -> Optional.of(h.node());
+      case ClusterEvent.GroupPartiallyActive h -> Optional.of(h.node());
+      case ClusterEvent.OwnerChanged h -> Optional.of(h.to());
+      case ClusterEvent.DriftFound h -> Optional.ofNullable(h.foundAt());
+      case ClusterEvent.SpecApplied _,
+          ClusterEvent.OperatorActed _,
+          ClusterEvent.ClusterDestroyed _,
+          ClusterEvent.HandoverBegun _,
+          ClusterEvent.GroupStopped _,
+          ClusterEvent.WarningRaised _,
+          ClusterEvent.WarningCleared _,
+          ClusterEvent.ConstraintExpiring _,
+          ClusterEvent.AddressMoveRefused _,
+          ClusterEvent.Held _,
+          ClusterEvent.HoldEnded _ ->
+          Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,166 @@
+package dev.handoff.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.status.ClusterView.GroupView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Why a service that a spec has added is not started yet. */
+class ClusterViewBuilderTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-01T03:00:00Z");
+  private static final ClusterSpec SPEC =
+      assertInstanceOf(
+              SpecResult.Valid.class,
+              SpecReader.read(
+                  "spec.yaml",
+                  """
+                  cluster: web
+                  nodes: {node-a: {}, node-b: {}}
+                  groups:
+                    front:
+                      resources:
+                        httpd: {type: systemd, unit: httpd}
+                        worker: {type: systemd, unit: worker}
+                  """))
+          .spec();
+
+  @Test
+  void aNodeThatHasNotToldOfIt() {
+    GroupView front = front(Presence.PRESENT, beat());
+
+    assertEquals("active", front.state());
+    assertEquals(
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
+        front.reasons());
+    assertEquals(
+        List.of("worker waits: node-b has not reported yet whether it runs there"),
+        front(Presence.PRESENT, beat(State.UNKNOWN)).reasons());
+  }
+
+  @Test
+  void whatWaitsIsATrouble() {
+    ClusterView view = view(Presence.PRESENT, beat());
+
+    assertEquals(Health.Level.DEGRADED, Health.of(view).level());
+    assertEquals(
+        "front: worker waits: node-b has not reported yet whether it runs there",
+        Health.of(view).troubles().getFirst().words());
+  }
+
+  @Test
+  void aNodeOnWhichItRuns() {
+    assertEquals(
+        List.of("worker waits: it is running on node-b"),
+        front(Presence.LEFT, beat(State.RUNNING)).reasons());
+  }
+
+  @Test
+  void neitherANodeThatIsGoneNorOneThatHasItStopped() {
+    assertEquals(List.of(), front(Presence.SILENT, beat()).reasons());
+    assertEquals(List.of(), front(Presence.PRESENT, beat(State.STOPPED)).reasons());
+  }
+
+  @Test
+  void statusShowsTheWarningOfANode() {
+    Beat beat =
+        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 0, "was started")));
+
+    String text =
+        String.join(
+            "\n", StatusText.lines(view(Presence.PRESENT, beat), 80, new AnsiColors(false)));
+
+    assertTrue(text.matches("(?s).*Warnings.*node-b +httpd: was started.*"), text);
+  }
+
+  @Test
+  void forgivenFailureIsNoWarning() {
+    Beat beat =
+        beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, "killed")));
+
+    String text = StatusText.lines(view(Presence.PRESENT, beat)).toString();
+
+    assertFalse(text.contains("killed"), text);
+  }
+
+  private static Beat beat(State... worker) {
+    return beatOf("node-b", "worker", worker);
+  }
+
+  private static Beat beatOf(String node, String service, State... states) {
+    return beatWith(
+        node, Stream.of(states).map(s -> new ResourceReport(service, s, 0, null)).toList());
+  }
+
+  private static Beat beatWith(String node, List<ResourceReport> reports) {
+    return new Beat(
+        "web",
+        node,
+        "boot-1",
+        7,
+        Duration.ofSeconds(7),
+        NOW,
+        false,
+        false,
+        "",
+        List.of(),
+        reports,
+        Map.of(),
+        List.of());
+  }
+
+  private static GroupView front(Presence nodeB, Beat beat) {
+    return view(nodeB, beat).groups().getFirst();
+  }
+
+  private static ClusterView view(Presence nodeB, Beat beat) {
+    Assignment served =
+        new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    ClusterRecord record =
+        new ClusterRecord(
+            SPEC,
+            Map.of(
+                "node-a",
+                NodeRecord.UNSEEN.present(Presence.PRESENT),
+                "node-b",
+                NodeRecord.UNSEEN.present(nodeB)),
+            Map.of("front", served.withAwaitingProbes(List.of("worker"))),
+            List.of(),
+            false,
+            null,
+            null,
+            1,
+            List.of());
+    return ClusterView.of(
+        record,
+        Map.of(
+            "node-a",
+            new NodeReading.Heard(beatOf("node-a", "httpd", State.RUNNING), null),
+            "node-b",
+            new NodeReading.Heard(beat, null)),
+        List.of(),
+        Map.of(),
+        NOW);
+  }
+}

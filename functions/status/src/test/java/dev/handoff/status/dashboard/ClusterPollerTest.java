@@ -1,0 +1,147 @@
+package dev.handoff.status.dashboard;
+
+import static dev.handoff.status.dashboard.SampleViews.NOON;
+import static dev.handoff.status.dashboard.SampleViews.journal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.status.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** What looking costs, and what it tells when there is nothing to see; in virtual time. */
+final class ClusterPollerTest {
+
+  private final Clock clock = new Clock();
+  private final FakeClient contact = new FakeClient();
+  private final ClusterPoller poller = new ClusterPoller(contact, clock);
+
+  @Test
+  void whileNothingChangesOnlyThePulseIsTakenAndTheRestOncePerBeatTimeout() {
+    for (int second = 0; second < 60; second++) {
+      poller.look();
+      clock.passes(Duration.ofSeconds(1));
+    }
+
+    assertEquals(60, contact.pulses.get());
+    assertEquals(8, contact.statuses.get());
+    assertEquals(0, contact.histories.get());
+  }
+
+  @Test
+  void aChangeIsReadWithTheNextPulse() {
+    DashboardSnapshot before = poller.look();
+    contact.revision = "2";
+    clock.passes(Duration.ofSeconds(1));
+
+    DashboardSnapshot after = poller.look();
+
+    assertEquals(2, contact.statuses.get());
+    assertEquals(before.number() + 1, after.sceneNumber());
+  }
+
+  @Test
+  void aSceneThatIsOldIsNotANewOne() {
+    poller.look();
+    clock.passes(Duration.ofSeconds(1));
+
+    assertEquals(1, poller.look().sceneNumber());
+  }
+
+  @Test
+  void whileAGroupMovesEveryLookReadsEverything() {
+    contact.view =
+        SampleViews.view(
+            SampleViews.group("moving", "b", "its services start", 0),
+            List.of(SampleViews.node("a", "present"), SampleViews.node("b", "present")));
+    for (int i = 0; i < 4; i++) {
+      poller.look();
+      clock.passes(Duration.ofMillis(250));
+    }
+
+    assertEquals(4, contact.statuses.get());
+  }
+
+  @Test
+  void aJournalThatIsBehindTheRecordIsReadAgainUntilItHasCaughtUp() {
+    contact.newestEntry = 1;
+    poller.look();
+    clock.passes(Duration.ofSeconds(1));
+    contact.journal = journal(1, new ClusterEvent.NodeReturned("a"));
+
+    DashboardSnapshot caughtUp = poller.look();
+    clock.passes(Duration.ofSeconds(1));
+    poller.look();
+
+    assertEquals(1, Objects.requireNonNull(caughtUp.scene()).journal().size());
+    assertEquals(2, contact.statuses.get());
+  }
+
+  @Test
+  void whatCannotBeReadIsToldWithTheLastThatWasAndAskedForLessOften() {
+    DashboardSnapshot good = poller.look();
+    contact.failure = new ClusterClientException("the store does not answer", false);
+
+    DashboardSnapshot first = poller.look();
+    DashboardSnapshot second = poller.look();
+
+    assertEquals("the store does not answer", first.trouble());
+    assertSame(good.scene(), first.scene());
+    assertTrue(second.pace().compareTo(first.pace()) > 0);
+    contact.failure = null;
+    assertNull(poller.look().trouble());
+  }
+
+  @Test
+  void aFaultOfOurOwnIsNoReasonToStopLooking() {
+    contact.fault = new IllegalStateException("broken");
+
+    assertEquals("IllegalStateException: broken", poller.look().trouble());
+
+    contact.fault = null;
+    assertNotNull(poller.look().scene());
+  }
+
+  @Test
+  void beatsOfATimeInWhichNobodyLookedAreNotMadeUp() {
+    poller.look();
+    clock.passes(Duration.ofSeconds(1));
+    assertEquals(1, poller.look().strips().getFirst().ticks().size());
+
+    clock.passes(Duration.ofMinutes(5));
+
+    assertEquals(0, poller.look().strips().getFirst().ticks().size());
+  }
+
+  /** Moves only when it is told to. */
+  private static final class Clock implements Time {
+    private Duration passed = Duration.ZERO;
+
+    void passes(Duration time) {
+      passed = passed.plus(time);
+    }
+
+    @Override
+    public Instant now() {
+      return NOON.plus(passed);
+    }
+
+    @Override
+    public long nanos() {
+      return passed.toNanos();
+    }
+
+    @Override
+    public void pause(Duration duration) {
+      passes(duration);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.handoff.status.dashboard;
+
+import dev.handoff.controller.PlayedCluster;
+import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.port.Addresses.Located;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.status.BeatSnapshot;
+import dev.handoff.status.ClusterView;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Reads a cluster that is played in virtual time, as the command line reads an installation. */
+public record SimulatedClient(PlayedCluster cluster) implements ClusterClient {
+
+  /** Returns a reader of the page's title; the title is empty while the page is not live. */
+  public Supplier<String> page() {
+    ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
+    return () -> {
+      DashboardSnapshot moment = poller.look();
+      DashboardState scene = moment.scene();
+      return scene == null || moment.trouble() != null ? "" : scene.headline().title();
+    };
+  }
+
+  @Override
+  public String operate(OperatorCommand command) {
+    throw new UnsupportedOperationException("it only reads");
+  }
+
+  @Override
+  public ClusterView status() throws ClusterClientException {
+    return ClusterView.of(record(), beats(), located(), Map.of(), now());
+  }
+
+  @Override
+  public List<JournalEntry> history(int limit) {
+    return cluster.ports().journal().newest(cluster.spec().cluster(), limit);
+  }
+
+  @Override
+  public Answer explain(String group) throws ClusterClientException {
+    return Explain.about(
+            new Evidence(record(), beats(), Map.of(), Duration.ZERO, now()), located(), group)
+        .orElseThrow();
+  }
+
+  @Override
+  public BeatSnapshot pulse() throws ClusterClientException {
+    return BeatSnapshot.of(found(), beats(), now());
+  }
+
+  @Override
+  public ClusterRecord record() throws ClusterClientException {
+    return found().record();
+  }
+
+  @Override
+  public String where() {
+    return "virtual time";
+  }
+
+  @Override
+  public void close() {}
+
+  private Reading.Found found() throws ClusterClientException {
+    if (cluster.ports().store().read(cluster.spec().cluster()) instanceof Reading.Found found) {
+      return found;
+    }
+    throw new ClusterClientException("the store does not answer", false);
+  }
+
+  private Map<String, NodeReading> beats() {
+    return cluster.ports().channel().read(cluster.spec());
+  }
+
+  private List<Located> located() {
+    return cluster.ports().addresses().locate(cluster.spec(), cluster.spec().addresses().toList());
+  }
+
+  private Instant now() {
+    return cluster.ports().time().now();
+  }
+}

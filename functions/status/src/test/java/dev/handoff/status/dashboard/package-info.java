@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.status.dashboard;
+
+import org.jspecify.annotations.NullMarked;

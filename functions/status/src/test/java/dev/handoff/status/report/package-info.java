@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.status.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,269 @@
+package dev.handoff.installation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.AwsSettings.Endpoints;
+import dev.handoff.aws.dynamodb.DynamoDbNodeChannel;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.transport.Transport;
+import dev.handoff.beacon.transport.Transport.Reply;
+import dev.handoff.controller.decision.Plans;
+import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
+import dev.handoff.events.Plan;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.installation.iam.GuardedDynamoDb;
+import dev.handoff.installation.iam.GuardedDynamoDb.Caller;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
+import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
+import software.amazon.awssdk.services.dynamodb.model.TransactGetItem;
+import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
+
+/**
+ * Every process on a machine can get the credentials of its role. With the shipped policy in front
+ * of DynamoDB Local, they are enough for all that a beacon does, and not enough to change what it
+ * obeys or to read another node's plan.
+ */
+class NodeCredentialsTest {
+
+  private static final String ACCOUNT = "111122223333";
+  private static final String TABLE = "handoff-nodes";
+  private static final String ARN = "arn:aws:ec2:eu-central-1:" + ACCOUNT + ":instance/";
+  private static final AtomicInteger CLUSTERS = new AtomicInteger();
+  private static final Orders ORDERS = new Orders("boot", 3, "v1", List.of());
+
+  private final ClusterSpec spec = spec(CLUSTERS.incrementAndGet());
+  private final NodeSpec node = spec.nodes().getFirst();
+  private final NodeSpec peer = spec.nodes().getLast();
+  private final String self = ARN + node.instance();
+  private final String other = ARN + peer.instance();
+  private final List<Plan.Peer> peers = List.of(new Plan.Peer("b", other));
+  private final DynamoDbLocalServer server = DynamoDbLocalServer.shared();
+
+  private DynamoDbClient controller;
+  private NodeChannel channel;
+  private GuardedDynamoDb guarded;
+  private EmulatedInstance instance;
+  private Transport beacon;
+  private DynamoDbClient process;
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void startsANode() throws IOException {
+    controller = server.client("handoff");
+    Endpoints endpoints = new Endpoints(server.endpoint(), server.endpoint(), server.endpoint());
+    channel =
+        new DynamoDbNodeChannel(
+            controller,
+            new AwsSettings(Region.EU_CENTRAL_1, ACCOUNT, "handoff", endpoints),
+            new SystemTime());
+    guarded =
+        new GuardedDynamoDb(
+            server.endpoint(),
+            "arn:aws:dynamodb:eu-central-1:" + ACCOUNT + ":table/",
+            "node",
+            Map.of(
+                EmulatedInstance.ACCESS_KEY,
+                new Caller(Policies.policy("node"), Map.of("ec2:SourceInstanceARN", self))));
+    instance = new EmulatedInstance(ACCOUNT, self.substring(ARN.length()));
+    beacon = instance.beacon(folder, guarded.endpoint());
+    process = EmulatedInstance.process(guarded.endpoint());
+  }
+
+  @AfterEach
+  void stopsAll() {
+    process.close();
+    instance.close();
+    guarded.close();
+    controller.close();
+  }
+
+  @Test
+  void theyAreEnoughForAllThatABeaconDoes() throws Exception {
+    Plan plan = plan(node);
+    channel.publish(spec, node, plan);
+    channel.send(spec, node, ORDERS);
+    putBeat(other, beat());
+
+    assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
+    assertEquals(
+        Optional.of(new Reply.Acknowledged(ORDERS, List.of(new PeerBeat(other, "boot", 1)))),
+        beacon.exchange(beat(), peers));
+    assertEquals(List.of(new PeerBeat(other, "boot", 1)), beacon.peers(peers));
+    assertEquals(plan, beacon.plan("v1"));
+    var reading = assertInstanceOf(NodeReading.Heard.class, channel.read(spec).get("a"));
+    assertEquals(ORDERS, reading.orders());
+  }
+
+  @Test
+  void aBeatTakesTwoCalls() {
+    beacon.exchange(beat(), peers);
+
+    assertEquals(List.of("UpdateItem", "BatchGetItem"), guarded.allowed());
+  }
+
+  @Test
+  void theyCannotWriteWhatAnyBeaconObeys() {
+    for (String victim : List.of(self, other)) {
+      for (String kind : List.of("orders", "plan")) {
+        var key = key("controller/" + victim, kind);
+        refused(() -> process.putItem(put -> put.tableName(TABLE).item(key)));
+        refused(() -> process.deleteItem(delete -> delete.tableName(TABLE).key(key)));
+        refused(() -> update(key, kind));
+        TransactWriteItem update =
+            TransactWriteItem.builder()
+                .update(u -> u.tableName(TABLE).key(key).updateExpression("REMOVE orders"))
+                .build();
+        refused(() -> process.transactWriteItems(all -> all.transactItems(List.of(update))));
+      }
+    }
+    refused(() -> update(key(other, "beat"), "beat"));
+  }
+
+  @Test
+  void whateverTheyCanWriteTheBeaconObeysTheControllerOnly() throws Exception {
+    Plan plan = plan(node);
+    channel.publish(spec, node, plan);
+    channel.send(spec, node, ORDERS);
+    for (String kind : List.of("beat", "orders", "plan")) {
+      for (String attribute : List.of("orders", "plan", "ordersRevision")) {
+        update(key(self, kind), attribute);
+      }
+    }
+
+    assertEquals(new Reply.Acknowledged(ORDERS), beacon.publish(beat()));
+    assertEquals(plan, beacon.plan("v1"));
+    Orders newer = new Orders("boot", 4, "v1", List.of());
+    assertEquals(new NodeChannel.Sent.Done(), channel.send(spec, node, newer));
+    assertEquals(new Reply.Acknowledged(newer), beacon.publish(beat()));
+  }
+
+  @Test
+  void theyCannotReadAnotherNodesPlan() {
+    channel.publish(spec, peer, plan(peer));
+    var secret = key("controller/" + other, "plan");
+
+    refused(() -> process.getItem(one -> one.tableName(TABLE).key(secret)));
+    refused(() -> batch(List.of(secret)));
+    refused(() -> batch(List.of(key(self, "beat"), secret)));
+    TransactGetItem get =
+        TransactGetItem.builder().get(one -> one.tableName(TABLE).key(secret)).build();
+    refused(() -> process.transactGetItems(all -> all.transactItems(List.of(get))));
+    refused(() -> process.scan(scan -> scan.tableName(TABLE)));
+    refused(() ->
+        process.query(query ->
+            query
+                .tableName(TABLE)
+                .keyConditionExpression("node = :node")
+                .expressionAttributeValues(Map.of(":node", text("controller/" + other)))));
+    assertEquals(List.of(), guarded.allowed());
+    // Where the plan of another layout would lie.
+    var elsewhere = key(other, "plan");
+    assertFalse(process.getItem(one -> one.tableName(TABLE).key(elsewhere)).hasItem());
+  }
+
+  private static void refused(Executable call) {
+    DynamoDbException thrown = assertThrows(DynamoDbException.class, call);
+    assertEquals("AccessDeniedException", thrown.awsErrorDetails().errorCode());
+  }
+
+  private void batch(List<Map<String, AttributeValue>> keys) {
+    KeysAndAttributes wanted = KeysAndAttributes.builder().keys(keys).build();
+    process.batchGetItem(batch -> batch.requestItems(Map.of(TABLE, wanted)));
+  }
+
+  private void update(Map<String, AttributeValue> key, String attribute) {
+    process.updateItem(update ->
+        update
+            .tableName(TABLE)
+            .key(key)
+            .updateExpression("SET #attribute = :text")
+            .expressionAttributeNames(Map.of("#attribute", attribute))
+            .expressionAttributeValues(Map.of(":text", text("{}"))));
+  }
+
+  private void putBeat(String node, Beat beat) {
+    Map<String, AttributeValue> item = new HashMap<>(key(node, "beat"));
+    item.put("beat", text(Json.write(beat)));
+    controller.putItem(put -> put.tableName(TABLE).item(item));
+  }
+
+  private Plan plan(NodeSpec of) {
+    return Plans.of(spec, of, each -> channel.key(spec, each));
+  }
+
+  private static ClusterSpec spec(int number) {
+    String yaml =
+        """
+        cluster: web
+        nodes:
+          a: {instance: i-%1$07da, interface: eni-0000000a}
+          b: {instance: i-%1$07db, interface: eni-0000000b}
+        groups:
+          web:
+            resources:
+              httpd: {type: systemd, unit: httpd}
+        """
+            .formatted(number);
+    return switch (SpecReader.read("cluster.yaml", yaml)) {
+      case SpecResult.Valid valid -> valid.spec();
+      case SpecResult.Invalid invalid -> throw new AssertionError(invalid.problems());
+    };
+  }
+
+  private static Beat beat() {
+    Duration uptime = Duration.ofSeconds(1);
+    return new Beat(
+        "web",
+        "a",
+        "boot",
+        1,
+        uptime,
+        Instant.now(),
+        false,
+        false,
+        "",
+        List.of(),
+        List.of(),
+        Map.of(),
+        List.of());
+  }
+
+  private static Map<String, AttributeValue> key(String node, String kind) {
+    return Map.of("node", text(node), "kind", text(kind));
+  }
+
+  private static AttributeValue text(String text) {
+    return AttributeValue.fromS(text);
+  }
+}
