@@ -188,7 +188,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <!-- JSON for everything that travels: records without annotations, one small jar. -->
+        <!-- JSON for all messages: records without annotations, one small jar. -->
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
@@ -200,7 +200,7 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
-        <!-- Keeps libraries that log by SLF4J from complaining that nobody listens. -->
+        <!-- Silences SLF4J's warning about a missing binding. -->
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
@@ -218,7 +218,7 @@
         <version>${h2.version}</version>
       </dependency>
       <dependency>
-        <!-- The grammar of the command line. -->
+        <!-- Parses the command line. -->
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -353,7 +353,7 @@
         <version>${lambda-runtime.version}</version>
       </dependency>
       <dependency>
-        <!-- Test scope only: its licence forbids passing it on. -->
+        <!-- Test scope only: its licence forbids redistribution. -->
         <groupId>com.amazonaws</groupId>
         <artifactId>DynamoDBLocal</artifactId>
         <version>${dynamodb-local.version}</version>
@@ -390,14 +390,14 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- Reads YAML 1.2 as editors do, for that validator: a second opinion on what is text. -->
+        <!-- Reads YAML 1.2 as editors do, so that validator cross-checks scalar types. -->
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>
-        <!-- Holds the arrows between packages in place. -->
+        <!-- Enforces the dependency rules between packages. -->
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
@@ -458,7 +458,7 @@
           <version>3.8.0</version>
         </plugin>
         <plugin>
-          <!-- Lists what an artifact consists of, for the modules that make one and name this plugin. -->
+          <!-- Writes the SBOM in modules that declare this plugin. -->
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
@@ -510,7 +510,7 @@
 
     <plugins>
       <plugin>
-        <!-- The Maven that runs this may sit on an older JDK: compile and test with a 25 all the same. -->
+        <!-- Compiles and tests with JDK 25, even if Maven runs on an older JDK. -->
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
         <executions>
@@ -560,7 +560,8 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <!-- Strings are joined by plain code: else each place makes a class when it first runs, which costs a beacon and a Lambda memory and time at their start. -->
+            <!-- Inlines string concatenation. Otherwise each call site generates a class on
+                 first use, which costs the beacon and Lambda memory and startup time. -->
             <arg>-XDstringConcat=inline</arg>
             <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

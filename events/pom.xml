@@ -34,7 +34,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What travels stands on three small libraries and on nothing of ours. -->
+        <!-- Allows three small libraries and no other Handoff module. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>

@@ -19,7 +19,7 @@
       <artifactId>events</artifactId>
     </dependency>
     <dependency>
-      <!-- DynamoDB's own JSON, which is not one of ours; events brings it anyway. -->
+      <!-- Handles DynamoDB's JSON format; events already depends on it. -->
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
@@ -33,7 +33,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The agent of a node knows what travels, and nothing of the controller. -->
+        <!-- The beacon depends on events, never on the controller. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -98,7 +98,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- As the beacon allows itself at its start; the JDK reads it only once. -->
+            <!-- The beacon sets this at startup; the JDK reads it only once. -->
             <sun.net.http.allowRestrictedHeaders>true</sun.net.http.allowRestrictedHeaders>
           </systemPropertyVariables>
         </configuration>
@@ -108,7 +108,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>
@@ -130,19 +130,19 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- What tests use logs by SLF4J, which complains on the console without a binding. -->
+          <!-- Test libraries log through SLF4J, which warns without a binding. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-nop</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- DynamoDB as AWS itself emulates it. Its licence keeps it out of all that we ship. -->
+          <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Holds the loop free of threads, clocks and I/O. -->
+          <!-- Keeps threads, clocks and I/O out of the loop. -->
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>

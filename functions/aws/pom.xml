@@ -23,7 +23,7 @@
       <artifactId>dispatch</artifactId>
     </dependency>
     <dependency>
-      <!-- The store: compare-and-swap, batches, retries and credentials as AWS keeps them. -->
+      <!-- The store. The SDK provides compare-and-swap, batches, retries and credentials. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>dynamodb</artifactId>
       <exclusions>
@@ -43,7 +43,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Alerts to people and queues. -->
+      <!-- Sends alerts. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sns</artifactId>
       <exclusions>
@@ -77,7 +77,7 @@
       <artifactId>aws-lambda-java-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Tells of SnapStart's checkpoints; 15 kB that find Lambda's own implementation. -->
+      <!-- SnapStart checkpoint hooks: 15 kB that delegate to Lambda's implementation. -->
       <groupId>io.github.crac</groupId>
       <artifactId>org-crac</artifactId>
     </dependency>
@@ -87,8 +87,8 @@
       <artifactId>micronaut-context</artifactId>
     </dependency>
     <dependency>
-      <!-- What the SDK and Micronaut warn of reaches the function's log; optional, because the
-           console chooses a log of its own. -->
+      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the console
+           has its own logger. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
@@ -99,7 +99,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Arrows point to events; the licence of DynamoDB Local keeps it to tests. -->
+        <!-- Enforces module layering. DynamoDB Local's licence limits it to tests. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -167,7 +167,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The manifest of DynamoDB Local names some eighty jars that it does not bring. -->
+                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
                 <arg>-Xlint:-path</arg>
               </compilerArgs>
             </configuration>
@@ -178,7 +178,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- DynamoDB Local would report home. -->
+            <!-- Disables DynamoDB Local's telemetry. -->
             <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
           </environmentVariables>
         </configuration>
@@ -246,7 +246,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>
@@ -279,7 +279,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- DynamoDB as AWS itself emulates it. Its licence keeps it out of all that we ship. -->
+          <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
           <scope>test</scope>

@@ -15,7 +15,7 @@
 
   <properties>
     <artifact.name>handoff-command-line</artifact.name>
-    <!-- Stories of the lab are played in real time: a machine with two cores is idle for most of that. -->
+    <!-- Lab scenarios run in real time and leave two cores mostly idle. -->
     <test.jvms>2</test.jvms>
   </properties>
 
@@ -33,7 +33,7 @@
       <artifactId>aws</artifactId>
       <exclusions>
         <exclusion>
-          <!-- It logs for the function; here the console tells what there is to tell. -->
+          <!-- The function's logger. The console prints its own messages. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>
         </exclusion>
@@ -49,14 +49,14 @@
           <artifactId>slf4j-simple</artifactId>
         </exclusion>
         <exclusion>
-          <!-- Only the function itself is called by it. -->
+          <!-- Only the function needs it. -->
           <groupId>com.fnproject.fn</groupId>
           <artifactId>runtime</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Who calls; and profiles of people that assume a role. -->
+      <!-- Caller identity, and profiles that assume a role. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
       <exclusions>
@@ -71,7 +71,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Profiles of people who log in by single sign-on: the credentials chain finds it here. -->
+      <!-- Single sign-on profiles for the credentials chain. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sso</artifactId>
       <scope>runtime</scope>
@@ -87,7 +87,7 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- The same, for sessions that have to be refreshed. -->
+      <!-- Refreshes single sign-on sessions. -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ssooidc</artifactId>
       <scope>runtime</scope>
@@ -103,14 +103,14 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Without it the SDKs' logger prints three lines of its own into each answer. -->
+      <!-- Without it, the SDKs' logger prints three extra lines for each command. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- What handoff chaos plays. -->
+      <!-- Used by handoff chaos. -->
       <groupId>dev.handoff</groupId>
       <artifactId>simulation</artifactId>
     </dependency>
@@ -125,7 +125,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The manifest of DynamoDB Local names some eighty jars that it does not bring. -->
+                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
                 <arg>-Xlint:-path</arg>
               </compilerArgs>
             </configuration>
@@ -189,7 +189,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Tells the launcher which jars the command line runs on. -->
+        <!-- Writes the class path for the launcher. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -218,7 +218,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>
@@ -253,7 +253,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Oracle Cloud as our own server plays it: there is no other. -->
+          <!-- Our own Oracle Cloud emulator; no other exists. -->
           <groupId>dev.handoff</groupId>
           <artifactId>oci</artifactId>
           <type>test-jar</type>
@@ -267,7 +267,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- DynamoDB as AWS itself emulates it. Its licence keeps it out of all that we ship. -->
+          <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
           <scope>test</scope>

@@ -16,7 +16,7 @@
   <properties>
     <pitest.version>1.20.4</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <!-- On a machine that has nothing else to do, -Dpit.threads=4. -->
+    <!-- On an idle machine, use -Dpit.threads=4. -->
     <pit.threads>1</pit.threads>
     <!-- Which classes PIT changes. Only one package: -Dpit.classes='dev.handoff.controller.liveness.*'. -->
     <pit.classes>dev.handoff.controller.liveness.*,dev.handoff.controller.handover.*</pit.classes>
@@ -36,7 +36,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The core stands on events and placement: no SDK, no framework. -->
+        <!-- The core uses only events and placement: no SDK, no framework. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -83,7 +83,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>
@@ -99,7 +99,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Holds the core free of clocks, chance and I/O. -->
+          <!-- Keeps clocks, randomness and I/O out of the core. -->
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>
           <scope>test</scope>
@@ -107,7 +107,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Small changes of the core, made one by one: does a test notice? With a JDK 25 as JAVA_HOME:
+      <!-- Mutation testing of the core. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/controller -am -DskipTests -Ppit test
            See docs/mutants.md. -->
       <id>pit</id>
@@ -138,7 +138,7 @@
                 <param>dev.handoff.controller.*</param>
               </targetTests>
               <excludedTestClasses>
-                <!-- Whole scenes by the hundred: each survivor would take all of their time. -->
+                <!-- Too slow: each survivor would run hundreds of scenarios. -->
                 <param>dev.handoff.controller.ClosingKillPointTest</param>
                 <param>dev.handoff.controller.ExplorationTest</param>
                 <param>dev.handoff.controller.FaultTableTest</param>

@@ -23,7 +23,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- It stands between the core and the clouds, and knows none of them. -->
+        <!-- Connects the core to the clouds, but depends on no cloud. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -71,7 +71,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>

@@ -33,8 +33,8 @@
       <artifactId>micronaut-context</artifactId>
     </dependency>
     <dependency>
-      <!-- What the SDK and Micronaut warn of reaches the function's log; optional, because the
-           console chooses a log of its own. -->
+      <!-- Sends SDK and Micronaut warnings to the function's log. Optional, because the console
+           has its own logger. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
@@ -67,7 +67,7 @@
       <artifactId>oci-java-sdk-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Alerts to people and queues. -->
+      <!-- Sends alerts. -->
       <groupId>com.oracle.oci.sdk</groupId>
       <artifactId>oci-java-sdk-ons</artifactId>
     </dependency>
@@ -81,7 +81,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Arrows point to events; one cloud's artifact holds nothing of another's. -->
+        <!-- Enforces module layering, and bans the libraries of other clouds. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -221,7 +221,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>
@@ -244,7 +244,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Real beacons beat to the local server: both sides of what they say to each other. -->
+          <!-- Runs real beacons against the local server, to test both sides of the protocol. -->
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
           <scope>test</scope>

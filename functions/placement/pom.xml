@@ -32,17 +32,17 @@
 
   <profiles>
     <profile>
-      <!-- Clusters placed a second, with a JDK 25 as JAVA_HOME:
+      <!-- Measures placements per second, with a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/placement -am -DskipTests -Pbenchmark test -->
       <id>benchmark</id>
       <properties>
         <test.sources>src/jmh/java</test.sources>
-        <!-- Which ones, as a regular expression: -Dbenchmark=GrowthBenchmark. -->
+        <!-- Selects benchmarks by regular expression: -Dbenchmark=GrowthBenchmark. -->
         <benchmark>PlacementBenchmark</benchmark>
       </properties>
       <dependencies>
         <dependency>
-          <!-- Benchmarks that the optimizer does not spoil. -->
+          <!-- The microbenchmark harness. -->
           <groupId>org.openjdk.jmh</groupId>
           <artifactId>jmh-core</artifactId>
           <version>${jmh.version}</version>

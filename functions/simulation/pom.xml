@@ -36,15 +36,15 @@
 
   <profiles>
     <profile>
-      <!-- Bugs made on purpose, one by one: does a promise or a test notice? With a JDK 25 as JAVA_HOME:
+      <!-- Checks that an invariant or a test catches each mutant. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/simulation -am -DskipTests -Pmutants test
            See docs/mutants.md. -->
       <id>mutants</id>
       <properties>
         <test.sources>src/mutants/java</test.sources>
-        <!-- How many seeds each may survive before the tests are asked. -->
+        <!-- The number of simulation seeds for each mutant. -->
         <seeds>200</seeds>
-        <!-- Which ones: a part of their source or name. -->
+        <!-- Selects mutants by part of their source or name. -->
         <mutants></mutants>
       </properties>
       <dependencies>

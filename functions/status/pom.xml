@@ -42,7 +42,7 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and then nobody has to fetch what only tests need. -->
+      <!-- The launcher builds without tests, and so skips these downloads. -->
       <id>tests</id>
       <activation>
         <property>

@@ -1,14 +1,12 @@
-# The controller's function for OCI Functions: a Java 25 runtime of its own, because Oracle's images for
-# Java end at 17, the function's jars, and an archive of the classes that it starts with. How to build and
-# push it: docs/oci.md. The function's jars are the build context `jars`:
+# Controller image for OCI Functions. It contains a Java 25 runtime (Oracle's Java images stop at 17), the function's
+# jars and a class data archive. To build and push it, see docs/oci.md. The jars come from the build context `jars`:
 #
 #     docker build --platform linux/amd64 --build-context jars=functions/oci/target/image --tag IMAGE infra/oci-image
 #
-# OCI Functions starts a container with FN_FORMAT=http-stream and FN_LISTENER=unix:…, a path on which
-# the function has to listen for HTTP. It is never given a network port, nor any privilege.
+# OCI Functions sets FN_FORMAT=http-stream and FN_LISTENER=unix:…, the socket on which the function must serve HTTP. The
+# container gets no network port and no privileges.
 
-# Tags can be pointed to other images. To pin what you have tested, give the digests that
-# `docker buildx imagetools inspect IMAGE` prints:
+# Tags are mutable. To pin the images you tested, pass the digests from `docker buildx imagetools inspect IMAGE`:
 #
 #     --build-arg JDK_IMAGE=eclipse-temurin:25-jdk@sha256:… --build-arg BASE_IMAGE=oraclelinux:9-slim@sha256:…
 ARG JDK_IMAGE=eclipse-temurin:25-jdk
@@ -16,18 +14,18 @@ ARG BASE_IMAGE=oraclelinux:9-slim
 
 FROM ${JDK_IMAGE} AS build
 
-# What the OCI SDK, Jersey and Jackson ask for by `jdeps --print-module-deps`, but for the debuggers' modules
-# that a library offers to be loaded by; and jdk.zipfs, with which Micronaut looks into jars.
+# The modules that `jdeps --print-module-deps` lists for the OCI SDK, Jersey and Jackson, except optional debugger
+# modules. Micronaut needs jdk.zipfs to read jars.
 RUN jlink \
       --add-modules java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,java.sql,java.xml,jdk.unsupported,jdk.zipfs \
       --strip-debug --no-header-files --no-man-pages --compress zip-6 \
       --output /function/runtime
 COPY java.options /function/
-# jlink leaves the archive of common classes out. It has to be made with the options that it is used with.
+# jlink omits the default class archive. Create it with the same options as at run time.
 RUN /function/runtime/bin/java @/function/java.options -Xshare:dump
 
-# Without signatures: Java checks the signature of each class that it loads from a signed jar, as Oracle's are,
-# and archives none of them. What is in the image is vouched for by the image's digest.
+# Strip signatures. Oracle's jars are signed, so Java would verify each class and archive none. The image digest
+# protects the contents.
 WORKDIR /function/app
 COPY --from=jars *.jar /jars/
 RUN for jar in /jars/*.jar; do \
@@ -41,12 +39,12 @@ RUN javac -d /rehearsal /Rehearsal.java
 
 FROM ${BASE_IMAGE}
 
-# OCI Functions runs every container as this user, whatever an image says.
+# OCI Functions runs every container as this user, regardless of the image.
 RUN groupadd --gid 1000 fn && useradd --uid 1000 --gid fn fn
 
 COPY --from=build /function /function
 COPY --from=build /rehearsal /rehearsal
-# In this very place, since an archive is refused where its jars have another path, order, size or time.
+# Create the archive in place. Java rejects it if the path, order, size or timestamp of the jars changes.
 RUN printf -- '-cp %s' "$(echo /function/app/*.jar | tr ' ' ':')" >/function/classpath \
     && /function/runtime/bin/java -cp /rehearsal Rehearsal \
       /function/runtime/bin/java @/function/java.options -Xlog:disable \

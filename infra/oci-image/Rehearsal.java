@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Starts the function once while its image is built, and lets it answer, so that Java can archive
- * the classes that this takes ({@code -XX:ArchiveClassesAtExit} among the arguments). What it asks
- * of Oracle Cloud is answered here: nothing leaves the machine.
+ * Starts and calls the function during the image build, so that Java can archive the loaded classes
+ * (pass {@code -XX:ArchiveClassesAtExit}). A local stub answers its Oracle Cloud calls, so nothing
+ * leaves the machine.
  *
  * <pre>java Rehearsal java OPTION… dev.handoff.oci.FnMain</pre>
  */
@@ -55,7 +55,7 @@ public final class Rehearsal {
     }
   }
 
-  /** The key of a user who does not exist, and a socket: an image is no place for either. */
+  /** Keeps the dummy key and the socket out of the image. */
   private static void delete(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
@@ -95,7 +95,7 @@ public final class Rehearsal {
     return builder.start();
   }
 
-  /** What it answers does not matter, as long as it does. */
+  /** Calls the function. Any response is enough. */
   private static void call(Path socket, Process function, String body) throws Exception {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
     while (!Files.exists(socket)) {
@@ -123,14 +123,14 @@ public final class Rehearsal {
       channel.write(ByteBuffer.wrap(request.getBytes()));
       ByteBuffer answer = ByteBuffer.allocate(4096);
       while (channel.read(answer) >= 0 && !complete(answer)) {
-        // More is to come.
+        // Keep reading.
       }
       String told = new String(answer.array(), 0, answer.position());
       System.out.println(body + " -> " + told.lines().findFirst().orElse("nothing"));
     }
   }
 
-  /** The function may keep the connection, whatever it is asked: its answers are short. */
+  /** The function may keep the connection open. Its responses are short. */
   private static boolean complete(ByteBuffer answer) {
     String text = new String(answer.array(), 0, answer.position());
     int head = text.indexOf("\r\n\r\n");
@@ -146,7 +146,7 @@ public final class Rehearsal {
     return text.length() >= head + 4 + length;
   }
 
-  /** A cloud in which there is a bucket, and nothing in it. */
+  /** Serves a stub cloud with one empty bucket. */
   private static void serve(ServerSocket cloud) {
     while (!cloud.isClosed()) {
       try (Socket caller = cloud.accept()) {

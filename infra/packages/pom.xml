@@ -15,11 +15,11 @@
 
   <properties>
     <artifact.name>handoff-beacon</artifact.name>
-    <!-- Before the release in the order of both dpkg and rpm. -->
+    <!-- Sorts before the release in both dpkg and rpm. -->
     <package.version>0.1.0~snapshot</package.version>
     <no.packages>true</no.packages>
     <stage>${project.build.directory}/stage</stage>
-    <!-- Much of the time passes while packages are installed and machines boot. -->
+    <!-- Tests mostly wait for package installs and boots. -->
     <test.jvms>2</test.jvms>
   </properties>
 
@@ -50,7 +50,7 @@
       <scope>test</scope>
       <exclusions>
         <exclusion>
-          <!-- Or its older one would get into the packages. -->
+          <!-- Keeps its older version out of the packages. -->
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-api</artifactId>
         </exclusion>
@@ -61,7 +61,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The tests are about packages, so they run once there are any. -->
+        <!-- The tests run after the packages are built. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skip>${no.packages}</skip>
@@ -115,7 +115,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The runtime is that of the machine that builds, so packages for Linux are made on Linux. -->
+      <!-- The runtime comes from the build machine, so Linux packages are built on Linux. -->
       <id>packages</id>
       <activation>
         <os>
@@ -128,7 +128,8 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Names a JDK 25 also where Maven itself runs on one: programs are started by the toolchain only. -->
+            <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts
+                 programs. -->
             <artifactId>maven-toolchains-plugin</artifactId>
             <configuration>
               <useJdk>Never</useJdk>
@@ -192,7 +193,7 @@
                   <executable>java</executable>
                   <classpathScope>compile</classpathScope>
                   <environmentVariables>
-                    <!-- So that the classes of the watchdog are among those that the beacon loads. -->
+                    <!-- Makes the beacon load the watchdog's classes too. -->
                     <NOTIFY_SOCKET>/nobody-listens</NOTIFY_SOCKET>
                     <MALLOC_ARENA_MAX>1</MALLOC_ARENA_MAX>
                   </environmentVariables>
@@ -249,7 +250,7 @@
                       </mapper>
                     </data>
                     <data>
-                      <!-- It may come to hold a token. -->
+                      <!-- It may contain a token. -->
                       <src>${stage}</src>
                       <type>directory</type>
                       <includes>etc/**</includes>
@@ -278,7 +279,7 @@
                 <configuration>
                   <attach>false</attach>
                   <skipSigning>true</skipSigning>
-                  <!-- The name of whoever builds is nobody's business, and would differ each time. -->
+                  <!-- The builder's name is private, and would differ between builds. -->
                   <evalHostname>false</evalHostname>
                   <packageName>handoff-beacon</packageName>
                   <architecture>${rpm.architecture}</architecture>

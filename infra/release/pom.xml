@@ -129,11 +129,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The tests are about the artifacts, so they run once there are any. -->
+        <!-- The tests run after the artifacts are built. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- A text: the setting by itself is no string, which the plugin refuses. -->
+            <!-- The plugin needs a string, and the bare setting is not one. -->
             <handoff.maven>offline=${settings.offline}</handoff.maven>
           </systemPropertyVariables>
         </configuration>
@@ -162,7 +162,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- These four only so that they are built before: their files are collected. -->
+          <!-- These four only set the build order: their files are collected. -->
           <groupId>dev.handoff</groupId>
           <artifactId>aws</artifactId>
           <version>${project.version}</version>

@@ -2,8 +2,8 @@ AWSTemplateFormatVersion: "2010-09-09"
 Transform: AWS::Serverless-2016-10-31
 Description: Handoff - keeps one address alive on a pair of nodes
 
-# Everything of an installation carries its name, so that several can live in one account. The permissions are those of
-# infra/policies, word for word; a test holds both equal. What each is for: docs/permissions.md.
+# All resources carry the installation's name, so several installations can share an account. A test checks that the
+# permissions match infra/policies exactly. docs/permissions.md explains each one.
 
 Parameters:
   Name:
@@ -11,17 +11,17 @@ Parameters:
     Default: handoff
     AllowedPattern: "[a-z][a-z0-9-]{0,29}"
     ConstraintDescription: a lower-case letter, then at most 29 lower-case letters, digits and hyphens
-    Description: Name of this installation. What the controller may move must carry the tag handoff with this value.
+    Description: Name of this installation. The controller moves only resources whose handoff tag has this value.
   AlertEmail:
     Type: String
     Default: ""
     AllowedPattern: "|[^@\\s]+@[^@\\s]+"
     ConstraintDescription: an e-mail address, or nothing
-    Description: Who hears of failovers. AWS asks this address to confirm; until then nothing is sent. Empty - subscribe later.
+    Description: Address for failover alerts. Nothing is sent until it confirms the subscription. Leave empty to subscribe later.
   AlarmTopicArn:
     Type: String
     Default: ""
-    Description: A second topic for alarms, best one that others look after - the first may be what is broken. Empty - none.
+    Description: Optional second topic for alarms, in case the first is broken. Ideally another team manages it.
   Fence:
     Type: String
     Default: "false"
@@ -31,25 +31,25 @@ Parameters:
     Type: String
     Default: "false"
     AllowedValues: ["true", "false"]
-    Description: Whether "handoff destroy --addresses release" may take Elastic IPs off the nodes. No failover needs it. See docs/permissions.md.
+    Description: Whether "handoff destroy --addresses release" may disassociate Elastic IPs. Not needed for failover. See docs/permissions.md.
   DeletionProtection:
     Type: String
     Default: "true"
     AllowedValues: ["true", "false"]
-    Description: Whether the tables refuse to be deleted. Set to false, and deploy, before you remove the stack.
+    Description: Protects the tables from deletion. Set to false and deploy before you delete the stack.
   KmsKeyArn:
     Type: String
     Default: ""
-    Description: A key of your own for both tables; empty - DynamoDB's own key. Its policy must leave permissions to IAM.
+    Description: KMS key for both tables. Its policy must delegate permissions to IAM. Leave empty for DynamoDB's own key.
   OperationsKmsKeyArn:
     Type: String
     Default: ""
-    Description: A key of your own for the topic, the log and the function's variables; empty - AWS's own. Its policy must admit CloudWatch, see docs/permissions.md.
+    Description: KMS key for the topic, log and function variables. Its policy must allow CloudWatch, see docs/permissions.md. Leave empty for AWS's keys.
   LogRetentionDays:
     Type: Number
     Default: 30
     AllowedValues: [1, 3, 5, 7, 14, 30, 60, 90, 180, 365, 731]
-    Description: How long the controller's log is kept. The journal is in the table, and stays for 90 days.
+    Description: Retention of the controller's log. The table keeps the journal for 90 days.
   ClusterMetrics:
     Type: String
     Default: "false"
@@ -60,24 +60,24 @@ Parameters:
     Default: 1024
     MinValue: 512
     MaxValue: 3008
-    Description: Memory of the function, and with it its share of a CPU. Below 1024 a failover becomes slower.
+    Description: Function memory, which also sets its CPU share. Failover is slower below 1024.
   ReservedConcurrency:
     Type: String
     Default: ""
     AllowedPattern: "|[2-9]|[1-9][0-9]+"
     ConstraintDescription: at least 2, or nothing
-    Description: Executions that are reserved for the controller; empty - none. Lambda refuses it where fewer than 100 would remain for all others.
+    Description: Optional reserved concurrency for the controller. Lambda rejects it if fewer than 100 would remain unreserved.
   WritesPerMinute:
     Type: Number
     Default: 30000
     MinValue: 1
-    Description: More writes a minute to the table of heartbeats, for five minutes, raise an alarm. A node with beats of 1 s makes 60.
+    Description: Alarm threshold for heartbeat table writes per minute, sustained for five minutes. A node with a 1 s interval makes 60.
   MaxWritesPerSecond:
     Type: String
     Default: ""
     AllowedPattern: "|[2-9][0-9]{3}|[1-9][0-9]{4,}"
     ConstraintDescription: at least 2000, or nothing
-    Description: Most writes a second that the table of heartbeats accepts; empty - no limit. See docs/permissions.md, "A flood of heartbeats".
+    Description: Optional limit on heartbeat table writes per second. See docs/permissions.md, "A flood of heartbeats".
 
 Metadata:
   AWS::CloudFormation::Interface:
@@ -170,21 +170,21 @@ Resources:
 
   Controller:
     Type: AWS::Serverless::Function
-    # Its source and its snapshot need the permissions at once.
+    # The event source and the snapshot need the permissions at creation.
     DependsOn: FunctionPolicy
     Properties:
       FunctionName: !Ref Name
-      Description: Weighs beats, and moves addresses to the best healthy node
+      Description: Evaluates beats and moves addresses to the best healthy node
       CodeUri: handoff-aws-lambda.zip
       Handler: dev.handoff.aws.HandoffFunction
       Runtime: java25
       Architectures: [arm64]
       MemorySize: !Ref MemoryMegabytes
-      # It has to outlast a whole beat timeout between two looks at a suspect, and the bounded calls that follow.
+      # Must cover a full beat timeout between two reads of a suspect node, plus the calls that follow.
       Timeout: 150
       SnapStart: {ApplyOn: PublishedVersions}
       AutoPublishAlias: live
-      # A new version for each deployment of new code, also when nothing else changes: snapshots are made of versions.
+      # Publish a version for every code change, because only versions have snapshots.
       AutoPublishAliasAllProperties: true
       # SAM does not see a changed parameter. A new description makes CloudFormation publish a version with the new values.
       VersionDescription: !Sub "${Name}, ${MemoryMegabytes} MB, metrics ${ClusterMetrics}, key ${OperationsKmsKeyArn}"
@@ -198,7 +198,7 @@ Resources:
           HANDOFF_METRICS: !Ref ClusterMetrics
           HANDOFF_TABLES: !Ref Name
           JAVA_TOOL_OPTIONS: -XX:+UseSerialGC -XX:TieredStopAtLevel=1
-      # The schedule comes again in a minute: what is older is not worth anything.
+      # The schedule runs every minute, so older events are useless.
       EventInvokeConfig:
         MaximumEventAgeInSeconds: 60
         MaximumRetryAttempts: 0
@@ -218,7 +218,7 @@ Resources:
             FunctionResponseTypes: [ReportBatchItemFailures]
             FilterCriteria:
               Filters:
-                # Ordinary beats, and what the controller itself writes, wake nobody.
+                # Regular beats and the controller's own writes do not invoke the function.
                 - Pattern: '{"dynamodb":{"NewImage":{"by":{"S":["node"]},"urgent":{"S":["1"]}}}}'
             DestinationConfig:
               OnFailure: {Type: SQS, Destination: !GetAtt Failed.Arn}
@@ -226,7 +226,7 @@ Resources:
           Type: ScheduleV2
           Properties:
             Name: !Ref Name
-            Description: Looks at every cluster, also when no beat calls
+            Description: Evaluates all clusters, even without urgent beats
             ScheduleExpression: rate(1 minute)
             RoleArn: !GetAtt SchedulerRole.Arn
             RetryPolicy: {MaximumRetryAttempts: 0, MaximumEventAgeInSeconds: 60}
@@ -243,7 +243,7 @@ Resources:
       RetentionInDays: !Ref LogRetentionDays
       KmsKeyId: !If [HasOperationsKey, !Ref OperationsKmsKeyArn, !Ref AWS::NoValue]
 
-  # What could not be done in time: events, and records of the stream by their numbers. An alarm watches it.
+  # Dead-letter queue for events and the sequence numbers of stream records. An alarm watches it.
   Failed:
     Type: AWS::SQS::Queue
     DeletionPolicy: Delete
@@ -254,7 +254,7 @@ Resources:
       SqsManagedSseEnabled: true
       Tags: [{Key: handoff, Value: !Ref Name}]
 
-  # ------------------------------------------------------------------ people
+  # ------------------------------------------------------------------ alerts
 
   Alerts:
     Type: AWS::SNS::Topic
@@ -264,7 +264,7 @@ Resources:
       KmsMasterKeyId: !If [HasOperationsKey, !Ref OperationsKmsKeyArn, !Ref AWS::NoValue]
       Tags: [{Key: handoff, Value: !Ref Name}]
 
-  # An alert that anybody could send would be worth nothing.
+  # Restrict publishing, so that alerts cannot be forged.
   AlertsPolicy:
     Type: AWS::SNS::TopicPolicy
     Properties:
@@ -297,13 +297,13 @@ Resources:
       Protocol: email
       Endpoint: !Ref AlertEmail
 
-  # ------------------------------------------------------------------ who may do what
+  # ------------------------------------------------------------------ permissions
 
   FunctionRole:
     Type: AWS::IAM::Role
     Properties:
       RoleName: !Sub "${Name}-function"
-      Description: The controller of Handoff
+      Description: Handoff controller
       AssumeRolePolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -469,7 +469,7 @@ Resources:
     Type: AWS::IAM::Role
     Properties:
       RoleName: !Sub "${Name}-scheduler"
-      Description: Wakes the controller of Handoff
+      Description: Invokes the Handoff controller
       AssumeRolePolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -503,7 +503,7 @@ Resources:
     Type: AWS::IAM::Role
     Properties:
       RoleName: !Sub "${Name}-node"
-      Description: The beacon of Handoff on a node
+      Description: Handoff beacon on a node
       AssumeRolePolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -521,7 +521,7 @@ Resources:
     Type: AWS::IAM::ManagedPolicy
     Properties:
       ManagedPolicyName: !Sub "${Name}-node"
-      Description: What a beacon of Handoff needs
+      Description: Permissions for a Handoff beacon
       PolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -558,7 +558,7 @@ Resources:
     Type: AWS::IAM::ManagedPolicy
     Properties:
       ManagedPolicyName: !Sub "${Name}-viewer"
-      Description: Look at Handoff
+      Description: Read-only access to Handoff
       PolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -631,7 +631,7 @@ Resources:
     Type: AWS::IAM::ManagedPolicy
     Properties:
       ManagedPolicyName: !Sub "${Name}-operator"
-      Description: Command Handoff
+      Description: Send commands to Handoff
       PolicyDocument:
         Version: "2012-10-17"
         Statement:
@@ -647,7 +647,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-controller-silent"
-      AlarmDescription: !Sub "The controller has not run for three minutes: nothing fails over meanwhile, and nodes go on with what they do. Next: handoff doctor --stack ${AWS::StackName} looks at the schedule and at the function."
+      AlarmDescription: !Sub "The controller has not run for three minutes. Nodes keep running, but nothing fails over. Next: run handoff doctor --stack ${AWS::StackName} to check the schedule and the function."
       Namespace: AWS/Lambda
       MetricName: Invocations
       Dimensions: [{Name: FunctionName, Value: !Ref Controller}]
@@ -664,7 +664,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-controller-fails"
-      AlarmDescription: The controller ends with an error, three minutes in a row. The log says why, in lines of the level error.
+      AlarmDescription: The controller has failed for three minutes in a row. Check its log for lines with level error.
       Namespace: AWS/Lambda
       MetricName: Errors
       Dimensions: [{Name: FunctionName, Value: !Ref Controller}]
@@ -681,7 +681,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-controller-throttled"
-      AlarmDescription: Lambda refuses to run the controller, because the account's concurrency is used up. Reserve some for it, or raise the quota.
+      AlarmDescription: Lambda is throttling the controller, because the account's concurrency is used up. Reserve concurrency or raise the quota.
       Namespace: AWS/Lambda
       MetricName: Throttles
       Dimensions: [{Name: FunctionName, Value: !Ref Controller}]
@@ -714,7 +714,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-dead-letters"
-      AlarmDescription: Something that should have woken the controller was given up, and lies in the queue of what failed. Read it, mend the cause, purge the queue.
+      AlarmDescription: An event for the controller failed and is in the dead-letter queue. Read it, fix the cause and purge the queue.
       Namespace: AWS/SQS
       MetricName: ApproximateNumberOfMessagesVisible
       Dimensions: [{Name: QueueName, Value: !GetAtt Failed.QueueName}]
@@ -726,12 +726,12 @@ Resources:
       TreatMissingData: notBreaching
       AlarmActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
 
-  # Lambda counts here what it could not put into the queue of what failed, of streams and of asynchronous calls.
+  # Counts stream and asynchronous events that Lambda could not send to the dead-letter queue.
   FailureLost:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-failures-lost"
-      AlarmDescription: Something that should have woken the controller was given up, and the queue of what failed did not take it. The schedule looks at every cluster all the same. Next, see whether the queue is there, and what its policy and its key allow.
+      AlarmDescription: An event for the controller failed and could not be sent to the dead-letter queue. The schedule still evaluates all clusters. Check that the queue exists, and check its policy and key.
       Namespace: AWS/Lambda
       MetricName: DestinationDeliveryFailures
       Dimensions: [{Name: FunctionName, Value: !Ref Controller}]
@@ -747,7 +747,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-beats-flood"
-      AlarmDescription: The table of heartbeats is written far more often than healthy nodes do it. A node may be compromised or broken. Next, see docs/permissions.md, "A flood of heartbeats".
+      AlarmDescription: The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken. See docs/permissions.md, "A flood of heartbeats".
       Namespace: AWS/DynamoDB
       MetricName: ConsumedWriteCapacityUnits
       Dimensions: [{Name: TableName, Value: !Ref Nodes}]
@@ -760,7 +760,7 @@ Resources:
       AlarmActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
       OKActions: [!Ref Alerts, !If [HasSecondTopic, !Ref AlarmTopicArn, !Ref AWS::NoValue]]
 
-  # The controller writes a line a minute with what it found in all clusters.
+  # The controller logs a summary of all clusters every minute.
   GroupsDownFilter:
     Type: AWS::Logs::MetricFilter
     Properties:
@@ -789,7 +789,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-troubles"
-      AlarmDescription: The controller runs, but something keeps refusing - perhaps alerts are not sent. The log says what, in "troubles" of lines with the event evaluated.
+      AlarmDescription: The controller runs, but some calls keep failing. Alerts may not be sent. See "troubles" in log lines with the event evaluated.
       Namespace: !Sub "Handoff/${Name}"
       MetricName: Troubles
       Statistic: Sum
@@ -806,7 +806,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-groups-down"
-      AlarmDescription: A group that should be served is not. "handoff explain GROUP" says why, and what helps.
+      AlarmDescription: A group that should be served is not. "handoff explain GROUP" shows the cause and the fix.
       Namespace: !Sub "Handoff/${Name}"
       MetricName: GroupsDown
       Statistic: Maximum
@@ -822,7 +822,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-clusters-held"
-      AlarmDescription: The controller holds still for a cluster, and waits for a person or for better evidence. "handoff status" says why.
+      AlarmDescription: A cluster is on hold until an operator acts or there is better evidence. "handoff status" shows why.
       Namespace: !Sub "Handoff/${Name}"
       MetricName: ClustersHeld
       Statistic: Maximum
@@ -855,11 +855,11 @@ Resources:
           {"type": "metric", "x": 0, "y": 3, "width": 12, "height": 6, "properties": {"title": "The controller", "region": "${AWS::Region}",
             "stat": "Sum", "period": 60, "metrics": [
               ["AWS/Lambda", "Invocations", "FunctionName", "${Controller}"], [".", "Errors", ".", "."], [".", "Throttles", ".", "."]]}},
-          {"type": "metric", "x": 12, "y": 3, "width": 12, "height": 6, "properties": {"title": "How long it takes, in milliseconds", "region": "${AWS::Region}",
+          {"type": "metric", "x": 12, "y": 3, "width": 12, "height": 6, "properties": {"title": "Latency (ms)", "region": "${AWS::Region}",
             "period": 60, "metrics": [
               ["AWS/Lambda", "Duration", "FunctionName", "${Controller}", {"stat": "p50"}], ["...", {"stat": "p99"}],
               [".", "IteratorAge", ".", ".", {"stat": "Maximum"}]]}},
-          {"type": "metric", "x": 0, "y": 9, "width": 12, "height": 6, "properties": {"title": "What waits for a person", "region": "${AWS::Region}",
+          {"type": "metric", "x": 0, "y": 9, "width": 12, "height": 6, "properties": {"title": "Needs attention", "region": "${AWS::Region}",
             "stat": "Maximum", "period": 60, "metrics": [
               ["Handoff/${Name}", "GroupsDown"], [".", "ClustersHeld"],
               ["AWS/SQS", "ApproximateNumberOfMessagesVisible", "QueueName", "${Failed.QueueName}"]]}},
@@ -869,31 +869,31 @@ Resources:
 
 Outputs:
   Deployment:
-    Description: What the command line needs; "handoff --stack" reads it by itself
+    Description: Settings for the CLI, read by "handoff --stack"
     Value: !Sub '{"region": "${AWS::Region}", "account": "${AWS::AccountId}", "tables": "${Name}", "function": "${Controller.Alias}", "topic": "${Alerts}"}'
   Topic:
     Description: For "alerts" in a cluster's spec
     Value: !Ref Alerts
   NodesTable:
-    Description: "What stands in a beacon's configuration as 'table'"
+    Description: "Value of 'table' in a beacon's configuration"
     Value: !Ref Nodes
   FunctionArn:
-    Description: The controller, at the version that is in force
+    Description: The live version of the controller
     Value: !Ref Controller.Alias
   NodeInstanceProfile:
-    Description: Give this to the nodes, or attach the policy below to the role that they have
+    Description: Assign this to the nodes, or attach the policy below to their existing role
     Value: !Ref NodeProfile
   NodePolicyArn:
-    Description: What a beacon needs
+    Description: Policy for beacons
     Value: !Ref NodePolicy
   OperatorPolicyArn:
-    Description: For people who may command; together with the viewer's
+    Description: Policy for operators, who also need the viewer policy
     Value: !Ref OperatorPolicy
   ViewerPolicyArn:
-    Description: For people who may look
+    Description: Policy for viewers
     Value: !Ref ViewerPolicy
   FailedQueueUrl:
-    Description: What was given up
+    Description: Dead-letter queue
     Value: !Ref Failed
   DashboardUrl:
     Description: The dashboard

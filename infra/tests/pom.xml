@@ -32,7 +32,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- The manifest of DynamoDB Local names some eighty jars that it does not bring. -->
+                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
                 <arg>-Xlint:-path</arg>
               </compilerArgs>
             </configuration>
@@ -43,7 +43,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
-            <!-- DynamoDB Local would report home. -->
+            <!-- Disables DynamoDB Local's telemetry. -->
             <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
           </environmentVariables>
         </configuration>
@@ -105,7 +105,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Only so that these tests run after all others: they look at the requests that those have sent. -->
+          <!-- Runs these tests last, because they check the requests that other tests sent. -->
           <groupId>dev.handoff</groupId>
           <artifactId>console</artifactId>
           <version>${project.version}</version>
@@ -175,7 +175,7 @@
           </exclusions>
         </dependency>
         <dependency>
-          <!-- DynamoDB as AWS itself emulates it. Its licence keeps it out of all that we ship. -->
+          <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
           <groupId>com.amazonaws</groupId>
           <artifactId>DynamoDBLocal</artifactId>
           <scope>test</scope>
@@ -193,7 +193,7 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Terraform's plugin protocol, to stand in for a provider that cannot be had. -->
+          <!-- Terraform's plugin protocol, to fake an unavailable provider. -->
           <groupId>io.grpc</groupId>
           <artifactId>grpc-okhttp</artifactId>
           <scope>test</scope>

@@ -1,4 +1,4 @@
-# Two EC2 instances and an address that two route tables lead to one of them.
+# Two EC2 instances and an address that two route tables point to one of them.
 # The ids are placeholders: put your own here. On a local AWS API server the lab creates what it
 # does not find:  ./handoff lab --scenario infra/examples/aws-route/scenario.yaml \
 #                   --cloud aws --endpoint http://127.0.0.1:5000

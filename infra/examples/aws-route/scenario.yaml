@@ -1,6 +1,6 @@
-# The service crashes once and is started again; it crashes twice and the address moves, which the
-# cloud is asked about, not the controller; the machine that serves then is lost, and the address
-# comes back. In the end an operator moves it once more: it stays on node-b, for whoever looks.
+# The first crash restarts the service. The second moves the address, which is verified against the
+# cloud, not the controller. Then the active node is lost, and the address moves back.
+# Finally an operator moves it to node-b, where it stays for inspection.
 spec: cluster.yaml
 
 steps:

@@ -1,5 +1,5 @@
 # Two EC2 instances in two zones, an Elastic IP, and Apache as a load balancer behind it.
-# It was built with Pacemaker before; the words in brackets are what its author had configured there.
+# Ported from Pacemaker. Brackets show the original configuration.
 cluster: eip-apache
 
 beat: {interval: 500ms, timeout: 5s}
@@ -15,7 +15,7 @@ groups:
   GP_LB:
     resources:
       # [ocf:heartbeat:eip, start timeout 60s, monitor every 10s, stop on-fail block]: the
-      # controller moves the address, asks EC2 where it is, and goes on until it is there. A node
+      # controller moves the address, and retries until EC2 confirms the move. A node
       # needs no script, no permission and no timeout for that.
       res-eip: {type: elastic-ip, allocation: eipalloc-0cccccccccccccccc}
       # [systemd:httpd op monitor interval="5s" timeout="3s"]

@@ -1,18 +1,18 @@
-# What the author of this cluster did by hand, step by step, with what has to be seen.
-# Play it: ./handoff lab --scenario infra/examples/eip-apache/scenario.yaml
-# The file status.txt beside it keeps what 'status' and 'explain' show on the way.
+# The original author's manual tests, with the expected results.
+# Run: ./handoff lab --scenario infra/examples/eip-apache/scenario.yaml
+# status.txt records the output of 'status' and 'explain'.
 spec: cluster.yaml
 off: [srv-lb02]
 
 steps:
-  # srv-lb01 is switched on first, so it is the one that serves.
+  # srv-lb01 starts first, so it becomes active.
   - expect: {group: GP_LB, node: srv-lb01, state: active, within: 60s}
   - expect: {address: res-eip, node: srv-lb01}
   - start-node: {node: srv-lb02}
   - expect: {resource: res-httpd, node: srv-lb02, state: stopped, within: 60s}
   - status: "the cluster is up"
 
-  # (1) Stop httpd on srv-lb01: it is started again there.
+  # (1) Stop httpd on srv-lb01: it restarts in place.
   - kill: {node: srv-lb01, resource: res-httpd}
   - expect: {resource: res-httpd, node: srv-lb01, fail-count: 1, within: 30s}
   - expect: {resource: res-httpd, node: srv-lb01, state: running, within: 60s}
@@ -20,8 +20,8 @@ steps:
   - expect: {group: GP_LB, node: srv-lb01}
   - status: "(1) httpd has died once"
 
-  # (2) Stop it again: twice is enough, EIP and httpd move, and mail is sent. The move of the EIP
-  # took 10 to 20 seconds there.
+  # (2) Stop it again: at the threshold, EIP and httpd move, and mail is sent. The EIP move
+  # originally took 10 to 20 seconds.
   - kill: {node: srv-lb01, resource: res-httpd}
   - expect: {group: GP_LB, node: srv-lb02, state: active, within: 60s}
   - expect: {address: res-eip, node: srv-lb02}

@@ -1,13 +1,13 @@
 # Two OCI instances in two availability domains and one regional subnet, and a secondary private IP
 # that is assigned to the VNIC of one of them.
-# It was built with Pacemaker and a patched IPaddr2 agent; the words in brackets are its author's.
+# Ported from Pacemaker with a patched IPaddr2 agent. Brackets show the original configuration.
 # The OCIDs are placeholders: put your own here.
 cluster: vip-failover-test
 
 beat: {interval: 500ms, timeout: 5s}
 
-# An address that goes to and fro is left alone after so many moves in the window. The story beside
-# this file moves it four times in a minute, and nobody wants to wait for the next hour.
+# A flapping group is parked after this many moves in the window. The limit is raised because
+# scenario.yaml moves the address four times in a minute.
 limits: {max-moves: 5, window: 1h}
 
 nodes:
@@ -20,12 +20,12 @@ nodes:
 
 groups:
   vip:
-    resource-stickiness: 0          # the default there
+    resource-stickiness: 0          # the original default
     migration-threshold: 1
     resources:
       # [ocf:heartbeat:IPaddr2 ip=10.0.0.200 cidr_netmask=24 op monitor interval=10s]
       Cluster_VIP: {type: private-ip, address: 10.0.0.200, prefix: 24}
-      # What the author suggests to add: the server behind the address counts, not only its node.
+      # The author suggests this addition: monitor the server, not only its node.
       http:
         type: systemd
         unit: httpd
@@ -35,5 +35,5 @@ groups:
         monitor: {http: "http://127.0.0.1/", interval: 5s, timeout: 5s}
 
 constraints:
-  # There the address went back to node1 without a word about it. Here it is said aloud.
+  # The original failed back to node1 implicitly. Here that is explicit.
   - {type: location, group: vip, node: node1, score: 50}

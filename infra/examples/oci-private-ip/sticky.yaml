@@ -3,8 +3,8 @@ cluster: vip-failover-test
 
 beat: {interval: 500ms, timeout: 5s}
 
-# An address that goes to and fro is left alone after so many moves in the window. The story beside
-# this file moves it four times in a minute, and nobody wants to wait for the next hour.
+# A flapping group is parked after this many moves in the window. The limit is raised because
+# scenario.yaml moves the address four times in a minute.
 limits: {max-moves: 5, window: 1h}
 
 nodes:
@@ -22,7 +22,7 @@ groups:
     resources:
       # [ocf:heartbeat:IPaddr2 ip=10.0.0.200 cidr_netmask=24 op monitor interval=10s]
       Cluster_VIP: {type: private-ip, address: 10.0.0.200, prefix: 24}
-      # What the author suggests to add: the server behind the address counts, not only its node.
+      # The author suggests this addition: monitor the server, not only its node.
       http:
         type: systemd
         unit: httpd
@@ -32,5 +32,5 @@ groups:
         monitor: {http: "http://127.0.0.1/", interval: 5s, timeout: 5s}
 
 constraints:
-  # There the address went back to node1 without a word about it. Here it is said aloud.
+  # The original failed back to node1 implicitly. Here that is explicit.
   - {type: location, group: vip, node: node1, score: 50}

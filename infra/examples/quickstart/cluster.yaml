@@ -3,7 +3,7 @@
 
 cluster: quickstart
 
-# Each machine says "I am alive" twice a second. Two seconds of silence, and it counts as lost.
+# Each node sends a heartbeat twice a second. After two seconds without one, it counts as lost.
 beat: {interval: 500ms, timeout: 2s}
 
 nodes:
@@ -13,12 +13,12 @@ nodes:
 groups:
   web:                          # everything in a group runs on the same machine
     migration-threshold: 2      # the first failure restarts the service, the second moves the group
-    resource-stickiness: 200    # a group that runs well stays, even when a lost machine comes back
+    resource-stickiness: 200    # a healthy group stays, even when a lost node returns
     resources:                  # started from top to bottom, stopped from bottom to top
-      address:                  # what clients connect to: an Elastic IP of AWS
+      address:                  # clients connect to this AWS Elastic IP
         type: elastic-ip
         allocation: eipalloc-0cccccccccccccccc
-      httpd:                    # what answers them: a program that the node starts and watches
+      httpd:                    # a program that the node starts and monitors
         type: process
         command: [handoff-demo-server]   # the lab puts its own web server here, and its own port
         port: 8080

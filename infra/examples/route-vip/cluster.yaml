@@ -1,6 +1,6 @@
 # Two EC2 instances in two zones that both have 192.168.1.1 on their loopback interface, and a route
-# table that leads to one of them. The source/destination check of both interfaces is off.
-# It was built with Corosync and Pacemaker; the words in brackets are its author's.
+# table that points to one of them. The source/destination check of both interfaces is off.
+# Ported from Corosync and Pacemaker. Brackets show the original configuration.
 # Table and destination are placeholders [ROUTE_TABLE_ID, DESTINATION_CIDR]: put your own here.
 cluster: route-vip
 
@@ -18,7 +18,7 @@ groups:
     resources:
       # [primitive associate-nat lsb:associate-nat, a script that called replace-route]
       vip: {type: route, destination: 192.168.1.1/32, tables: [rtb-0aaaaaaaaaaaaaaaa], loopback: true}
-      # Whatever answers at 192.168.1.1 runs on both, all the time: then a failover is one call.
+      # The service at 192.168.1.1 always runs on both nodes, so a failover is one call.
       nginx:
         type: systemd
         unit: nginx

@@ -1,11 +1,11 @@
-# What the author of this cluster did by hand, step by step, with what has to be seen.
-# Play it: ./handoff lab --scenario infra/examples/route-vip/scenario.yaml
-# The file status.txt beside it keeps what 'status' shows on the way.
+# The original author's manual tests, with the expected results.
+# Run: ./handoff lab --scenario infra/examples/route-vip/scenario.yaml
+# status.txt records the output of 'status'.
 spec: cluster.yaml
 off: [ip-10-0-1-86]
 
 steps:
-  # ip-10-0-0-192 is switched on first, so it is the one that serves.
+  # ip-10-0-0-192 starts first, so it becomes active.
   - expect: {group: associate, node: ip-10-0-0-192, state: active, within: 60s}
   - expect: {address: vip, node: ip-10-0-0-192}
   - start-node: {node: ip-10-0-1-86}
@@ -13,7 +13,7 @@ steps:
   - status: "the cluster is up"
 
   # (1) Stop the cluster software on the active node [service corosync stop]: the route's target
-  # changes, and 192.168.1.1 goes on answering; pings now come from the other zone.
+  # changes, and 192.168.1.1 keeps answering; pings now come from the other zone.
   - shut-down-node: {node: ip-10-0-0-192}
   - expect: {group: associate, node: ip-10-0-1-86, state: active, within: 60s}
   - expect: {address: vip, node: ip-10-0-1-86}

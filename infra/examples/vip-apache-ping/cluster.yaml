@@ -1,13 +1,13 @@
 # Two Apache machines and a virtual IP, and a ping of the gateway that decides who may serve.
-# It was built with Pacemaker before; the words in brackets are what its author had configured
-# there. The instance and interface ids are placeholders: put your own here.
+# Ported from Pacemaker. Brackets show the original configuration.
+# The instance and interface ids are placeholders: put your own here.
 cluster: vip-apache-ping
 
-# A machine whose beacon dies is as silent as one that has lost its power: the other one takes over.
+# A dead beacon is treated like a power loss: the other node takes over.
 beat: {interval: 500ms, timeout: 5s}
 
-# An address that goes to and fro is left alone after so many moves in the window. The story beside
-# this file moves it seven times in two minutes, and nobody wants to wait for the next hour.
+# A flapping group is parked after this many moves in the window. The limit is raised because
+# scenario.yaml moves the address seven times in two minutes.
 limits: {max-moves: 10, window: 1h}
 
 # [crm configure rsc_defaults resource-stickiness="INFINITY" migration-threshold="3"]

@@ -1,11 +1,11 @@
-# What the author of this cluster did by hand, step by step, with what has to be seen.
-# Play it: ./handoff lab --scenario infra/examples/vip-apache-ping/scenario.yaml
-# The file status.txt beside it keeps what 'status' and 'explain' show on the way.
+# The original author's manual tests, with the expected results.
+# Run: ./handoff lab --scenario infra/examples/vip-apache-ping/scenario.yaml
+# status.txt records the output of 'status' and 'explain'.
 spec: cluster.yaml
 off: [node2]
 
 steps:
-  # node1 is switched on first, so it is the one that serves, as soon as it has seen its gateway.
+  # node1 starts first, so it becomes active as soon as it reaches its gateway.
   - expect: {attribute: default_ping_set, node: node1, value: 1000, within: 60s}
   - expect: {group: web, node: node1, state: active, within: 60s}
   - expect: {address: vip, node: node1}
@@ -14,7 +14,7 @@ steps:
   - expect: {resource: httpd, node: node2, state: stopped, within: 60s}
   - status: "the cluster is up"
 
-  # (1) kill -9 httpd on node1: it is started again there. [fail-count=1 last-failure=...]
+  # (1) kill -9 httpd on node1: it restarts in place. [fail-count=1 last-failure=...]
   - kill: {node: node1, resource: httpd}
   - expect: {resource: httpd, node: node1, fail-count: 1, within: 30s}
   - expect: {resource: httpd, node: node1, state: running, within: 60s}
@@ -22,7 +22,7 @@ steps:
   - expect: {group: web, node: node1}
   - status: "(1) httpd has died once on node1"
 
-  # (2) Twice more: the third failure is one too many, the group goes to node2.
+  # (2) Twice more: the third failure moves the group to node2.
   - kill: {node: node1, resource: httpd}
   - expect: {resource: httpd, node: node1, fail-count: 2, within: 30s}
   - expect: {resource: httpd, node: node1, state: running, within: 60s}
@@ -35,7 +35,7 @@ steps:
   - status: "(2) httpd has died three times on node1"
 
   # (3) Three times on node2: both machines are at their threshold. The VIP stays on node2, httpd is
-  # stopped, and people are told.
+  # stopped, and an alert is sent.
   - kill: {node: node2, resource: httpd}
   - expect: {resource: httpd, node: node2, fail-count: 1, within: 30s}
   - expect: {resource: httpd, node: node2, state: running, within: 60s}
@@ -51,20 +51,20 @@ steps:
   - status: "(3) both machines are at their threshold"
   - explain: web
 
-  # (4) Forgive node2: httpd starts there.
+  # (4) Clean up node2: httpd starts there.
   - run: "cleanup httpd node2"
   - expect: {group: web, node: node2, state: active, within: 60s}
   - expect: {resource: httpd, node: node2, state: running, within: 60s}
   - status: "(4) node2 is forgiven"
 
-  # (5) Another failure on node2 would not lead to node1, until node1 is forgiven as well.
+  # (5) The group cannot fail over to node1 until node1 is cleaned up too.
   - explain: web
   - run: "cleanup web node1"
   - expect: {resource: httpd, node: node1, fail-count: 0, within: 30s}
   - status: "(5) node1 is forgiven, and may have it again"
 
-  # (6) Move it to node1. Stickiness is INFINITY, so there the author had to say 'force', which left
-  # a ban on node2 for ever, and with it a trap. Here a move is stronger than stickiness, is over
+  # (6) Move it to node1. Stickiness is INFINITY, so the original needed 'force', which left
+  # a permanent ban on node2. Here a move overrides stickiness, expires
   # after an hour, and bans nothing: after three failures on node1 the group goes to node2.
   - run: "move web node1"
   - expect: {group: web, node: node1, state: active, within: 60s}
@@ -79,7 +79,7 @@ steps:
   - expect: {group: web, node: node2, state: active, within: 60s}
   - status: "(6) three failures on node1: no trap"
 
-  # The trap can still be built, by whoever bans node2 for ever. Then nothing hides it: 'status',
+  # An operator can still ban node2 permanently. Then 'status',
   # 'explain' and the mail all name the ban, and the command that ends it.
   - run: "cleanup web"
   - run: "clear web"

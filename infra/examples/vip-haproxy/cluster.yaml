@@ -1,5 +1,5 @@
 # Two HAProxy machines and a virtual IP.
-# It was built with Corosync and Pacemaker; the words in brackets are its author's. The instance and
+# Ported from Corosync and Pacemaker. Brackets show the original configuration. The instance and
 # interface ids are placeholders: put your own here.
 cluster: vip-haproxy
 
@@ -8,8 +8,8 @@ beat: {interval: 500ms, timeout: 6s}
 # [a guard resource VIPcheck, which pinged the virtual IP, waited 5s, and refused to take one that
 # still answered, because a broken heartbeat network made both machines masters]
 # Here one controller decides for both, and a machine that cannot reach it for three seconds stops
-# haproxy and takes the address off its interface by itself before the controller gives the address to the other one: after + stop-timeout,
-# and a tenth for clocks that run apart, fit into the timeout. 'handoff validate' checks the sum.
+# haproxy and removes the address before the controller moves it. The sum of after, stop-timeout
+# and 10 % for clock drift must fit into the timeout. 'handoff validate' checks that.
 isolation: {after: 3s, do: stop}
 
 # [rsc_defaults resource-stickiness="INFINITY" migration-threshold="1"]

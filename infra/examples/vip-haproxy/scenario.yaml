@@ -1,12 +1,12 @@
-# What the author of this cluster did by hand, step by step, with what has to be seen.
-# Play it: ./handoff lab --scenario infra/examples/vip-haproxy/scenario.yaml
-# The file status.txt beside it keeps what 'status' shows on the way.
+# The original author's manual tests, with the expected results.
+# Run: ./handoff lab --scenario infra/examples/vip-haproxy/scenario.yaml
+# status.txt records the output of 'status'.
 spec: cluster.yaml
 off: [haproxy2]
 
 steps:
-  # (1) Only haproxy1 has ever reported. [wait_for_all: 1] made it wait there until somebody came.
-  # Here one controller decides, so a machine that is missing is no danger: it is waited for, but
+  # (1) Only haproxy1 has reported. In the original, [wait_for_all: 1] made it wait indefinitely.
+  # Here one controller decides, so a missing node is harmless. The controller waits for it
   # no longer than one timeout, so that it cannot keep the other from serving.
   - expect: {group: proxyGroup, node: haproxy1, state: active, within: 60s}
   - expect: {address: vIP_10, node: haproxy1}
@@ -34,8 +34,8 @@ steps:
   - status: "(3) haproxy has died on haproxy2"
   - run: "cleanup haproxyd haproxy2"
 
-  # (4) The heartbeat network breaks while both machines live. First they only lose sight of each
-  # other, which decides nothing.
+  # (4) The heartbeat network breaks while both nodes are up. First they only cannot see each
+  # other, which changes nothing.
   - cut: {node: haproxy1, from: peers}
   - cut: {node: haproxy2, from: peers}
   - expect: {still: 5s, group: proxyGroup, node: haproxy1}
@@ -43,11 +43,11 @@ steps:
   - join: {node: haproxy1, from: peers}
   - join: {node: haproxy2, from: peers}
   # Then the active one is cut off altogether: it stops by itself, and only after that the other
-  # one serves. Never do both.
+  # one serves. They never overlap.
   - cut: {node: haproxy1, from: store}
   - expect: {group: proxyGroup, node: haproxy2, state: active, within: 60s}
   - expect: {address: vIP_10, node: haproxy2}
-  - expect: {alert: "haproxy1", contains: "silent"}
+  - expect: {alert: "haproxy1", contains: "unreachable"}
   - expect: {never-two: haproxyd}
   - status: "(4) haproxy1 is cut off"
   - join: {node: haproxy1, from: store}
@@ -56,8 +56,8 @@ steps:
   - expect: {never-two: haproxyd}
   - status: "(4) haproxy1 is heard again"
 
-  # (5) Traffic floods the data network until no client gets through to haproxy2. Beats have a way
-  # of their own, so the machine is as alive as before, and nothing is moved.
+  # (5) Traffic floods the data network until no client reaches haproxy2. Beats use a separate
+  # path, so the node still counts as alive, and nothing is moved.
   - cut: {node: haproxy2, from: clients}
   - expect: {still: 6s, group: proxyGroup, node: haproxy2}
   - expect: {resource: haproxyd, node: haproxy2, fail-count: 0, within: 30s}

@@ -9,11 +9,11 @@ output "role" {
 }
 
 output "user_data" {
-  description = "For each node the script that makes a machine this node, at its first boot."
+  description = "First-boot setup script for each node."
   value       = local.user_data
 }
 
 output "beacons" {
-  description = "For each node its /etc/handoff/beacon.yaml, for other ways to bring it there."
+  description = "Each node's /etc/handoff/beacon.yaml, for other provisioning tools."
   value       = local.beacons
 }

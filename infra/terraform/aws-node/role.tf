@@ -9,7 +9,7 @@ locals {
 
 resource "aws_iam_role" "node" {
   name                 = local.name
-  description          = "A node of Handoff."
+  description          = "Handoff node."
   permissions_boundary = var.permissions_boundary
   tags                 = { handoff = var.deployment.tables }
 

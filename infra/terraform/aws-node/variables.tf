@@ -16,8 +16,8 @@ variable "policy" {
 
 variable "name" {
   description = <<-EOT
-    Name of the role and of the instance profile; null: the installation's name, then "-node". All
-    nodes of an installation may share one: a node is known by its instance, not by its role.
+    Name of the role and instance profile. Defaults to the installation's name plus "-node". Nodes can share a role,
+    because they are identified by instance.
   EOT
   type        = string
   default     = null
@@ -25,46 +25,46 @@ variable "name" {
 
 variable "managed_policies" {
   description = <<-EOT
-    ARNs of further policies for the role, by any names; for example
-    {ssm = "arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore"}.
+    ARNs of additional policies for the role, with arbitrary keys. Example: {ssm =
+    "arn:aws:iam::aws:policy/AmazonSSMManagedInstanceCore"}.
   EOT
   type        = map(string)
   default     = {}
 }
 
 variable "permissions_boundary" {
-  description = "ARN of the policy that bounds the role; null: none."
+  description = "ARN of the role's permissions boundary, or null for none."
   type        = string
   default     = null
 }
 
 variable "cluster" {
-  description = "The cluster of these nodes, as its spec calls it."
+  description = "Cluster name, as in the spec."
   type        = string
 
   validation {
     condition     = can(regex("^[A-Za-z0-9][A-Za-z0-9-]{0,62}$", var.cluster))
-    error_message = "A cluster's name has letters, digits and '-', at most 63."
+    error_message = "A cluster name must be at most 63 letters, digits and '-'."
   }
 }
 
 variable "nodes" {
-  description = "The nodes, as the spec calls them. Each gets user-data of its own."
+  description = "Node names, as in the spec. Each node gets its own user data."
   type        = set(string)
 
   validation {
     condition = alltrue([
       for node in var.nodes : can(regex("^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$", node))
     ])
-    error_message = "A node's name has letters, digits, '.', '_' and '-', at most 63."
+    error_message = "A node name must be at most 63 letters, digits, '.', '_' and '-'."
   }
 }
 
 variable "package" {
   description = <<-EOT
-    The beacon's package, .deb or .rpm as the machine image needs it, and its SHA-256: it is
-    installed at the first boot. The URL begins with https:// or s3://; the latter needs the AWS
-    command line on the image, and the role may then read that one object. null: the image has it.
+    URL and SHA-256 of the beacon package (.deb or .rpm, to match the image) to install at first boot. Use https:// or
+    s3://. For s3://, the image needs the AWS CLI, and the role gets read access to that object. Use null if the image
+    includes the beacon.
   EOT
   type        = object({ url = string, sha256 = string })
   default     = null
@@ -73,7 +73,7 @@ variable "package" {
     condition = var.package == null ? true : can(
       regex("^(https|s3)://[A-Za-z0-9._~/%+-]+\\.(deb|rpm)$", var.package.url)
     )
-    error_message = "The URL of a .deb or .rpm, by https:// or s3://, of plain characters."
+    error_message = "Must be an https:// or s3:// URL of a .deb or .rpm, without special characters."
   }
 
   validation {
@@ -84,23 +84,23 @@ variable "package" {
 
 variable "setup" {
   description = <<-EOT
-    Lines of shell (sh) that run as root before the beacon is installed, for the services. Where one
-    fails, nothing after it is run: a machine without its services is no node.
+    Shell (sh) commands that set up the services. They run as root before the beacon is installed. A failure aborts the
+    setup, so the machine does not become a node.
   EOT
   type        = string
   default     = ""
 }
 
 variable "paths" {
-  description = "Network interfaces of the machine by which beats are tried, in order."
+  description = "Network interfaces to try for beats, in order."
   type        = list(string)
   default     = []
 }
 
 variable "settings" {
   description = <<-EOT
-    Further keys of beacon.yaml, as docs/beacon.md tells them; for example
-    {allow = {commands = ["/usr/sbin/haproxy"]}, reboot = ["systemctl", "reboot", "--force"]}.
+    Additional beacon.yaml keys, see docs/beacon.md. Example: {allow = {commands = ["/usr/sbin/haproxy"]}, reboot =
+    ["systemctl", "reboot", "--force"]}.
   EOT
   type        = any
   default     = {}
@@ -109,6 +109,6 @@ variable "settings" {
     condition = length(setsubtract(
       keys(var.settings), ["allow", "interface", "key", "reboot", "state-directory"]
     )) == 0
-    error_message = "Here belong allow, interface, key, reboot and state-directory; nothing else."
+    error_message = "Allowed keys: allow, interface, key, reboot, state-directory."
   }
 }

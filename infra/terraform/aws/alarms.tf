@@ -1,35 +1,35 @@
 locals {
-  # Of metrics that are taken from the function's log, whose lines are JSON objects.
+  # Namespace for metrics from the function's JSON log.
   namespace = "Handoff/${var.name}"
 
   taken = {
-    # Each minute the controller tells what it found in all clusters.
+    # The controller logs a summary of all clusters every minute.
     GroupsDown   = { pattern = "{ $.event = \"schedule\" }", value = "$.down" }
     ClustersHeld = { pattern = "{ $.event = \"schedule\" }", value = "$.held" }
-    # An evaluation went on, but something refused or did not answer: the topic, a node's item, the record.
+    # An evaluation continued after a failed call to the topic, a node's item or the record.
     Troubles = { pattern = "{ ($.event = \"evaluated\") && ($.troubles[0] = \"*\") }", value = "1" }
   }
 
   of_function = { FunctionName = var.name }
 
-  # Each is a fault when it is at least so high in so many of the last minutes. No data is no fault,
-  # but for the first: nobody counts what nobody does.
+  # Each alarm fires when its metric reaches the threshold in enough recent minutes. Missing data counts only for the
+  # first, because a function that never runs reports nothing.
   alarms = {
     controller-silent = {
-      what      = "The controller has not run for three minutes: nothing fails over meanwhile, and nodes go on with what they do."
-      then      = "Next: `handoff doctor` looks at the schedule ${var.name} and at the function; then the function's log."
+      what      = "The controller has not run for three minutes. Nodes keep running, but nothing fails over."
+      then      = "Next: run `handoff doctor` to check the schedule ${var.name} and the function. Then read the function's log."
       namespace = "AWS/Lambda", metric = "Invocations", dimensions = local.of_function, statistic = "Sum"
       below     = true, threshold = 1, minutes = 3, of = 3
     }
     controller-fails = {
-      what      = "The controller ends with an error, three minutes in a row."
-      then      = "The log says why, in lines of the level error."
+      what      = "The controller has failed for three minutes in a row."
+      then      = "Check its log for lines with level error."
       namespace = "AWS/Lambda", metric = "Errors", dimensions = local.of_function, statistic = "Sum"
       below     = false, threshold = 1, minutes = 3, of = 3
     }
     controller-throttled = {
-      what      = "Lambda refuses to run the controller, because the account's concurrency is used up."
-      then      = "Reserve some for it (reserved_concurrency), or raise the quota."
+      what      = "Lambda is throttling the controller, because the account's concurrency is used up."
+      then      = "Set reserved_concurrency or raise the quota."
       namespace = "AWS/Lambda", metric = "Throttles", dimensions = local.of_function, statistic = "Sum"
       below     = false, threshold = 1, minutes = 1, of = 1
     }
@@ -40,21 +40,21 @@ locals {
       below     = false, threshold = 20000, minutes = 2, of = 2
     }
     dead-letters = {
-      what       = "Something that should have woken the controller was given up, and lies in ${var.name}-failed."
-      then       = "Read it, mend the cause, purge the queue."
+      what       = "An event for the controller failed and is in ${var.name}-failed."
+      then       = "Read it, fix the cause and purge the queue."
       namespace  = "AWS/SQS", metric = "ApproximateNumberOfMessagesVisible", statistic = "Maximum"
       dimensions = { QueueName = "${var.name}-failed" }
       below      = false, threshold = 1, minutes = 1, of = 1
     }
-    # Lambda counts here what it could not put into that queue, of streams and of asynchronous calls.
+    # Counts stream and asynchronous events that Lambda could not send to the dead-letter queue.
     failures-lost = {
-      what      = "Something that should have woken the controller was given up, and ${var.name}-failed did not take it. The schedule looks at every cluster all the same."
-      then      = "See whether the queue is there, and what its policy and its key allow."
+      what      = "An event for the controller failed and could not be sent to ${var.name}-failed. The schedule still evaluates all clusters."
+      then      = "Check that the queue exists, and check its policy and key."
       namespace = "AWS/Lambda", metric = "DestinationDeliveryFailures", dimensions = local.of_function, statistic = "Sum"
       below     = false, threshold = 1, minutes = 1, of = 1
     }
     beats-flood = {
-      what       = "The table of heartbeats is written far more often than healthy nodes do it. A node may be compromised or broken."
+      what       = "The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken."
       then       = "Next: docs/permissions.md, \"A flood of heartbeats\"."
       namespace  = "AWS/DynamoDB", metric = "ConsumedWriteCapacityUnits", statistic = "Sum"
       dimensions = { TableName = aws_dynamodb_table.nodes.name }
@@ -62,19 +62,19 @@ locals {
     }
     groups-down = {
       what      = "A group that should be served is not."
-      then      = "`handoff explain GROUP` says why, and what helps."
+      then      = "`handoff explain GROUP` shows the cause and the fix."
       namespace = local.namespace, metric = "GroupsDown", dimensions = {}, statistic = "Maximum"
       below     = false, threshold = 1, minutes = 2, of = 2
     }
     clusters-held = {
-      what      = "The controller holds still for a cluster, and waits for a person or for better evidence."
-      then      = "`handoff status` says why."
+      what      = "A cluster is on hold until an operator acts or there is better evidence."
+      then      = "`handoff status` shows why."
       namespace = local.namespace, metric = "ClustersHeld", dimensions = {}, statistic = "Maximum"
       below     = false, threshold = 1, minutes = 5, of = 5
     }
     troubles = {
-      what      = "The controller runs, but something keeps refusing: perhaps alerts are not sent."
-      then      = "The log says what, in `troubles` of lines with the event evaluated."
+      what      = "The controller runs, but some calls keep failing. Alerts may not be sent."
+      then      = "See `troubles` in log lines with the event evaluated."
       namespace = local.namespace, metric = "Troubles", dimensions = {}, statistic = "Sum"
       below     = false, threshold = 1, minutes = 3, of = 5
     }
@@ -121,6 +121,6 @@ resource "aws_cloudwatch_metric_alarm" "this" {
 
   tags = local.tags
 
-  # An alarm that rings at once should find somebody who is told.
+  # An alarm may fire at once, so set up its delivery first.
   depends_on = [aws_sns_topic_policy.alerts]
 }

@@ -9,10 +9,10 @@ locals {
 
   partition = data.aws_partition.this.partition
   account   = data.aws_caller_identity.this.account_id
-  # Not `name`: later providers call that deprecated, and the id is the same in all of them.
+  # Newer providers deprecate `name`. The id is the same in all versions.
   region = data.aws_region.this.id
 
-  # Put together here instead of asked of the resources, so that a plan already shows the policies as they will be.
+  # Built here instead of read from the resources, so a plan shows the final policies.
   arns = {
     topic  = "arn:${local.partition}:sns:${local.region}:${local.account}:${var.name}-alerts"
     failed = "arn:${local.partition}:sqs:${local.region}:${local.account}:${var.name}-failed"

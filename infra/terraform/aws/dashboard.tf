@@ -1,7 +1,7 @@
 locals {
   queue = aws_sqs_queue.failed.name
 
-  # Alarms first, then what happened, then how the machinery does.
+  # Alarms first, then events, then infrastructure metrics.
   widgets = [
     {
       type = "alarm", x = 0, y = 0, width = 24, height = 3
@@ -40,7 +40,7 @@ locals {
     {
       type = "metric", x = 12, y = 11, width = 12, height = 6
       properties = {
-        title  = "Time: of an evaluation, and of an urgent beat until it begins (ms)"
+        title  = "Evaluation time and urgent beat delay (ms)"
         region = local.region
         period = 60
         metrics = [
@@ -53,7 +53,7 @@ locals {
     {
       type = "metric", x = 0, y = 17, width = 12, height = 6
       properties = {
-        title  = "What waits for a person"
+        title  = "Needs attention"
         region = local.region
         period = 60
         metrics = [

@@ -1,5 +1,4 @@
-# One function for the schedule, urgent beats and operators: so the schedule keeps warm what an
-# urgent beat needs.
+# One function handles the schedule, urgent beats and operators, so the schedule keeps it warm.
 resource "aws_lambda_function" "controller" {
   function_name = var.name
   description   = "Handoff's controller: decides which node has an address, and moves it there."
@@ -11,7 +10,7 @@ resource "aws_lambda_function" "controller" {
   runtime          = var.runtime
   architectures    = ["arm64"]
   memory_size      = var.memory
-  # It must outlast a whole beat timeout, at most two minutes, between two looks at a node.
+  # Must cover a full beat timeout (at most two minutes) between two reads of a node.
   timeout = 150
 
   reserved_concurrent_executions = var.reserved_concurrency
@@ -19,7 +18,7 @@ resource "aws_lambda_function" "controller" {
   # Encrypts the variables below, and the snapshots.
   kms_key_arn = var.operations_kms_key_arn
 
-  # A snapshot exists for published versions only, which is why everybody invokes the alias.
+  # Only published versions have snapshots, so all callers invoke the alias.
   publish = true
   snap_start {
     apply_on = "PublishedVersions"
@@ -34,8 +33,7 @@ resource "aws_lambda_function" "controller" {
     }
   }
 
-  # Text, because the function writes JSON itself: Lambda's own would wrap it, and no metric filter
-  # would find anything.
+  # The function writes JSON itself. Lambda's JSON format would wrap it and break the metric filters.
   logging_config {
     log_format = "Text"
     log_group  = aws_cloudwatch_log_group.function.name
@@ -53,8 +51,8 @@ resource "aws_lambda_alias" "live" {
   function_version = aws_lambda_function.controller.version
 }
 
-# Lambda's defaults are six hours and two retries. An event says only "look", and a minute later the
-# schedule says it too.
+# Lambda defaults to six hours and two retries. An event only triggers an evaluation, which the schedule does every
+# minute anyway.
 resource "aws_lambda_function_event_invoke_config" "live" {
   function_name = aws_lambda_function.controller.function_name
   qualifier     = aws_lambda_alias.live.name
@@ -69,7 +67,7 @@ resource "aws_lambda_function_event_invoke_config" "live" {
   }
 }
 
-# Created here and not by the function's first line, so that it has an end.
+# Created explicitly to set its retention.
 resource "aws_cloudwatch_log_group" "function" {
   name              = "/aws/lambda/${var.name}"
   retention_in_days = var.log_retention_days

@@ -6,7 +6,7 @@ resource "aws_sns_topic" "alerts" {
   tags              = local.tags
 }
 
-# An alert that anybody could send would be worth nothing: SNS's default lets the whole account publish.
+# Restrict publishing, so that alerts cannot be forged. By default SNS lets the whole account publish.
 resource "aws_sns_topic_policy" "alerts" {
   arn = aws_sns_topic.alerts.arn
 
@@ -47,7 +47,7 @@ resource "aws_sns_topic_subscription" "email" {
   endpoint  = each.value
 }
 
-# Events that nobody could make anything of: of the stream, the schedule, and asynchronous invocations.
+# Dead-letter queue for the stream, the schedule and asynchronous invocations.
 resource "aws_sqs_queue" "failed" {
   name                      = "${var.name}-failed"
   message_retention_seconds = 14 * 24 * 60 * 60

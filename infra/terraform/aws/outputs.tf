@@ -1,5 +1,5 @@
 output "deployment" {
-  description = "What the command line needs to find this installation: `terraform output -json deployment`."
+  description = "Installation settings for the CLI: `terraform output -json deployment`."
   value = {
     region   = local.region
     account  = local.account
@@ -10,7 +10,7 @@ output "deployment" {
 }
 
 output "nodes_table" {
-  description = "What stands in a beacon's configuration as `table`. The module `aws-node` writes it there."
+  description = "Value of `table` in a beacon's configuration. The `aws-node` module sets it."
   value       = aws_dynamodb_table.nodes.name
 }
 
@@ -20,7 +20,7 @@ output "topic" {
 }
 
 output "failed" {
-  description = "URL of the queue with the events that nobody could make anything of."
+  description = "URL of the dead-letter queue."
   value       = aws_sqs_queue.failed.url
 }
 
@@ -30,7 +30,7 @@ output "tag" {
 }
 
 output "policies" {
-  description = "ARNs of the policies for nodes, for operators, and for viewers. Operators need both of the latter."
+  description = "ARNs of the node, operator and viewer policies. Operators also need the viewer policy."
   value = {
     node     = aws_iam_policy.node.arn
     operator = aws_iam_policy.operator.arn
@@ -47,7 +47,7 @@ output "roles" {
 }
 
 output "function_version" {
-  description = "The function's version that is live. To go back, point the alias `live` to an earlier one."
+  description = "The live function version. To roll back, point the alias `live` to an earlier one."
   value       = aws_lambda_function.controller.version
 }
 
@@ -62,7 +62,7 @@ output "log_group" {
 }
 
 output "dashboard" {
-  description = "Where the dashboard is."
+  description = "URL of the dashboard."
   value = format(
     "https://%s.console.aws.amazon.com/cloudwatch/home?region=%s#dashboards/dashboard/%s",
     local.region, local.region, aws_cloudwatch_dashboard.this.dashboard_name

@@ -1,4 +1,4 @@
-# The files in infra/policies say who may do what; nothing is added to them here.
+# All permissions come from infra/policies. None are added here.
 locals {
   policy_folder = "${path.module}/../../policies"
 
@@ -24,7 +24,7 @@ locals {
     duty => jsondecode(templatefile("${local.policy_folder}/${duty}.json", local.policy_values)).Statement
   }
 
-  # Whoever reads or writes a table needs its key as well.
+  # Table access also needs access to the table's key.
   with_key = var.kms_key_arn == null ? [] : ["function", "node", "viewer"]
 
   policies = {
@@ -37,25 +37,25 @@ locals {
   }
 }
 
-# For the role of a node: the module aws-node attaches it, or you do.
+# Attach this to the node role, by hand or with the aws-node module.
 resource "aws_iam_policy" "node" {
   name        = "${var.name}-node"
-  description = "What a node's beacon may do."
+  description = "Permissions for a node's beacon."
   policy      = local.policies.node
   tags        = local.tags
 }
 
-# Who may command needs the viewer's as well.
+# Operators also need the viewer policy.
 resource "aws_iam_policy" "operator" {
   name        = "${var.name}-operator"
-  description = "To command Handoff's controller, beside ${var.name}-viewer."
+  description = "Send commands to Handoff. Use with ${var.name}-viewer."
   policy      = local.policies.operator
   tags        = local.tags
 }
 
 resource "aws_iam_policy" "viewer" {
   name        = "${var.name}-viewer"
-  description = "To see status, history and explanations of Handoff's clusters."
+  description = "Read status, history and explanations of Handoff's clusters."
   policy      = local.policies.viewer
   tags        = local.tags
 }

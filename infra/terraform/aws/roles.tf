@@ -50,7 +50,7 @@ resource "aws_iam_role" "scheduler" {
   permissions_boundary = var.permissions_boundary
   tags                 = local.tags
 
-  # The account: without it the scheduler of another one could be talked into using this role.
+  # The account condition stops another account's scheduler from using this role.
   assume_role_policy = jsonencode({
     Version = "2012-10-17"
     Statement = [{

@@ -1,4 +1,4 @@
-# What goes between the nodes and the controller: beats and plans. The stream brings urgent beats to the function.
+# Beats and plans, exchanged between nodes and controller. The stream delivers urgent beats to the function.
 resource "aws_dynamodb_table" "nodes" {
   name         = "${var.name}-nodes"
   billing_mode = "PAY_PER_REQUEST"
@@ -43,7 +43,7 @@ resource "aws_dynamodb_table" "nodes" {
   }
 }
 
-# The controller's own: a record and a journal for each cluster. No node may read or write it.
+# Controller state: a record and a journal per cluster. Nodes have no access.
 resource "aws_dynamodb_table" "clusters" {
   name         = "${var.name}-clusters"
   billing_mode = "PAY_PER_REQUEST"
@@ -74,7 +74,7 @@ resource "aws_dynamodb_table" "clusters" {
     projection_type = "KEYS_ONLY"
   }
 
-  # Removes old entries of the journal; nothing depends on when.
+  # Expires old journal entries. The timing does not matter.
   ttl {
     attribute_name = "expires"
     enabled        = true

@@ -1,11 +1,11 @@
-# Urgent beats: a failed service, a finished start, a missed beat of a peer. The filter leaves out
-# ordinary beats, and what the controller writes itself, which would invoke it again and again.
+# Urgent beats report a failed service, a finished start or a peer's missed beat. The filter drops regular beats, and
+# the controller's own writes, which would cause a loop.
 resource "aws_lambda_event_source_mapping" "beats" {
   event_source_arn  = aws_dynamodb_table.nodes.stream_arn
   function_name     = aws_lambda_alias.live.arn
   starting_position = "LATEST"
   batch_size        = 100
-  # Two nodes of one cluster may be in two batches: the evaluations are made for that.
+  # Two nodes of a cluster may be in different batches. Concurrent evaluations are safe.
   parallelization_factor = 10
 
   filter_criteria {
@@ -30,10 +30,10 @@ resource "aws_lambda_event_source_mapping" "beats" {
   depends_on = [aws_iam_role_policy.function]
 }
 
-# The backstop: for the case that no node is left that could report another.
+# Fallback for when no node is left to report a failure.
 resource "aws_scheduler_schedule" "minute" {
   name                = var.name
-  description         = "Lets Handoff's controller look at every cluster."
+  description         = "Makes Handoff's controller evaluate all clusters."
   schedule_expression = "rate(1 minute)"
 
   flexible_time_window {

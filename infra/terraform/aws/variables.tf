@@ -1,7 +1,7 @@
 variable "name" {
   description = <<-EOT
-    Name of this installation. Tables, function, topic, roles and alarms are called after it, and the controller moves
-    only what carries the tag `handoff` with this value. Two installations in one account need two names.
+    Name of this installation, unique per account. Tables, function, topic, roles and alarms are named after it. The
+    controller moves only resources whose `handoff` tag has this value.
   EOT
   type        = string
   default     = "handoff"
@@ -24,33 +24,33 @@ variable "artifact" {
 
 variable "runtime" {
   description = <<-EOT
-    The function's runtime. Its classes need Java 25; another value is only good for a provider that does not know
-    java25 yet, against an AWS API server that does not run the function.
+    Function runtime. The code needs Java 25. Change this only for a provider that does not support java25, with an AWS
+    API server that does not run the function.
   EOT
   type        = string
   default     = "java25"
 
   validation {
     condition     = can(regex("^java[0-9]{2}$", var.runtime))
-    error_message = "The runtime is one of Lambda's for Java, such as java25."
+    error_message = "Must be a Lambda Java runtime, such as java25."
   }
 }
 
 variable "memory" {
-  description = "The function's memory in MB, and with it its share of a processor: 1769 MB are a whole one."
+  description = "Function memory in MB. It also sets the CPU share: 1769 MB is one CPU."
   type        = number
   default     = 1024
 
   validation {
     condition     = var.memory >= 512 && var.memory <= 10240
-    error_message = "The memory is between 512 and 10240 MB."
+    error_message = "Must be between 512 and 10240 MB."
   }
 }
 
 variable "reserved_concurrency" {
   description = <<-EOT
-    Executions that are kept for the controller, so that no other function of the account can use them up; -1: none are.
-    Ten serve hundreds of clusters. Lambda refuses it where fewer than 100 would remain for all others.
+    Concurrency reserved for the controller, or -1 for none. Ten is enough for hundreds of clusters. Lambda rejects it
+    if fewer than 100 would remain unreserved.
   EOT
   type        = number
   default     = -1
@@ -72,8 +72,8 @@ variable "fence" {
 
 variable "release" {
   description = <<-EOT
-    Whether `handoff destroy --addresses release` may take Elastic IPs off the nodes. No failover needs it. EC2 seems to
-    check this call without a resource, so the permission can hardly be narrowed: see docs/permissions.md.
+    Whether `handoff destroy --addresses release` may disassociate Elastic IPs. Not needed for failover. EC2 seems to
+    authorize this call without a resource, so the permission is hard to restrict. See docs/permissions.md.
   EOT
   type        = bool
   default     = false
@@ -81,8 +81,8 @@ variable "release" {
 
 variable "writes_per_minute" {
   description = <<-EOT
-    More writes a minute than this to the table of heartbeats, for five minutes, raise the alarm `beats-flood`. A node
-    with `beat: {interval: 1s}` makes 60.
+    Threshold of the `beats-flood` alarm: heartbeat table writes per minute, sustained for five minutes. A node with
+    `beat: {interval: 1s}` makes 60.
   EOT
   type        = number
   default     = 30000
@@ -95,9 +95,9 @@ variable "writes_per_minute" {
 
 variable "max_writes_per_second" {
   description = <<-EOT
-    Most writes a second that the table of heartbeats accepts; null: no limit. It bounds the bill when nodes flood the
-    table. But it counts for all nodes together, so a low limit lets one node delay the heartbeats of all others: hence
-    at least 2000, twice of what DynamoDB accepts from one node.
+    Limit on heartbeat table writes per second, or null for none. It caps the cost of a flood. All nodes share it, so a
+    low limit lets one node delay the others' heartbeats. The minimum is 2000, twice what DynamoDB accepts from one
+    node.
   EOT
   type        = number
   default     = null
@@ -115,34 +115,34 @@ variable "emails" {
 
   validation {
     condition     = alltrue([for email in var.emails : can(regex("^[^@[:space:]]+@[^@[:space:]]+$", email))])
-    error_message = "Every element is an e-mail address."
+    error_message = "Each element must be an e-mail address."
   }
 }
 
 variable "alarm_topics" {
   description = <<-EOT
-    ARNs of further SNS topics that hear of the alarms: an operations team's own, for example. They ring also when
-    nobody can hear this installation's topic any more.
+    ARNs of additional SNS topics for alarms, such as an operations team's. They get alarms even if this installation's
+    topic is broken.
   EOT
   type        = set(string)
   default     = []
 
   validation {
     condition     = alltrue([for arn in var.alarm_topics : can(regex("^arn:[a-z-]+:sns:", arn))])
-    error_message = "Every element is the ARN of an SNS topic."
+    error_message = "Each element must be an SNS topic ARN."
   }
 }
 
 variable "deletion_protection" {
-  description = "Whether the tables refuse to be deleted. To remove the installation, apply with false first."
+  description = "Protects the tables from deletion. To remove the installation, apply with false first."
   type        = bool
   default     = true
 }
 
 variable "kms_key_arn" {
   description = <<-EOT
-    ARN of the KMS key that encrypts the tables; null: DynamoDB's own key. The key's policy must leave its use to IAM,
-    as the console's default does: the permissions that are needed are part of this module's policies.
+    ARN of the KMS key for the tables, or null for DynamoDB's own key. The key policy must delegate to IAM, as the
+    console's default does. This module's policies include the required permissions.
   EOT
   type        = string
   default     = null
@@ -157,8 +157,8 @@ variable "kms_key_arn" {
 
 variable "operations_kms_key_arn" {
   description = <<-EOT
-    ARN of the KMS key that encrypts the topic, the function's log, its variables and its snapshots; null: AWS's own
-    keys. The key's policy must admit CloudWatch's alarms and CloudWatch Logs: docs/permissions.md has the statements.
+    ARN of the KMS key for the topic and the function's log, variables and snapshots, or null for AWS's keys. The key
+    policy must allow CloudWatch alarms and CloudWatch Logs. See docs/permissions.md for the statements.
   EOT
   type        = string
   default     = null
@@ -187,15 +187,15 @@ variable "log_retention_days" {
 
 variable "cluster_metrics" {
   description = <<-EOT
-    Whether CloudWatch gets six metrics for each cluster: moves, time to detect, time to move, silent nodes,
-    evaluations, conflicts. Each costs 0.30 USD a month, so at most 1.80 USD for a cluster; see docs/metrics.md.
+    Whether to publish six CloudWatch metrics per cluster: moves, time to detect, time to move, unreachable nodes,
+    evaluations, conflicts. Each costs 0.30 USD a month, at most 1.80 USD per cluster. See docs/metrics.md.
   EOT
   type        = bool
   default     = false
 }
 
 variable "permissions_boundary" {
-  description = "ARN of the policy that bounds every role of this module; null: none."
+  description = "ARN of the permissions boundary for all roles, or null for none."
   type        = string
   default     = null
 

@@ -1,11 +1,11 @@
 terraform {
-  # 1.9: a validation may look at more than its own variable; 1.7: tests with mocked providers.
+  # Cross-variable validation needs 1.9. Mock providers need 1.7.
   required_version = ">= 1.9"
 
   required_providers {
     aws = {
       source = "hashicorp/aws"
-      # Below 6.20 they know no runtime java25: see the variable `runtime`.
+      # Versions before 6.20 do not support java25. See the variable `runtime`.
       version = ">= 5.100, < 7.0"
     }
   }

@@ -1,5 +1,4 @@
-# What a provider would answer, for all tests of this folder: an account 123456789012 in eu-central-1,
-# with an installation called duty.
+# Mock responses for all tests in this folder: account 123456789012 in eu-central-1, with an installation named duty.
 
 mock_data "aws_caller_identity" {
   defaults = { account_id = "123456789012" }

@@ -1,19 +1,19 @@
 output "user_data" {
-  description = "For each node the script that makes a machine this node, at its first boot; an instance takes it in base64."
+  description = "First-boot setup script for each node. Pass it to the instance in base64."
   value       = local.user_data
 }
 
 output "beacons" {
-  description = "For each node its /etc/handoff/beacon.yaml, for other ways to bring it there."
+  description = "Each node's /etc/handoff/beacon.yaml, for other provisioning tools."
   value       = local.beacons
 }
 
 output "streams" {
-  description = "For each node, as CLUSTER.NODE, the OCID of its stream: what `connectors` of the module oci takes."
+  description = "Stream OCIDs by CLUSTER.NODE, for `connectors` of the oci module."
   value       = { for node, stream in oci_streaming_stream.node : "${var.cluster}.${node}" => stream.id }
 }
 
 output "statements" {
-  description = "For each node what its beacon may do, statement by statement."
+  description = "Policy statements for each node's beacon."
   value       = { for node, policy in oci_identity_policy.node : node => policy.statements }
 }

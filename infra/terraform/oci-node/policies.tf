@@ -1,4 +1,4 @@
-# The files in infra/policies/oci say who may do what; nothing is added to them here.
+# All permissions come from infra/policies/oci. None are added here.
 locals {
   policy_folder = "${path.module}/../../policies/oci"
 
@@ -26,7 +26,7 @@ locals {
     ) : trimspace(text)])
   }
 
-  # A statement of several lines as one, without the comment that names it.
+  # Joins each statement into one line and drops its name comment.
   statements = {
     for name, text in local.texts : name => [
       for block in split("\n\n", trimspace(text)) :
@@ -43,7 +43,7 @@ resource "oci_identity_dynamic_group" "node" {
   compartment_id = var.tenancy_id
   name           = each.value
   description    = "Node ${each.key} of Handoff's cluster ${var.cluster}."
-  # That one machine. By a tag, whoever may tag machines could speak as this node.
+  # Match the instance. With a tag, any user who can tag machines could impersonate this node.
   matching_rule = "ALL {instance.id = '${var.instances[each.key]}'}"
   freeform_tags = local.tags
 }
@@ -54,7 +54,7 @@ resource "oci_identity_policy" "node" {
 
   compartment_id = var.deployment.compartment
   name           = each.value
-  description    = "What the beacon of node ${each.key} of Handoff's cluster ${var.cluster} may do."
+  description    = "Permissions for the beacon of node ${each.key} in Handoff cluster ${var.cluster}."
   statements     = local.statements[each.key]
   freeform_tags  = local.tags
 

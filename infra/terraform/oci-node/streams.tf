@@ -3,7 +3,7 @@ locals {
   tags = { handoff = local.name }
 }
 
-# One for each node: IAM then says who may speak as whom, and there is no key to keep.
+# One stream per node, so IAM authenticates the sender and no key is needed.
 resource "oci_streaming_stream" "node" {
   for_each = var.nodes
 

@@ -28,54 +28,54 @@ variable "tenancy_id" {
 }
 
 variable "cluster" {
-  description = "The cluster of these nodes, as its spec calls it."
+  description = "Cluster name, as in the spec."
   type        = string
 
   validation {
     condition     = can(regex("^[A-Za-z0-9][A-Za-z0-9-]{0,62}$", var.cluster))
-    error_message = "A cluster's name has letters, digits and '-', at most 63."
+    error_message = "A cluster name must be at most 63 letters, digits and '-'."
   }
 }
 
 variable "nodes" {
-  description = "All nodes of the cluster, as the spec calls them. Each gets a stream and user-data of its own."
+  description = "All node names of the cluster, as in the spec. Each gets its own stream and user data."
   type        = set(string)
 
   validation {
     condition = alltrue([
       for node in var.nodes : can(regex("^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$", node))
     ])
-    error_message = "A node's name has letters, digits, '.', '_' and '-', at most 63."
+    error_message = "A node name must be at most 63 letters, digits, '.', '_' and '-'."
   }
 
   validation {
     condition     = length(distinct([for node in var.nodes : lower(node)])) == length(var.nodes)
-    error_message = "Two names differ in their case only. Oracle's policies compare names without it."
+    error_message = "Two names differ only in case. Oracle's policies are case-insensitive."
   }
 
   validation {
     condition = alltrue([
       for node in var.nodes : length("${var.deployment.bucket}-${var.cluster}-${node}") <= 100
     ])
-    error_message = "Installation, cluster and node name a group together, which has at most 100 characters."
+    error_message = "The group name, built from installation, cluster and node, must be at most 100 characters."
   }
 }
 
 variable "instances" {
   description = <<-EOT
-    For each node the OCID of its instance. What a node may do is given to that instance only. Where a machine is replaced,
-    apply with the new one: its rights take up to a quarter of an hour to arrive.
+    Instance OCID of each node. Only that instance gets the node's permissions. After replacing a machine, apply with
+    the new OCID. Permissions take up to 15 minutes to propagate.
   EOT
   type        = map(string)
 
   validation {
     condition     = toset(keys(var.instances)) == toset(var.nodes)
-    error_message = "An instance for each node, and for nothing else."
+    error_message = "Specify exactly one instance per node."
   }
 }
 
 variable "retention_in_hours" {
-  description = "How long a stream keeps beats, 24 to 168. Only the newest is ever needed. A stream cannot change it later."
+  description = "Stream retention in hours, 24 to 168. Only the newest beat is needed. Cannot be changed later."
   type        = number
   default     = 24
 
@@ -87,8 +87,8 @@ variable "retention_in_hours" {
 
 variable "package" {
   description = <<-EOT
-    The beacon's package, .deb or .rpm as the machine image needs it, and its SHA-256: it is installed at the first boot.
-    The URL may be that of a pre-authenticated request to a bucket. null: the image has it.
+    URL and SHA-256 of the beacon package (.deb or .rpm, to match the image) to install at first boot. The URL can be a
+    bucket's pre-authenticated request. Use null if the image includes the beacon.
   EOT
   type        = object({ url = string, sha256 = string })
   default     = null
@@ -97,7 +97,7 @@ variable "package" {
     condition = var.package == null ? true : can(
       regex("^https://[A-Za-z0-9._~/%+-]+\\.(deb|rpm)$", var.package.url)
     )
-    error_message = "The URL of a .deb or .rpm, by https://, of plain characters."
+    error_message = "Must be an https:// URL of a .deb or .rpm, without special characters."
   }
 
   validation {
@@ -108,23 +108,23 @@ variable "package" {
 
 variable "setup" {
   description = <<-EOT
-    Lines of shell (sh) that run as root before the beacon is installed, for the services. Where one fails, nothing after
-    it is run: a machine without its services is no node.
+    Shell (sh) commands that set up the services. They run as root before the beacon is installed. A failure aborts the
+    setup, so the machine does not become a node.
   EOT
   type        = string
   default     = ""
 }
 
 variable "paths" {
-  description = "Network interfaces of the machine by which beats are tried, in order."
+  description = "Network interfaces to try for beats, in order."
   type        = list(string)
   default     = []
 }
 
 variable "settings" {
   description = <<-EOT
-    Further keys of beacon.yaml, as docs/beacon.md tells them; for example
-    {allow = {commands = ["/usr/sbin/haproxy"]}, reboot = ["systemctl", "reboot", "--force"]}.
+    Additional beacon.yaml keys, see docs/beacon.md. Example: {allow = {commands = ["/usr/sbin/haproxy"]}, reboot =
+    ["systemctl", "reboot", "--force"]}.
   EOT
   type        = any
   default     = {}
@@ -133,6 +133,6 @@ variable "settings" {
     condition = length(setsubtract(
       keys(var.settings), ["allow", "interface", "key", "reboot", "state-directory"]
     )) == 0
-    error_message = "Here belong allow, interface, key, reboot and state-directory; nothing else."
+    error_message = "Allowed keys: allow, interface, key, reboot, state-directory."
   }
 }

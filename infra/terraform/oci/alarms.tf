@@ -1,13 +1,13 @@
 locals {
-  # Either function. A command that fails shows it at the command line, too.
+  # Covers both functions. The CLI also reports a failed command.
   functions = "${oci_functions_function.controller.id}|${oci_functions_function.operators.id}"
 
-  # For people: about the controller itself.
+  # Alarms about the controller, for operators.
   alarms = merge(
     {
       controller-fails = {
-        what      = "A function of the controller ends with an error, or is throttled, three minutes in a row."
-        then      = "The log ${var.name} says why."
+        what      = "A controller function has failed or been throttled for three minutes in a row."
+        then      = "Check the log ${var.name}."
         namespace = "oci_faas"
         query = join("", [
           "FunctionResponseCount[1m]{resourceId =~ \"${local.functions}\", ",
@@ -16,8 +16,8 @@ locals {
         pending = "PT3M", repeat = "PT6H"
       }
       beats-throttled = {
-        what      = "Streaming refuses beats because there are too many."
-        then      = "Lengthen `beat: interval`, or look who else writes into the streams."
+        what      = "Streaming is throttling beats."
+        then      = "Increase `beat: interval`, or check for other writers to the streams."
         namespace = "oci_streaming"
         query     = "PutMessagesThrottling.Count[1m].groupBy(resourceId).sum() > 0"
         pending   = "PT3M", repeat = "PT6H"
@@ -28,7 +28,7 @@ locals {
         what      = "The controller has not been invoked for ${var.silence} minutes, though every beacon does so each minute."
         then      = "Nothing fails over meanwhile. Look at the beacons' logs, then at the function."
         namespace = "oci_faas"
-        # After three days without a cluster Monitoring takes the function for unused.
+        # After three days without a cluster, Monitoring treats the function as unused.
         query = join("", [
           "FunctionInvocationCount[${var.silence}m]{resourceId = \"${oci_functions_function.controller.id}\"}",
           ".groupBy(resourceId).absent(3d)",
@@ -38,8 +38,8 @@ locals {
     }
   )
 
-  # An alarm takes one destination of each service, so each topic has alarms of its own. The name of the first
-  # is the alarm's alone.
+  # An alarm allows one destination per service, so each topic has its own alarms. The first topic's alarms have no name
+  # suffix.
   notified = merge(
     { for name, alarm in local.alarms : name => merge(alarm, { topic = oci_ons_notification_topic.alerts.id }) },
     {
@@ -49,18 +49,18 @@ locals {
   )
 }
 
-# The backstop: for the case that no node is left that could report another. Each stream of the
-# compartment is looked at on its own. While one is silent the controller is woken every minute.
+# Fallback for when no node is left to report a failure. Checks each stream in the compartment separately. Invokes the
+# controller every minute while a stream has no beats.
 resource "oci_monitoring_alarm" "absent_beats" {
   compartment_id        = local.compartment
   metric_compartment_id = local.compartment
   display_name          = "${var.name}-absent-beats"
   is_enabled            = true
   severity              = "WARNING"
-  body                  = "Wakes Handoff's controller. People hear of a lost node from ${var.name}-alerts."
+  body                  = "Invokes Handoff's controller. Lost nodes are reported on ${var.name}-alerts."
 
   namespace = "oci_streaming"
-  # After three days Monitoring takes a stream for gone.
+  # After three days, Monitoring treats a stream as gone.
   query                        = "PutMessagesSuccess.Count[1m].groupBy(resourceId).absent(3d)"
   pending_duration             = "PT1M"
   repeat_notification_duration = "PT1M"

@@ -8,7 +8,7 @@ resource "oci_identity_compartment" "this" {
 
   compartment_id = coalesce(var.parent_id, var.tenancy_id)
   name           = var.name
-  description    = "Handoff: keeps addresses on machines that work."
+  description    = "Handoff: keeps addresses on healthy machines."
   freeform_tags  = local.tags
   # Without it a destroy would leave the compartment, and an apply would take over any of that name.
   enable_delete = true

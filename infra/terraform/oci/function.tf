@@ -7,7 +7,7 @@ resource "oci_functions_application" "this" {
 }
 
 locals {
-  # What both functions need to know; each of them also which calls it accepts.
+  # Shared configuration. Each function adds the calls that it accepts.
   config = {
     HANDOFF_NAME            = var.name
     HANDOFF_COMPARTMENT     = local.compartment
@@ -49,15 +49,15 @@ resource "oci_functions_function" "operators" {
   config = merge(local.config, { HANDOFF_ACCEPTS = "commands" })
 }
 
-# Without it what the functions print is lost.
+# Without this log, the functions' output is lost.
 resource "oci_logging_log_group" "this" {
   compartment_id = local.compartment
   display_name   = var.name
-  description    = "What Handoff's controller prints."
+  description    = "Logs of Handoff's controller."
   freeform_tags  = local.tags
 }
 
-# Of the application, so of both functions.
+# The application's log covers both functions.
 resource "oci_logging_log" "function" {
   log_group_id       = oci_logging_log_group.this.id
   display_name       = "${var.name}-function"

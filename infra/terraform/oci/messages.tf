@@ -1,4 +1,4 @@
-# Alerts of the controller, and the alarms about it: for people.
+# Controller alerts and alarms, for operators.
 resource "oci_ons_notification_topic" "alerts" {
   compartment_id = local.compartment
   name           = "${var.name}-alerts"
@@ -6,7 +6,7 @@ resource "oci_ons_notification_topic" "alerts" {
   freeform_tags  = local.tags
 }
 
-# The alarm on absent beats: for the function. Kept apart, so that a silent node is not mailed every minute.
+# Sends the absent-beats alarm to the function. A separate topic avoids a mail every minute for an unreachable node.
 resource "oci_ons_notification_topic" "alarms" {
   compartment_id = local.compartment
   name           = "${var.name}-alarms"
@@ -24,7 +24,7 @@ resource "oci_ons_subscription" "email" {
   freeform_tags  = local.tags
 }
 
-# Whoever applies this needs the right to invoke the function: Notifications asks for it here.
+# Notifications requires that the user who applies this may invoke the function.
 resource "oci_ons_subscription" "function" {
   compartment_id = local.compartment
   topic_id       = oci_ons_notification_topic.alarms.id

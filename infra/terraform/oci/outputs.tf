@@ -1,15 +1,15 @@
 output "deployment" {
-  description = "What the command line needs to find this installation: `terraform output -json deployment`."
+  description = "Installation settings for the CLI: `terraform output -json deployment`."
   value = {
     cloud       = "oci"
     region      = var.region
     compartment = local.compartment
     namespace   = local.namespace
     bucket      = oci_objectstorage_bucket.this.name
-    # The one that accepts commands, for the command line.
+    # The function for CLI commands.
     function         = oci_functions_function.operators.id
     functionEndpoint = oci_functions_function.operators.invoke_endpoint
-    # The one that accepts none, for beacons.
+    # The function for beacons. It accepts no commands.
     controller         = oci_functions_function.controller.id
     controllerEndpoint = oci_functions_function.controller.invoke_endpoint
     streamPool         = oci_streaming_stream_pool.this.id
@@ -28,7 +28,7 @@ output "dynamic_group" {
 }
 
 output "statements" {
-  description = "What the controller may do, statement by statement."
+  description = "The controller's policy statements."
   value       = oci_identity_policy.function.statements
 }
 

@@ -1,4 +1,4 @@
-# The files in infra/policies/oci say who may do what; nothing is added to them here.
+# All permissions come from infra/policies/oci. None are added here.
 locals {
   policy_folder = "${path.module}/../../policies/oci"
 
@@ -15,7 +15,7 @@ locals {
     operators   = oci_functions_function.operators.id
   }
 
-  # Each kind of address, and the files with the rights to it. A public IP travels with the private IP below it.
+  # Policy files for each kind of address. A public IP moves with its private IP.
   kinds = {
     "private-ip" = ["private-ips"]
     "public-ip"  = ["private-ips", "public-ips"]
@@ -23,7 +23,7 @@ locals {
     "ipv6"       = ["ipv6s"]
   }
 
-  # What the controller has: a text for each of its duties.
+  # The controller's policies, one per task.
   duties = distinct(concat(
     ["function"],
     flatten([for kind, files in local.kinds : files if contains(var.moves, kind)]),
@@ -50,13 +50,13 @@ locals {
     },
     {
       for name, each in local.groups : name => templatefile("${local.policy_folder}/${each.file}.txt", merge(local.values, {
-        # A group of an identity domain other than the default one is named with it, both in quotes.
+        # A group outside the default identity domain needs the domain as a prefix, both quoted.
         group = join("/", [for part in split("/", each.group) : "'${part}'"])
       }))
     },
   )
 
-  # A statement of several lines as one, without the comment that names it.
+  # Joins each statement into one line and drops its name comment.
   statements = {
     for name, text in local.texts : name => [
       for block in split("\n\n", trimspace(text)) :
@@ -81,11 +81,11 @@ resource "oci_identity_dynamic_group" "function" {
 resource "oci_identity_policy" "function" {
   provider = oci.home
 
-  # A policy's compartment is also how far up it can be seen and changed. One that names two
-  # compartments has to be above both.
+  # A policy's compartment determines who can see and change it. A policy that names two compartments must be above
+  # both.
   compartment_id = var.network_compartment_id == null ? local.compartment : var.tenancy_id
   name           = "${var.name}-function"
-  description    = "What Handoff's controller may do."
+  description    = "Permissions for Handoff's controller."
   statements     = flatten([for duty in local.duties : local.statements[duty]])
   freeform_tags  = local.tags
 
@@ -119,7 +119,7 @@ resource "oci_identity_policy" "connector" {
 
   compartment_id = local.compartment
   name           = "${var.name}-connector"
-  description    = "Lets connectors lead beats to Handoff's controller."
+  description    = "Lets connectors deliver beats to Handoff's controller."
   statements     = distinct(flatten([for name in keys(var.connectors) : local.statements["connector ${name}"]]))
   freeform_tags  = local.tags
 }
@@ -130,7 +130,7 @@ resource "oci_identity_policy" "people" {
 
   compartment_id = var.network_compartment_id == null ? local.compartment : var.tenancy_id
   name           = "${var.name}-people"
-  description    = "Who may see and command Handoff's clusters."
+  description    = "Permissions for Handoff's viewers and operators."
   statements     = flatten([for name in keys(local.groups) : local.statements[name]])
   freeform_tags  = local.tags
 }

@@ -5,13 +5,12 @@ resource "oci_objectstorage_bucket" "this" {
   name           = var.name
   access_type    = "NoPublicAccess"
   storage_tier   = "Standard"
-  # The controller compares ETags. A version of each record that was ever written would help nobody: the
-  # journal tells what happened.
+  # No versioning: the controller compares ETags, and the journal has the history.
   versioning    = "Disabled"
   freeform_tags = local.tags
 }
 
-# Removes old entries of journals; nothing depends on when.
+# Expires old journal entries. The timing does not matter.
 resource "oci_objectstorage_object_lifecycle_policy" "this" {
   namespace = local.namespace
   bucket    = oci_objectstorage_bucket.this.name
@@ -29,11 +28,11 @@ resource "oci_objectstorage_object_lifecycle_policy" "this" {
     }
   }
 
-  # Object Storage refuses rules that it may not carry out.
+  # Object Storage rejects rules that it has no permission to run.
   depends_on = [oci_identity_policy.lifecycle]
 }
 
-# What nodes say. The module oci-node makes a stream in it for each node.
+# Pool for beats. The oci-node module creates one stream per node in it.
 resource "oci_streaming_stream_pool" "this" {
   compartment_id = local.compartment
   name           = var.name

@@ -1,17 +1,17 @@
-# Against drift: an address that somebody moved by hand, a call that landed late.
+# Corrects drift, such as an address moved by hand or a delayed call.
 resource "oci_resource_scheduler_schedule" "hour" {
   count = var.schedule ? 1 : 0
 
   compartment_id     = local.compartment
   display_name       = var.name
-  description        = "Lets Handoff's controller look at every cluster."
+  description        = "Makes Handoff's controller evaluate all clusters."
   action             = "START_RESOURCE"
   recurrence_type    = "CRON"
   recurrence_details = "0 * * * *"
   freeform_tags      = local.tags
 
-  # Without parameters, whose type the provider's documentation leaves open: the function has to take an empty
-  # body for the schedule's.
+  # No parameters, because the provider does not document their type. The function treats an empty body as a scheduled
+  # call.
   resources {
     id = oci_functions_function.controller.id
   }
@@ -23,7 +23,7 @@ resource "oci_sch_service_connector" "this" {
 
   compartment_id = local.compartment
   display_name   = "${var.name}-${each.key}"
-  description    = "Leads beats to Handoff's controller."
+  description    = "Delivers beats to Handoff's controller."
   freeform_tags  = local.tags
 
   source {

@@ -1,7 +1,7 @@
 variable "name" {
   description = <<-EOT
-    Name of this installation. Bucket, stream pool, function, topics, alarms, groups and policies are called after it. Bucket
-    names are unique in a tenancy, and so are those of groups: two installations need two names.
+    Name of this installation. Bucket, stream pool, function, topics, alarms, groups and policies are named after it.
+    Must be unique in the tenancy, like bucket and group names.
   EOT
   type        = string
   default     = "handoff"
@@ -23,7 +23,7 @@ variable "tenancy_id" {
 }
 
 variable "region" {
-  description = "The region, such as eu-frankfurt-1: the one of the provider that is not called home."
+  description = "Region of the default (not home) provider, such as eu-frankfurt-1."
   type        = string
 
   validation {
@@ -34,28 +34,28 @@ variable "region" {
 
 variable "compartment_id" {
   description = <<-EOT
-    OCID of the compartment that everything goes into; null: one is made, called after the installation, in `parent_id`.
-    One of its own is what narrows the permissions that Oracle cannot tie to one topic or one stream.
+    OCID of the compartment for all resources. If null, one is created in `parent_id` and named after the installation.
+    A dedicated compartment limits the permissions that Oracle cannot scope to one topic or stream.
   EOT
   type        = string
   default     = null
 
   validation {
     condition     = var.compartment_id == null ? true : startswith(var.compartment_id, "ocid1.compartment.")
-    error_message = "The OCID of a compartment, ocid1.compartment.…; not the tenancy, where too much else is."
+    error_message = "Must be a compartment OCID (ocid1.compartment.…). The tenancy is too broad."
   }
 }
 
 variable "parent_id" {
-  description = "OCID of the compartment in which one is made, if one is; null: the tenancy itself."
+  description = "OCID of the parent for a new compartment. Defaults to the tenancy."
   type        = string
   default     = null
 }
 
 variable "network_compartment_id" {
   description = <<-EOT
-    OCID of the compartment with the private IPs, public IPs, route tables, VNICs and instances; null: the same one as all
-    else. The controller may move what is in it, and nothing elsewhere.
+    OCID of the compartment with the private IPs, public IPs, route tables, VNICs and instances. Defaults to the
+    installation's. The controller may move only addresses in it.
   EOT
   type        = string
   default     = null
@@ -64,17 +64,16 @@ variable "network_compartment_id" {
     condition = (
       var.network_compartment_id == null ? true : startswith(var.network_compartment_id, "ocid1.compartment.")
     )
-    error_message = "The OCID of a compartment, ocid1.compartment.…; not the tenancy, where too much else is."
+    error_message = "Must be a compartment OCID (ocid1.compartment.…). The tenancy is too broad."
   }
 }
 
 variable "subnet_ids" {
   description = <<-EOT
-    OCIDs of the regional subnet in which the function runs (one; up to three if they are of single availability domains). Oracle's
-    services must be reachable from there: by a service gateway, or by a NAT or internet gateway.
-    Other subnets later replace both functions, and with them their OCIDs: give each node its new beacon.yaml (output
-    `beacons` of the module oci-node) and restart its beacon, and write the file with `deployment` anew. Until then no
-    beacon reaches the controller, and nothing fails over.
+    Subnet OCIDs for the function: one regional subnet, or up to three in single availability domains. They must reach
+    Oracle's services through a service, NAT or internet gateway. Changing them replaces both functions and their OCIDs.
+    Then give each node its new beacon.yaml (output `beacons` of the oci-node module), restart its beacon, and rewrite
+    the `deployment` file. Until then no beacon reaches the controller, and nothing fails over.
   EOT
   type        = list(string)
 
@@ -112,7 +111,7 @@ variable "memory" {
 }
 
 variable "timeout" {
-  description = "The longest time of one invocation, in seconds. It must outlast a whole beat timeout between two looks at a node."
+  description = "Invocation timeout in seconds. Must cover a full beat timeout between two reads of a node."
   type        = number
   default     = 150
 
@@ -124,8 +123,8 @@ variable "timeout" {
 
 variable "provisioned_concurrency" {
   description = <<-EOT
-    Provisioned concurrency units, which spare urgent beats the start of a container; 0: none. They are billed while they
-    wait. Oracle gives them in steps that depend on the memory.
+    Provisioned concurrency units, or 0 for none. They avoid cold starts for urgent beats and are billed while idle. The
+    allowed increments depend on the memory.
   EOT
   type        = number
   default     = 0
@@ -143,12 +142,12 @@ variable "moves" {
 
   validation {
     condition     = length(setsubtract(var.moves, ["private-ip", "public-ip", "route", "ipv6"])) == 0
-    error_message = "private-ip, public-ip, route, ipv6; nothing else."
+    error_message = "Allowed values: private-ip, public-ip, route, ipv6."
   }
 
   validation {
     condition     = length(var.moves) > 0
-    error_message = "A controller that may move nothing is of no use."
+    error_message = "Specify at least one kind of address."
   }
 }
 
@@ -168,28 +167,27 @@ variable "emails" {
 
   validation {
     condition     = alltrue([for email in var.emails : can(regex("^[^@[:space:]]+@[^@[:space:]]+$", email))])
-    error_message = "Every element is an e-mail address."
+    error_message = "Each element must be an e-mail address."
   }
 }
 
 variable "alarm_topics" {
   description = <<-EOT
-    OCIDs of further topics that get the alarms about the controller: an operations team's own, for example. They also get
-    them when this installation's topic does not work any more. Each topic has alarms of its own.
+    OCIDs of additional topics for controller alarms, such as an operations team's. They get alarms even if this
+    installation's topic is broken. Each topic has its own alarms.
   EOT
   type        = set(string)
   default     = []
 
   validation {
     condition     = alltrue([for id in var.alarm_topics : startswith(id, "ocid1.onstopic.")])
-    error_message = "Every element is the OCID of a topic, ocid1.onstopic.…"
+    error_message = "Each element must be a topic OCID, ocid1.onstopic.…"
   }
 }
 
 variable "silence" {
   description = <<-EOT
-    After how many minutes without an invocation people hear that the controller is silent; 0: never, for clusters whose
-    beacons all have `look-every: 0`.
+    Minutes without an invocation before an alarm fires. Use 0 to disable it if all beacons have `look-every: 0`.
   EOT
   type        = number
   default     = 5
@@ -201,22 +199,22 @@ variable "silence" {
 }
 
 variable "schedule" {
-  description = "Whether Resource Scheduler wakes the controller every hour, against drift. It has no shorter interval."
+  description = "Whether Resource Scheduler invokes the controller hourly (its shortest interval) to correct drift."
   type        = bool
   default     = true
 }
 
 variable "connectors" {
   description = <<-EOT
-    Streams that a connector leads to the function, by any names: {"web.srv-lb01" = OCID}. Not needed, since beacons invoke the
-    function themselves; it is for machines that may not. Every beat is then an invocation's share, and it is slower.
+    Streams that a connector delivers to the function, with arbitrary keys: {"web.srv-lb01" = OCID}. Only needed for
+    machines that may not invoke the function directly. It is slower, and every beat adds to the invocations.
   EOT
   type        = map(string)
   default     = {}
 
   validation {
     condition     = alltrue([for id in values(var.connectors) : startswith(id, "ocid1.stream.")])
-    error_message = "Every value is the OCID of a stream, ocid1.stream.…"
+    error_message = "Each value must be a stream OCID, ocid1.stream.…"
   }
 }
 
@@ -254,7 +252,7 @@ variable "viewers" {
 }
 
 variable "operators" {
-  description = "Names of IAM groups that may command the controller. They may see as well."
+  description = "Names of IAM groups that may send commands. They also get read access."
   type        = set(string)
   default     = []
 

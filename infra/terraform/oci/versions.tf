@@ -1,13 +1,13 @@
 terraform {
-  # 1.9: a validation may look at more than its own variable; 1.7: tests with mocked providers.
+  # Cross-variable validation needs 1.9. Mock providers need 1.7.
   required_version = ">= 1.9"
 
   required_providers {
     oci = {
       source = "oracle/oci"
-      # Written from the provider's documentation, and tried with none of its versions: see docs/oci.md.
+      # Written from the provider's documentation and not tested with any version of it. See docs/oci.md.
       version = ">= 6.0, < 9.0"
-      # Groups, policies and compartments are made in the tenancy's home region, and there only.
+      # Groups, policies and compartments can only be created in the tenancy's home region.
       configuration_aliases = [oci.home]
     }
   }

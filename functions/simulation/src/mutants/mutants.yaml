@@ -103,8 +103,8 @@ controller/handover/Clearance:
     was: "leftRunning ? STOPPING : STOPPED"
     becomes: "STOPPED"
   - name: clears a node that cannot be read
-    was: "case Verdict.Unreadable _ -> STOPPING;"
-    becomes: "case Verdict.Unreadable _ -> STOPPED;"
+    was: "case LivenessVerdict.Unreadable _ -> STOPPING;"
+    becomes: "case LivenessVerdict.Unreadable _ -> STOPPED;"
 controller/handover/ReportedState:
   - name: takes stopping for stopped
     was: "progress() == Progress.STANDBY || onlyUnmanaged"
@@ -151,8 +151,8 @@ controller/decision/MoveLimit:
     becomes: "moves.size() <= limits.maxMoves()"
 controller/decision/FirstStart:
   - name: does not wait for a node that cannot be read
-    was: "case Verdict.NeverHeard _, Verdict.Unreadable _ -> true;"
-    becomes: "case Verdict.Unreadable _ -> false;\n      case Verdict.NeverHeard _ -> true;"
+    was: "case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;"
+    becomes: "case LivenessVerdict.Unreadable _ -> false;\n      case LivenessVerdict.NeverHeard _ -> true;"
 controller/liveness/StaleBeats:
   - name: takes a beat of a boot that has ended for a newer one
     was: "record.node(node).endedBoots().contains(heard.beat().boot())"
@@ -186,7 +186,7 @@ controller/liveness/Liveness:
     was: "known.presence() == Presence.SILENT && !unmoved.isNegative()"
     becomes: "known.presence() == Presence.SILENT"
   - name: does not notice that a node says good-bye
-    was: "case NodeReading.Heard heard when heard.beat().leaving() -> new Verdict.Left(heard.beat());"
+    was: "case NodeReading.Heard heard when heard.beat().leaving() ->\n          new LivenessVerdict.Left(heard.beat());"
     becomes: ""
   - name: an interval without a beat is as good as a timeout
     was: "boolean stale = unmoved.compareTo(spec.timeout()) >= 0;"
@@ -286,7 +286,7 @@ beacon/loop/AcceptedOrders:
     was: "return sentAt < changed"
     becomes: "return true"
   - name: follows an order of an older epoch
-    was: "if (before != null && !anew && order.epoch() < before.epoch()) {"
+    was: "if (before != null && !recreated && order.epoch() < before.epoch()) {"
     becomes: "if (false) {"
 beacon/loop/IsolationGuard:
   - name: an isolated node goes on serving
@@ -296,15 +296,15 @@ beacon/loop/IsolationGuard:
     was: "|| sentAt - contact >= timeout;"
     becomes: "|| true;"
   - name: measures its isolation by when the answer came
-    was: "heard = Math.max(heard, sentAt);"
-    becomes: "heard = Math.max(heard, sentAt + 5_000_000_000L);"
+    was: "lastAckedSentAt = Math.max(lastAckedSentAt, sentAt);"
+    becomes: "lastAckedSentAt = Math.max(lastAckedSentAt, sentAt + 5_000_000_000L);"
 beacon/loop/PeerWatch:
   - name: does not notice that a peer goes on beating
     was: "|| old.sequence() != fresh.sequence();"
     becomes: ";"
   - name: holds its own freeze against its peers
-    was: "void beginAnew(long now) {\n    sights.clear();"
-    becomes: "void beginAnew(long now) {"
+    was: "void reset(long now) {\n    lastSeen.clear();"
+    becomes: "void reset(long now) {"
 beacon/loop/Group:
   - name: says standby while services still stop
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"

@@ -1,4 +1,4 @@
-# The run reads here what people are mailed.
+# The run reads a copy of each alert from this queue.
 resource "aws_sqs_queue" "alerts" {
   name                    = "${var.run}-alerts"
   sqs_managed_sse_enabled = true

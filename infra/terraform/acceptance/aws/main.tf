@@ -1,5 +1,5 @@
-# What `handoff acceptance --cloud aws` creates: an installation, and in a network of its own two
-# nodes, a client, and an address of each kind. All of it is removed when the run ends.
+# Resources for `handoff acceptance --cloud aws`: an installation and a dedicated network with two nodes, a client and
+# one address of each kind. All are deleted when the run ends.
 
 provider "aws" {
   s3_use_path_style = var.local
@@ -19,7 +19,7 @@ module "handoff" {
   deletion_protection = false
 }
 
-# One subnet, because a private IP never leaves its own.
+# One subnet, because a private IP cannot move between subnets.
 module "network" {
   source = "../../examples/network"
 
@@ -42,8 +42,8 @@ module "node" {
     sha256 = filesha256(var.beacon)
   }
 
-  # The run breaks things on the nodes by Systems Manager's Run Command: no port is opened for that,
-  # and no key is needed. Local API servers do not know AWS's own policies.
+  # The run injects faults with Systems Manager Run Command, which needs no open port or key. Local API servers lack AWS
+  # managed policies.
   managed_policies = var.local ? {} : {
     ssm = "arn:${data.aws_partition.this.partition}:iam::aws:policy/AmazonSSMManagedInstanceCore"
   }
@@ -91,7 +91,7 @@ resource "aws_instance" "node" {
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = "${var.run}-${each.key}" })
 
-  # Else AWS drops what is sent to an address that the interface does not have.
+  # Otherwise AWS drops traffic for addresses that the interface does not have.
   source_dest_check = false
 
   metadata_options {
@@ -99,7 +99,7 @@ resource "aws_instance" "node" {
     http_put_response_hop_limit = 1
   }
 
-  # The controller gives the private IP to a node, and takes it away.
+  # The controller assigns and unassigns the private IP.
   lifecycle {
     ignore_changes = [ami, secondary_private_ips]
   }
@@ -108,7 +108,7 @@ resource "aws_instance" "node" {
   depends_on = [aws_s3_object.beacon]
 }
 
-# The tags of an instance are not those of its interface, to which addresses are assigned.
+# Addresses are assigned to the interface, which does not inherit the instance's tags.
 resource "aws_ec2_tag" "interface" {
   for_each = toset(local.nodes)
 
@@ -117,8 +117,8 @@ resource "aws_ec2_tag" "interface" {
   value       = module.handoff.tag.handoff
 }
 
-# It is not assigned to a node: the controller does that when it starts the group. The same holds for the
-# route and for the private IP, which are no resources here.
+# The controller assigns it when it starts the group. It also assigns the route and the private IP, which have no
+# Terraform resources.
 resource "aws_eip" "this" {
   domain = "vpc"
   tags   = merge(module.handoff.tag, { Name = var.run })
@@ -128,7 +128,7 @@ resource "aws_eip" "this" {
   }
 }
 
-# Asks for the addresses that only the network's own machines reach.
+# Probes the addresses that are reachable only inside the network.
 resource "aws_instance" "client" {
   ami                    = local.image
   instance_type          = var.instance_type

@@ -1,5 +1,5 @@
 output "deployment" {
-  description = "Where the installation is, for the command line."
+  description = "Installation settings for the CLI."
   value       = module.handoff.deployment
 }
 
@@ -23,7 +23,7 @@ output "spec" {
 }
 
 output "public_ip" {
-  description = "The Elastic IP, which this machine can ask."
+  description = "The Elastic IP, reachable from this machine."
   value       = aws_eip.this.public_ip
 }
 
@@ -33,6 +33,6 @@ output "alerts" {
 }
 
 output "client" {
-  description = "Id of the instance that asks for the other addresses."
+  description = "ID of the instance that probes the other addresses."
   value       = aws_instance.client.id
 }

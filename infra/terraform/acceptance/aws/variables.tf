@@ -1,13 +1,13 @@
 variable "run" {
   description = <<-EOT
-    Name of this acceptance run. It is the name of the installation, a part of every name, and the value of the tag
-    `handoff-acceptance` on everything that can have tags: nothing else is ever removed.
+    Name of this acceptance run and its installation. It is part of every resource name, and the value of the
+    `handoff-acceptance` tag on all taggable resources. Nothing else is ever deleted.
   EOT
   type        = string
 
   validation {
     condition     = can(regex("^acceptance-[a-z0-9]{6}$", var.run))
-    error_message = "A run is called acceptance- and six lower-case letters or digits."
+    error_message = "The name must be acceptance- followed by six lower-case letters or digits."
   }
 }
 
@@ -22,7 +22,7 @@ variable "beacon" {
 
   validation {
     condition     = fileexists(var.beacon) && endswith(var.beacon, ".rpm")
-    error_message = "There is no package '${var.beacon}', or it is no .rpm."
+    error_message = "'${var.beacon}' does not exist or is not an .rpm."
   }
 }
 
@@ -40,8 +40,8 @@ variable "instance_type" {
 
 variable "local" {
   description = <<-EOT
-    Whether this runs on a local AWS API server. Such a server does not run the function, so its runtime may be one that
-    older providers know, and it finds buckets by the path.
+    Whether the target is a local AWS API server. It uses path-style buckets and does not run the function, so a runtime
+    that older providers know is enough.
   EOT
   type        = bool
   default     = false

@@ -31,7 +31,7 @@ class Url:
         self.free = threading.Semaphore(AT_ONCE)
 
     def ask(self):
-        # Requests overlap: one that hangs must not hide that the next would be answered.
+        # Requests overlap, so a hung one does not hide a recovery.
         if self.free.acquire(blocking=False):
             threading.Thread(target=self.request, daemon=True).start()
 
@@ -41,7 +41,7 @@ class Url:
                 answer.read()
             self.answered(time.time())
         except OSError:
-            pass  # No answer: the pause until the next good one shows it.
+            pass  # A failure shows as a gap until the next response.
         finally:
             self.free.release()
 

@@ -1,8 +1,7 @@
 #!/bin/sh
-# Carries out the orders of an acceptance run where a cloud has no quick way to run a command. An
-# object in the run's bucket holds one order at a time, "order ID WORD"; it is replaced by
-# "done ID TIME". Only the words below are known, so a person who gets the URL can do no more than the
-# run itself. Usage: orders.sh URL
+# Runs an acceptance run's orders on clouds with no fast remote command service. An object in the run's bucket holds one
+# order, "order ID WORD", which is replaced by "done ID TIME". Only the commands below are accepted, so a leaked URL
+# allows no more than the run itself can do. Usage: orders.sh URL
 set -u
 url=$1
 

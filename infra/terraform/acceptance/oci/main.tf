@@ -1,5 +1,5 @@
-# What `handoff acceptance --cloud oci` creates: an installation, and in a network of its own two
-# nodes, a client, and an address of each kind. All of it is removed when the run ends.
+# Resources for `handoff acceptance --cloud oci`: an installation and a dedicated network with two nodes, a client and
+# one address of each kind. All are deleted when the run ends.
 
 module "handoff" {
   source = "../../oci"
@@ -68,7 +68,7 @@ locals {
     systemctl restart firewalld
   EOT
 
-  # What makes a machine carry out the run's orders, after it has become a node.
+  # Installs the script that runs the orders, after the node setup.
   orders = {
     for node in local.nodes : node => <<-EOT
 
@@ -117,7 +117,7 @@ resource "oci_core_instance" "node" {
   }
 }
 
-# Asks for the addresses that only the network's own machines reach.
+# Probes the addresses that are reachable only inside the network.
 resource "oci_core_instance" "client" {
   compartment_id      = var.compartment_id
   availability_domain = local.domain

@@ -1,5 +1,5 @@
-# The machines fetch the package here, and their orders; the client leaves here what it has seen.
-# Each can reach one object by a URL of its own, until the run is over.
+# Holds the package, the machines' orders and the client's results. Each machine has its own URL for one object, valid
+# until the run ends.
 resource "oci_objectstorage_bucket" "this" {
   compartment_id = var.compartment_id
   namespace      = module.handoff.deployment.namespace
@@ -45,7 +45,7 @@ resource "oci_objectstorage_preauthrequest" "this" {
   name         = each.key
   time_expires = var.expires
 
-  # By the resource and not by its name: so an object is removed after the machines that write it.
-  # They would create it anew, and a bucket that is not empty cannot be removed.
+  # Reference the resource, not its name, so objects are deleted after the machines. Otherwise the machines would
+  # recreate them, and a non-empty bucket cannot be deleted.
   object = each.key == "beacon" ? oci_objectstorage_object.beacon.object : oci_objectstorage_object.message[each.key].object
 }

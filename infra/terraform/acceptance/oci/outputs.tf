@@ -1,5 +1,5 @@
 output "deployment" {
-  description = "Where the installation is, for the command line."
+  description = "Installation settings for the CLI."
   value       = module.handoff.deployment
 }
 
@@ -24,12 +24,12 @@ output "spec" {
 }
 
 output "public_ip" {
-  description = "The public IP, which this machine can ask."
+  description = "The public IP, reachable from this machine."
   value       = oci_core_public_ip.this.ip_address
 }
 
 output "messages" {
-  description = "For each node and for the client the URL of its object."
+  description = "Object URL for each node and the client."
   value       = { for name in local.objects : name => local.urls[name] }
   sensitive   = true
 }

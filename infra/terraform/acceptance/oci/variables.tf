@@ -7,7 +7,7 @@ variable "run" {
 
   validation {
     condition     = can(regex("^acceptance-[a-z0-9]{6}$", var.run))
-    error_message = "A run is called acceptance- and six lower-case letters or digits."
+    error_message = "The name must be acceptance- followed by six lower-case letters or digits."
   }
 }
 
@@ -27,7 +27,7 @@ variable "home_region" {
 }
 
 variable "compartment_id" {
-  description = "OCID of the compartment that everything goes into. Best is one that holds nothing else."
+  description = "OCID of the compartment for all resources, ideally an empty one."
   type        = string
 }
 
@@ -42,12 +42,12 @@ variable "beacon" {
 
   validation {
     condition     = fileexists(var.beacon) && endswith(var.beacon, ".rpm")
-    error_message = "There is no package '${var.beacon}', or it is no .rpm."
+    error_message = "'${var.beacon}' does not exist or is not an .rpm."
   }
 }
 
 variable "expires" {
-  description = "When the nodes may no longer read the package and the run's orders, as 2026-12-31T12:00:00Z."
+  description = "When the nodes' access to the package and orders expires, such as 2026-12-31T12:00:00Z."
   type        = string
 }
 
@@ -58,7 +58,7 @@ variable "emails" {
 }
 
 variable "shape" {
-  description = "Shape of the two nodes and of the client, a flexible one."
+  description = "Flexible shape for the two nodes and the client."
   type        = string
   default     = "VM.Standard.E4.Flex"
 }

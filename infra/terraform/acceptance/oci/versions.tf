@@ -1,5 +1,5 @@
 terraform {
-  # 1.9: a validation may look at more than its own variable; 1.7: tests with mocked providers.
+  # Cross-variable validation needs 1.9. Mock providers need 1.7.
   required_version = ">= 1.9"
 
   required_providers {

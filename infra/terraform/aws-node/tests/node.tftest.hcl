@@ -1,4 +1,4 @@
-# What makes a machine a node. The provider is a mock.
+# Tests the node setup with a mock provider.
 
 mock_provider "aws" {
   source = "../mocks"
@@ -89,7 +89,7 @@ run "a_package_is_checked_before_it_is_installed" {
 
   assert {
     condition     = length(aws_iam_role_policy.package) == 0
-    error_message = "Who fetches it from the web needs no permission."
+    error_message = "A web download needs no permission."
   }
 }
 

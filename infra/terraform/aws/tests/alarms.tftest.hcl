@@ -1,4 +1,4 @@
-# What makes somebody look.
+# Tests the alarms.
 
 mock_provider "aws" {
   source = "../mocks"
@@ -6,9 +6,9 @@ mock_provider "aws" {
 
 variables {
   name = "duty"
-  # Any file: nobody runs it here.
+  # Any file works. It is never run.
   artifact = "function.tf"
-  # The oldest provider of those that are allowed knows no later one.
+  # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
 }
 
@@ -51,7 +51,7 @@ run "each_trouble_has_its_alarm" {
       clusters-held        = "Handoff/duty ClustersHeld"
       troubles             = "Handoff/duty Troubles"
     }
-    error_message = "An alarm is missing, or looks at something else."
+    error_message = "An alarm is missing, or watches the wrong metric."
   }
 
   assert {
@@ -61,7 +61,7 @@ run "each_trouble_has_its_alarm" {
 
   assert {
     condition     = alltrue([for alarm in aws_cloudwatch_metric_alarm.this : length(alarm.alarm_actions) == 1])
-    error_message = "Each alarm tells the topic."
+    error_message = "Each alarm notifies the topic."
   }
 }
 

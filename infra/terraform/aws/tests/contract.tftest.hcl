@@ -1,4 +1,4 @@
-# What the controller, the beacons and the command line rely on. The provider is a mock.
+# Tests the contract with the controller, beacons and CLI. Uses a mock provider.
 
 mock_provider "aws" {
   source = "../mocks"
@@ -6,9 +6,9 @@ mock_provider "aws" {
 
 variables {
   name = "duty"
-  # Any file: nobody runs it here.
+  # Any file works. It is never run.
   artifact = "function.tf"
-  # The oldest provider of those that are allowed knows no later one.
+  # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
 }
 
@@ -94,7 +94,7 @@ run "tables_are_as_the_function_reads_them" {
       table.billing_mode == "PAY_PER_REQUEST" && table.deletion_protection_enabled &&
       one(table.point_in_time_recovery).enabled
     ])
-    error_message = "Both are protected from deletion and can be restored, unless told otherwise."
+    error_message = "Both are protected from deletion and can be restored, by default."
   }
 }
 
@@ -136,7 +136,7 @@ run "the_function_outlasts_a_beat_timeout_and_starts_from_a_snapshot" {
       one(aws_lambda_function.controller.snap_start).apply_on == "PublishedVersions" &&
       aws_lambda_alias.live.function_version == "7"
     )
-    error_message = "The alias leads to the published version, which alone has a snapshot."
+    error_message = "The alias points to the published version, which alone has a snapshot."
   }
 
   assert {
@@ -146,7 +146,7 @@ run "the_function_outlasts_a_beat_timeout_and_starts_from_a_snapshot" {
       HANDOFF_TABLES    = "duty"
       JAVA_TOOL_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
     })
-    error_message = "The function is told account and tables, gives no metrics that cost, and is compiled for short lives."
+    error_message = "The function gets account and tables, gives no metrics that cost, and is compiled for short lives."
   }
 
   assert {
@@ -200,7 +200,7 @@ run "only_urgent_beats_of_nodes_invoke_and_no_record_blocks_the_stream" {
       one(one(aws_lambda_event_source_mapping.beats.destination_config).on_failure).destination_arn
       == aws_sqs_queue.failed.arn
     )
-    error_message = "What is given up goes to the queue."
+    error_message = "Failed events go to the queue."
   }
 
   assert {
@@ -293,6 +293,6 @@ run "people_hear_of_alarms_once_they_have_confirmed" {
         "arn:aws:sns:eu-central-1:123456789012:operations",
       ]) && alarm.ok_actions == alarm.alarm_actions
     ])
-    error_message = "Both topics hear of each alarm, and of its end."
+    error_message = "Both topics get each alarm and its recovery."
   }
 }

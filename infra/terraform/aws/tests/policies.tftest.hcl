@@ -1,4 +1,4 @@
-# Who may do what, as it is rendered from infra/policies.
+# Tests the policies rendered from infra/policies.
 
 mock_provider "aws" {
   source = "../mocks"
@@ -6,9 +6,9 @@ mock_provider "aws" {
 
 variables {
   name = "duty"
-  # Any file: nobody runs it here.
+  # Any file works. It is never run.
   artifact = "function.tf"
-  # The oldest provider of those that are allowed knows no later one.
+  # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
 }
 
@@ -246,6 +246,6 @@ run "whoever_uses_a_table_may_use_its_key" {
 
   assert {
     condition     = !strcontains(join("", [local.policies.operator, local.policies.scheduler]), "kms:")
-    error_message = "Who reads no table needs no key."
+    error_message = "A role without table access needs no key."
   }
 }

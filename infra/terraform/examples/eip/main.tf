@@ -1,4 +1,4 @@
-# Two web servers in two zones, and an Elastic IP that one of them has.
+# Two web servers in two zones that share an Elastic IP.
 
 module "handoff" {
   source = "../../aws"
@@ -49,7 +49,7 @@ resource "aws_instance" "node" {
 
   metadata_options {
     http_tokens                 = "required"
-    http_put_response_hop_limit = 1 # Containers get no credentials of the node.
+    http_put_response_hop_limit = 1 # Containers cannot get the node's credentials.
   }
 
   # A newer image or another package would stop or replace both nodes in one apply. Renew them one
@@ -60,7 +60,7 @@ resource "aws_instance" "node" {
   }
 }
 
-# The tags of an instance are not those of its interface, to which the address is led.
+# The address points to the interface, which does not inherit the instance's tags.
 resource "aws_ec2_tag" "interface" {
   for_each = local.nodes
 
@@ -69,12 +69,11 @@ resource "aws_ec2_tag" "interface" {
   value       = module.handoff.tag.handoff
 }
 
-# The first node has it at first, so that it is reachable before any controller runs; from then on
-# the controller decides. Without `ignore_changes` the next apply after a failover would lead it back
-# to the first node, and the controller would take it away again.
+# The address starts on the first node, so it is reachable before the controller takes over. Without `ignore_changes`,
+# an apply after a failover would move it back, and the controller would move it again.
 #
-# Never by aws_eip_association: each move makes a new association and ends the old one. Terraform
-# takes the old one for lost and makes it anew, whatever `ignore_changes` says.
+# Do not use aws_eip_association. Each move replaces the association, and Terraform recreates the old one despite
+# `ignore_changes`.
 resource "aws_eip" "web" {
   domain            = "vpc"
   network_interface = aws_instance.node["srv-lb01"].primary_network_interface_id

@@ -1,5 +1,5 @@
 output "deployment" {
-  description = "For the command line."
+  description = "Installation settings for the CLI."
   value       = module.handoff.deployment
 }
 
@@ -19,6 +19,6 @@ output "spec" {
 }
 
 output "address" {
-  description = "What clients ask."
+  description = "The address that clients use."
   value       = aws_eip.web.public_ip
 }

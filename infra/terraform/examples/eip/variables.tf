@@ -16,7 +16,7 @@ variable "runtime" {
 }
 
 variable "emails" {
-  description = "Who gets alerts and alarms."
+  description = "Recipients of alerts and alarms."
   type        = set(string)
   default     = []
 }

@@ -1,4 +1,4 @@
-# A network to try things in: what an account of your own has already.
+# An example network. A real account already has one.
 
 data "aws_availability_zones" "this" {
   state = "available"
@@ -27,8 +27,8 @@ resource "aws_subnet" "this" {
   tags                    = { Name = "${var.name}-${count.index}" }
 }
 
-# Its routes are resources of their own, never blocks in here: Terraform would remove all others,
-# and with them the one that the controller moves.
+# Define routes as separate resources. With inline blocks, Terraform would delete all other routes, including the one
+# that the controller moves.
 resource "aws_route_table" "this" {
   vpc_id = aws_vpc.this.id
   tags   = merge({ Name = var.name }, var.route_table_tags)
@@ -47,8 +47,8 @@ resource "aws_route_table_association" "this" {
   route_table_id = aws_route_table.this.id
 }
 
-# Beats must not depend on the address that they are about: they reach DynamoDB without it. And a
-# node that has no public address at all gets Amazon Linux's packages from S3. Both at no charge.
+# Free endpoints. Beats must reach DynamoDB without the address that fails over. Nodes without a public address get
+# Amazon Linux packages from S3.
 resource "aws_vpc_endpoint" "this" {
   for_each = toset(["dynamodb", "s3"])
 
@@ -76,7 +76,7 @@ resource "aws_vpc_security_group_ingress_rule" "web" {
 
 resource "aws_vpc_security_group_egress_rule" "all" {
   security_group_id = aws_security_group.nodes.id
-  description       = "Packages, and the store of beats"
+  description       = "Packages and the beat store"
   cidr_ipv4         = "0.0.0.0/0"
   ip_protocol       = "-1"
 }

@@ -14,7 +14,7 @@ output "security_group" {
 }
 
 output "cidrs" {
-  description = "Their addresses."
+  description = "CIDR blocks of the subnets."
   value       = aws_subnet.this[*].cidr_block
 }
 

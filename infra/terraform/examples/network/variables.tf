@@ -1,16 +1,16 @@
 variable "name" {
-  description = "What the network is called."
+  description = "Name of the network."
   type        = string
 }
 
 variable "cidr" {
-  description = "Its addresses, a /16 to /20: each subnet takes a 256th of them."
+  description = "CIDR block, /16 to /20. Each subnet takes 1/256 of it."
   type        = string
   default     = "10.0.0.0/16"
 }
 
 variable "subnets" {
-  description = "How many subnets, each in another zone. A private IP cannot leave its subnet."
+  description = "Number of subnets, one per zone. A private IP cannot leave its subnet."
   type        = number
   default     = 2
 

@@ -33,7 +33,7 @@ module "node" {
   package    = var.package
   setup      = <<-EOT
     dnf install --assumeyes httpd
-    # Without a page of its own httpd answers 403, which is not healthy.
+    # Without an index page httpd returns 403, which is unhealthy.
     echo "$(hostname) is up" >/var/www/html/index.html
     firewall-offline-cmd --add-service=http
     systemctl restart firewalld
@@ -119,7 +119,7 @@ locals {
   }
 }
 
-# What clients ask. The first node has it at first, so that it is reachable before any controller runs.
+# The address that clients use. It starts on the first node, so it is reachable before the controller runs.
 resource "oci_core_private_ip" "address" {
   vnic_id       = local.vnics[var.first]
   ip_address    = var.address

@@ -1,4 +1,4 @@
-# A network to try things in: what a tenancy of your own has already.
+# An example network. A real tenancy already has one.
 
 resource "oci_core_vcn" "this" {
   compartment_id = var.compartment_id
@@ -23,8 +23,8 @@ resource "oci_core_route_table" "this" {
     network_entity_id = oci_core_internet_gateway.this.id
   }
 
-  # Only for addresses of the type route: the controller edits rules of this table, and puts the others back as they
-  # were. Terraform would put back all of them.
+  # Only needed for route addresses. The controller edits rules in this table and preserves the others. Terraform would
+  # reset all of them.
   lifecycle {
     ignore_changes = [route_rules]
   }
@@ -47,13 +47,13 @@ resource "oci_core_security_list" "this" {
   }
 
   egress_security_rules {
-    description = "Packages, and the store of beats"
+    description = "Packages and the beat store"
     protocol    = "all"
     destination = "0.0.0.0/0"
   }
 }
 
-# Regional, because it names no availability domain: the address can cross domains in it.
+# Without an availability domain the subnet is regional, so the address can move between domains.
 resource "oci_core_subnet" "this" {
   compartment_id    = var.compartment_id
   vcn_id            = oci_core_vcn.this.id

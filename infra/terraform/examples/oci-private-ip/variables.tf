@@ -9,13 +9,13 @@ variable "region" {
 }
 
 variable "home_region" {
-  description = "The tenancy's home region, where groups and policies are made; null: the same."
+  description = "The tenancy's home region, for groups and policies. Defaults to `region`."
   type        = string
   default     = null
 }
 
 variable "compartment_id" {
-  description = "OCID of the compartment that everything goes into, the network and the machines too."
+  description = "OCID of the compartment for all resources, including network and machines."
   type        = string
 }
 
@@ -31,7 +31,7 @@ variable "image" {
 }
 
 variable "emails" {
-  description = "Who gets alerts and alarms."
+  description = "Recipients of alerts and alarms."
   type        = set(string)
   default     = []
 }
@@ -49,19 +49,19 @@ variable "machine_image" {
 }
 
 variable "shape" {
-  description = "The machines' shape, a flexible one."
+  description = "Flexible shape for the machines."
   type        = string
   default     = "VM.Standard.E4.Flex"
 }
 
 variable "ssh_key" {
-  description = "Public key of whoever may log in; null: nobody."
+  description = "SSH public key, or null for no login."
   type        = string
   default     = null
 }
 
 variable "address" {
-  description = "What clients ask: an address of the subnet that nobody has."
+  description = "The address that clients use. Must be free in the subnet."
   type        = string
   default     = "10.0.0.200"
 }

@@ -40,8 +40,7 @@ locals {
   }
 }
 
-# An interface of its own outlives its instance, and with it the address, the tag, and the spec that
-# names it.
+# A separate interface outlives its instance, so the address, tag and spec stay valid.
 resource "aws_network_interface" "node" {
   for_each = local.nodes
 
@@ -49,15 +48,13 @@ resource "aws_network_interface" "node" {
   security_groups = [module.network.security_group]
   tags            = merge(module.handoff.tag, { Name = each.key })
 
-  # The list keeps its order: what comes first is the interface's own. The first node has the shared
-  # address at first, so that it is reachable before any controller runs; from then on the controller
-  # decides.
+  # The list is ordered: the first entry is the primary IP. The shared address starts on the first node, so it is
+  # reachable before the controller takes over.
   private_ip_list_enabled = true
   private_ip_list         = each.key == "srv-lb01" ? [each.value, var.address] : [each.value]
 
-  # Without this the next apply after a failover would take the address from the node that has it
-  # and give it to the first one. Of an aws_instance without such an interface the same is
-  # `ignore_changes = [secondary_private_ips]`.
+  # Without this, an apply after a failover would move the address back to the first node. For an aws_instance without a
+  # separate interface, use `ignore_changes = [secondary_private_ips]`.
   lifecycle {
     ignore_changes = [private_ip_list, private_ips, private_ips_count]
   }
@@ -72,7 +69,7 @@ resource "aws_instance" "node" {
   user_data            = module.node.user_data[each.key]
   tags                 = merge(module.handoff.tag, { Name = each.key })
 
-  # Providers from 6.0 on call this deprecated in favour of a block that 5.x does not know.
+  # Deprecated since provider 6.0, but 5.x lacks the replacement block.
   network_interface {
     device_index         = 0
     network_interface_id = aws_network_interface.node[each.key].id
@@ -80,7 +77,7 @@ resource "aws_instance" "node" {
 
   metadata_options {
     http_tokens                 = "required"
-    http_put_response_hop_limit = 1 # Containers get no credentials of the node.
+    http_put_response_hop_limit = 1 # Containers cannot get the node's credentials.
   }
 
   # A newer image or another package would stop or replace both nodes in one apply. Renew them one

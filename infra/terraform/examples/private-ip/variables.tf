@@ -16,7 +16,7 @@ variable "runtime" {
 }
 
 variable "emails" {
-  description = "Who gets alerts and alarms."
+  description = "Recipients of alerts and alarms."
   type        = set(string)
   default     = []
 }
@@ -29,8 +29,8 @@ variable "deletion_protection" {
 
 variable "package" {
   description = <<-EOT
-    URL and SHA-256 of the beacon's .rpm; null: the image has it. By s3://, from a bucket of the same region: these
-    nodes have no public address, and S3 is all that they reach beside DynamoDB.
+    URL and SHA-256 of the beacon's .rpm, or null if the image includes it. Use s3:// with a bucket in the same region.
+    These nodes have no public address and reach only S3 and DynamoDB.
   EOT
   type        = object({ url = string, sha256 = string })
   default     = null
@@ -49,7 +49,7 @@ variable "instance_type" {
 }
 
 variable "address" {
-  description = "What clients ask: an address of the subnet that AWS has given to nobody."
+  description = "The address that clients use. Must be free in the subnet."
   type        = string
   default     = "10.0.0.200"
 }

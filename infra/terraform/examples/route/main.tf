@@ -1,5 +1,5 @@
-# Two web servers in two zones that both have the same address on their loopback interface, and a
-# route that leads to one of them.
+# Two web servers in two zones with the same address on their loopback interface, and a route that points to one of
+# them.
 
 module "handoff" {
   source = "../../aws"
@@ -49,12 +49,12 @@ resource "aws_instance" "node" {
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = each.key })
 
-  # Else AWS drops what is sent to an address that the interface does not have.
+  # Otherwise AWS drops traffic for addresses that the interface does not have.
   source_dest_check = false
 
   metadata_options {
     http_tokens                 = "required"
-    http_put_response_hop_limit = 1 # Containers get no credentials of the node.
+    http_put_response_hop_limit = 1 # Containers cannot get the node's credentials.
   }
 
   # A newer image or another package would stop or replace both nodes in one apply. Renew them one
@@ -65,7 +65,7 @@ resource "aws_instance" "node" {
   }
 }
 
-# The tags of an instance are not those of its interface, to which the route leads.
+# The route points to the interface, which does not inherit the instance's tags.
 resource "aws_ec2_tag" "interface" {
   for_each = local.nodes
 
@@ -74,9 +74,8 @@ resource "aws_ec2_tag" "interface" {
   value       = module.handoff.tag.handoff
 }
 
-# The first node has it at first, so that it is reachable before any controller runs; from then on
-# the controller decides. Without `ignore_changes` the next apply after a failover would lead the
-# route back to the first node, and the controller would take it away again.
+# The route starts on the first node, so it works before the controller takes over. Without `ignore_changes`, an apply
+# after a failover would move it back, and the controller would move it again.
 resource "aws_route" "web" {
   route_table_id         = module.network.route_table
   destination_cidr_block = "${var.address}/32"

@@ -16,7 +16,7 @@ variable "runtime" {
 }
 
 variable "emails" {
-  description = "Who gets alerts and alarms."
+  description = "Recipients of alerts and alarms."
   type        = set(string)
   default     = []
 }
@@ -46,7 +46,7 @@ variable "instance_type" {
 }
 
 variable "address" {
-  description = "What clients in the network ask. Outside of the network's own addresses."
+  description = "The address that internal clients use. Must be outside the network's CIDR block."
   type        = string
   default     = "192.168.1.1"
 }

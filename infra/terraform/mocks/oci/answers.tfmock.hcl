@@ -1,5 +1,4 @@
-# What a provider would answer, for all tests of Oracle Cloud's modules: a tenancy with an installation called duty in
-# eu-frankfurt-1.
+# Mock responses for all OCI module tests: a tenancy with an installation named duty in eu-frankfurt-1.
 
 mock_data "oci_objectstorage_namespace" {
   defaults = { namespace = "axexample" }

@@ -1,4 +1,4 @@
-# What a node gets, and what it may do. The provider is a mock.
+# Tests a node's resources and permissions with a mock provider.
 
 mock_provider "oci" {
   source = "../mocks/oci"
@@ -108,7 +108,7 @@ run "a_node_may_do_four_things" {
         "target.stream.id = 'ocid1.stream.oc1.eu-frankfurt-1.two' }",
       ]),
     ])
-    error_message = "Speak for itself, read what it is told, wake the controller, watch its peer."
+    error_message = "A node may send its beats, read its orders, invoke the controller and watch its peer."
   }
 }
 

@@ -1,4 +1,4 @@
-# What the controller, the beacons and the command line rely on. The provider is a mock.
+# Tests the contract with the controller, beacons and CLI. Uses a mock provider.
 
 mock_provider "oci" {
   source = "../mocks/oci"
@@ -156,7 +156,7 @@ run "absent_beats_wake_the_function_and_mail_nobody" {
       oci_ons_subscription.function.protocol == "ORACLE_FUNCTIONS" &&
       oci_ons_subscription.function.endpoint == oci_functions_function.controller.id
     )
-    error_message = "Nobody would be woken."
+    error_message = "The controller would not be invoked."
   }
 }
 

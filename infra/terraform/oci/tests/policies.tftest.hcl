@@ -1,4 +1,4 @@
-# What is granted, to whom, and where. The provider is a mock.
+# Tests the policies with a mock provider.
 
 mock_provider "oci" {
   source = "../mocks/oci"
@@ -32,7 +32,7 @@ run "the_controller_is_its_two_functions_and_no_other" {
     condition = oci_identity_dynamic_group.function.matching_rule == join("", [
       "ANY {resource.id = 'ocid1.fnfunc.oc1.eu-frankfurt-1.f', resource.id = 'ocid1.fnfunc.oc1.eu-frankfurt-1.o'}",
     ])
-    error_message = "By its compartment, every function that somebody puts there would be the controller."
+    error_message = "By its compartment, every function in it would be the controller."
   }
 
   assert {

@@ -1,4 +1,4 @@
-# What is refused before anything is made. The provider is a mock.
+# Tests variable validation with a mock provider.
 
 mock_provider "oci" {
   source = "../mocks/oci"

@@ -1,24 +1,24 @@
-# Configuration of this node's beacon: who it is, and where its beats go. What it runs and watches
-# is not here: the cluster's spec says that, and the beacon fetches it. handoff-beacon(8) tells more.
+# Beacon configuration: this node's identity and where it sends beats. Services and monitors are
+# defined in the cluster's spec, which the beacon fetches. See handoff-beacon(8).
 #
-# Fill in what is needed, take the '#' away, then:   systemctl restart handoff-beacon
+# Uncomment and fill in the settings, then run:   systemctl restart handoff-beacon
 # The beacon does not start before that.
 
-# The cluster, and this node, as its spec calls them. Required.
+# The cluster and node names from the spec. Required.
 #cluster: web
 #node: srv-lb01
 
-# Where plan, failures, and the processes it runs are remembered; absolute. Required. The packages
+# Absolute path for the state (plan, failures, running processes). Required. The packages
 # own this folder: their removal with 'purge' deletes it.
 #state-directory: /var/lib/handoff
 
-# What may reboot this machine if it is cut off and the spec says 'isolation: {do: reboot}'.
-# Default: nothing may, and isolation only stops the groups.
+# How to reboot this machine if it is cut off and the spec says 'isolation: {do: reboot}'.
+# Default: no reboot; isolation only stops the groups.
 #reboot: [systemctl, reboot, --force]
 
-# What a spec may have run on this machine. A spec comes from elsewhere and the beacon is root, so
-# this file has the last word. Default: nothing. An interpreter such as sh is as good as everything.
-# The same holds for a program or an agent that takes the path of a program or a configuration file.
+# Limits what a spec may run on this machine, because specs are remote input and the beacon is root.
+# Default: nothing is allowed. Allowing an interpreter such as sh allows everything.
+# So does a program or an agent that takes the path of a program or a configuration file.
 #allow:
 #  # Programs of processes, commands, monitors and probes, by their absolute paths; with '/' at the
 #  # end, all programs in that folder and below; or: any
@@ -27,19 +27,19 @@
 #  environment: [PORT]
 #  # Resource agents, or: any
 #  agents: [heartbeat:apache]
-#  # What a spec may give them, written like the variables; or: any
+#  # Agent parameters that a spec may set, written like the variables; or: any
 #  parameters: [statusurl, configfile=/etc/apache2/apache2.conf]
 #  # Where they are installed.
 #  agent-root: /usr/lib/ocf
 
-# The network interface that private IPs are put on. Default: the one in whose network they are.
+# The network interface for private IPs. Default: the one in their subnet.
 #interface: ens5
 
-# How the store calls this node. Default: the instance's ARN (on DynamoDB, with the instance's own
+# This node's key in the store. Default: the instance's ARN (on DynamoDB, with the instance's own
 # credentials), else CLUSTER/NODE. Not on Oracle Cloud, where it is the OCID of the node's stream.
 #key: arn:aws:ec2:eu-central-1:123456789012:instance/i-0123456789abcdef0
 
-# A boot id to use in place of the kernel's, for nodes that boot without their machine. Leave it.
+# Overrides the kernel's boot id, for nodes that boot without their machine. Leave it unset.
 #boot: ...
 
 # Where beats go. Required.
@@ -54,9 +54,9 @@
 #  # static: access-key and secret-key below, or else AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and
 #  # AWS_SESSION_TOKEN of the environment. For a lab: only with a store on loopback.
 #  credentials: instance
-#  # Of the instance metadata service. Default: http://169.254.169.254
+#  # URL of the instance metadata service. Default: http://169.254.169.254
 #  metadata: http://169.254.169.254
-#  # Network interfaces by which the table is tried, in order, so that a flooded network does not cost
+#  # Network interfaces to try for the table, in order, so that a flooded network does not block
 #  # the heartbeat. The machine needs a routing rule for each one's address. Default: as it is routed.
 #  paths: [ens6, ens5]
 #
@@ -64,7 +64,7 @@
 #transport:
 #  type: oci
 #  region: eu-frankfurt-1
-#  # This node's own stream, and the messages endpoint of its pool, behind which its peers' are.
+#  # This node's stream, and the messages endpoint of the pool that it shares with its peers.
 #  stream: ocid1.stream.oc1.eu-frankfurt-1....
 #  messages: https://cell-1.streaming.eu-frankfurt-1.oci.oraclecloud.com
 #  # Where orders and plans are: the tenancy's namespace in Object Storage, and the bucket.
@@ -73,7 +73,7 @@
 #  # The function that accepts events, and its invoke endpoint: `controller` in Terraform's output `deployment`.
 #  function: ocid1.fnfunc.oc1.eu-frankfurt-1....
 #  invoke: https://abcdefg.eu-frankfurt-1.functions.oci.oraclecloud.com
-#  # How often it is called without news, so that it sees deadlines pass. 0s: never. Default: 1m
+#  # How often to call it when nothing changes, so that it checks deadlines. 0s: never. Default: 1m
 #  look-every: 1m
 #  # Default: https://objectstorage.REGION.oraclecloud.com, https://auth.REGION.oraclecloud.com,
 #  # http://169.254.169.254. Regions of other realms have other domains.

@@ -1,4 +1,4 @@
-# What an acceptance run creates. The provider is a mock: nothing is created.
+# Tests the acceptance resources with a mock provider. Creates nothing.
 
 mock_provider "aws" {
   source = "../../mocks"
@@ -9,7 +9,7 @@ variables {
   # Any file: the tests do not install it.
   artifact = "main.tf"
   beacon   = "tests/beacon.rpm"
-  # The oldest provider of those that are allowed does not know java25.
+  # The oldest supported provider does not know java25.
   local = true
 }
 

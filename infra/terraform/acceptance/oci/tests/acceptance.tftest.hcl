@@ -1,4 +1,4 @@
-# What an acceptance run creates on Oracle Cloud. The provider is a mock: nothing is created.
+# Tests the OCI acceptance resources with a mock provider. Creates nothing.
 
 mock_provider "oci" {
   source = "../../mocks/oci"

@@ -6,9 +6,9 @@ mock_provider "aws" {
 
 variables {
   name = "duty"
-  # Any file: nobody runs it here.
+  # Any file works. It is never run.
   artifact = "main.tf"
-  # The oldest provider of those that are allowed knows no later one.
+  # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
 }
 
@@ -52,7 +52,7 @@ run "what_moves_and_where_it_may_go_carries_the_tag" {
       tag.resource_id == aws_instance.node[name].primary_network_interface_id &&
       tag.key == "handoff" && tag.value == "duty"
     ])
-    error_message = "Without the tag on the interfaces the controller may not lead it there."
+    error_message = "Without the tag on the interfaces the controller may not move it there."
   }
 }
 

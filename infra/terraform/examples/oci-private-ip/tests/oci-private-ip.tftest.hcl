@@ -67,7 +67,7 @@ run "the_first_node_has_the_address_at_first" {
 }
 
 run "the_next_apply_does_not_take_it_back" {
-  # As if it had been made on the other node: what a failover leaves Terraform to think.
+  # Simulates the drift after a failover: the IP was created on the other node.
   variables {
     first = "node2"
   }

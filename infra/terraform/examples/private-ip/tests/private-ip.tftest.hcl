@@ -6,9 +6,9 @@ mock_provider "aws" {
 
 variables {
   name = "duty"
-  # Any file: nobody runs it here.
+  # Any file works. It is never run.
   artifact = "main.tf"
-  # The oldest provider of those that are allowed knows no later one.
+  # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
 }
 

@@ -1,4 +1,4 @@
-# expect 20:5: colocation in a circle: side → front → back → side; one of these less
+# expect 20:5: colocation forms a cycle: side → front → back → side; remove one of these constraints
 # expect 21:5: colocation within group 'front'; the resources of a group run together, in the order in which it lists them
 cluster: web
 nodes:

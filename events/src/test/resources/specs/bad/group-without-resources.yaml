@@ -1,4 +1,4 @@
-# expect 10:16: the resources of group 'front' are none; at least one resource
+# expect 10:16: the resources of group 'front' must not be empty; at least one resource
 # expect 11:9: group 'back' has no 'resources'; 'resources' is required
 # expect 12:8: group 'side' is empty; a mapping of keys to values
 cluster: web

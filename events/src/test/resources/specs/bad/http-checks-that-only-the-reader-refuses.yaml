@@ -1,6 +1,6 @@
-# expect 11:85: '*' is not a regular expression: Dangling meta character * at character 1; a regular expression of Java of at most 1000 characters, for example (?i)</ *html *>
+# expect 11:85: '*' is not a regular expression: Dangling meta character * at character 1; a Java regular expression of at most 1000 characters, for example (?i)</ *html *>
 # expect 12:87: '299-200' is not a status; a status from 100 to 599, a range such as 200-299, or a list of these
-# expect 13:84: tls of a URL without it; https://… in 'url', or no 'tls'
+# expect 13:84: 'tls' is set for a plain http URL; https://… in 'url', or no 'tls'
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,4 +1,4 @@
-# expect 7:12: isolation after 3s is shorter than two beats, which are 2s apart; one lost beat is no isolation: at least 4s
+# expect 7:12: isolation after 3s is shorter than two beats, which are 2s apart; to tolerate one lost beat, use at least 4s
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,4 +1,4 @@
-# expect 10:3: the spec has a list as a key; keys are words
+# expect 10:3: the spec has a list as a key; keys must be strings
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

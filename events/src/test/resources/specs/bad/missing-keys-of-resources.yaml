@@ -2,7 +2,7 @@
 # expect 23:11: route 'a2' has no 'destination'; 'destination' is required
 # expect 23:11: route 'a2' has no 'tables'; 'tables' is required
 # expect 24:11: private-ip 'a3' has no 'address'; 'address' is required
-# expect 25:7: public-ip 'a4' is of OCI, but elastic-ip 'a1' is of AWS; a cluster lives in one cloud
+# expect 25:7: public-ip 'a4' is on OCI, but elastic-ip 'a1' is on AWS; a cluster must be in one cloud
 # expect 25:11: public-ip 'a4' has no 'id'; 'id' is required
 # expect 26:11: process 's1' has no 'command'; 'command' is required
 # expect 27:11: systemd 's2' has no 'unit'; 'unit' is required

@@ -1,5 +1,5 @@
-# expect 9:7: route 'six' cannot lead '2001:db8::/64' to a node; on OCI only IPv4 blocks, such as 10.9.0.0/16
-# expect 10:7: route 'list' cannot lead 'pl-0123' to a node; on OCI only IPv4 blocks, such as 10.9.0.0/16
+# expect 9:7: route 'six' cannot point '2001:db8::/64' to a node; on OCI only IPv4 blocks, such as 10.9.0.0/16
+# expect 10:7: route 'list' cannot point 'pl-0123' to a node; on OCI only IPv4 blocks, such as 10.9.0.0/16
 cluster: oracle
 nodes:
   a: {interface: ocid1.vnic.oc1.x.a}

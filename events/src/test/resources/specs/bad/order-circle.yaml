@@ -1,4 +1,4 @@
-# expect 19:5: order in a circle: back → front → back; one of these less
+# expect 19:5: order forms a cycle: back → front → back; remove one of these constraints
 # expect 20:5: order within group 'side'; the resources of a group run together, in the order in which it lists them
 cluster: web
 nodes:

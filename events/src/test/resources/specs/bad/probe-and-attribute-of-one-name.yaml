@@ -1,4 +1,4 @@
-# expect 4:3: node 'a' has a fixed attribute 'ping', which a probe publishes; another name for one of the two
+# expect 4:3: node 'a' has a fixed attribute 'ping', which a probe publishes; rename one of them
 cluster: web
 nodes:
   a: {attributes: {ping: 1}}

@@ -1,4 +1,4 @@
-# expect 9:7: resource 'back' is named like the group at 11:3; a name stands for one thing in a cluster
+# expect 9:7: resource 'back' has the same name as the group at 11:3; names must be unique in a cluster
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,15 +1,15 @@
 # expect 22:79: the rule ends here; expected a value
-# expect 23:58: '~' cannot stand in a rule here; expected an operator: < <= = != >= > (or lt lte eq ne gte gt)
+# expect 23:58: '~' is unexpected here; expected an operator: < <= = != >= > (or lt lte eq ne gte gt)
 # expect 24:65: a quote that is not closed; the same quote at both ends
 # expect 25:62: the rule ends here; expected 'and', 'or' or ')'
-# expect 26:61: a ')' without its '('; as many of one as of the other
-# expect 27:56: 'a' cannot stand in a rule here; expected 'defined': 'not' can turn nothing else around
-# expect 28:62: 'defined' cannot stand in a rule here; expected 'and', 'or' or the end of the rule
-# expect 29:59: '2026-12-01' cannot stand in a rule here; expected a date with time and zone, for example 2026-12-01T00:00:00Z
-# expect 30:64: 'ten' cannot stand in a rule here; expected a number
-# expect 37:9: 'and' cannot stand in a rule here; expected a value
+# expect 26:61: a ')' without its '('; balance the parentheses
+# expect 27:56: 'a' is unexpected here; expected 'defined' after 'not'
+# expect 28:62: 'defined' is unexpected here; expected 'and', 'or' or the end of the rule
+# expect 29:59: '2026-12-01' is unexpected here; expected a date with time and zone, for example 2026-12-01T00:00:00Z
+# expect 30:64: 'ten' is unexpected here; expected a number
+# expect 37:9: 'and' is unexpected here; expected a value
 # expect 38:66: a range that is empty; the earlier instant first
-# expect 39:57: '=' cannot stand in a rule here; expected < <= > >= or in_range, as for any date
+# expect 39:57: '=' is unexpected here; expected < <= > >= or in_range, as for any date
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,6 +1,6 @@
-# expect 12:7: elastic-ip 'e2' moves what 'e1' moves; each address once in a cluster
-# expect 14:7: route 'r2' moves what 'r1' moves; each address once in a cluster
-# expect 17:7: private-ip 'p2' moves what 'p1' moves; each address once in a cluster
+# expect 12:7: elastic-ip 'e2' is the same address as 'e1'; use each address once per cluster
+# expect 14:7: route 'r2' is the same address as 'r1'; use each address once per cluster
+# expect 17:7: private-ip 'p2' is the same address as 'p1'; use each address once per cluster
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,5 +1,5 @@
-# expect 6:3: nodes 'a' and 'b' have the same 'instance'; every node is a machine of its own
-# expect 6:3: nodes 'a' and 'b' have the same 'interface'; every node is a machine of its own
+# expect 6:3: nodes 'a' and 'b' have the same 'instance'; each node must be a separate machine
+# expect 6:3: nodes 'a' and 'b' have the same 'interface'; each node must be a separate machine
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

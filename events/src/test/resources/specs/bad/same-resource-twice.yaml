@@ -1,4 +1,4 @@
-# expect 12:7: resource 's' is there twice, first at 9:7; a name is used once in a cluster
+# expect 12:7: resource 's' is declared twice, first at 9:7; names must be unique in a cluster
 cluster: web
 nodes:
   a: {instance: i-1, interface: eni-1}

@@ -1,6 +1,6 @@
-# expect 7:3: node 'b' is of OCI, but elastic-ip 'e' is of AWS; a cluster lives in one cloud
-# expect 12:7: public-ip 'p' is of OCI, but elastic-ip 'e' is of AWS; a cluster lives in one cloud
-# expect 13:7: route 'r' is of OCI, but elastic-ip 'e' is of AWS; a cluster lives in one cloud
+# expect 7:3: node 'b' is on OCI, but elastic-ip 'e' is on AWS; a cluster must be in one cloud
+# expect 12:7: public-ip 'p' is on OCI, but elastic-ip 'e' is on AWS; a cluster must be in one cloud
+# expect 13:7: route 'r' is on OCI, but elastic-ip 'e' is on AWS; a cluster must be in one cloud
 cluster: web
 nodes:
   a: {interface: eni-1}

@@ -1,4 +1,4 @@
-# expect 10:7: public-ip 'p2' would find 'p1' at the primary private IP; one public IP for each private IP: give one of them a 'private-ip'
+# expect 10:7: public-ip 'p2' would conflict with 'p1' at the primary private IP; one public IP for each private IP: give one of them a 'private-ip'
 cluster: web
 nodes:
   a: {interface: ocid1.vnic.oc1.x.a}

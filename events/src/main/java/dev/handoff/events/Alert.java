@@ -22,7 +22,7 @@ public record Alert(
     Map<String, String> attributes) {
 
   /** How long a subject may be. SNS refuses longer ones, and mail programs cut them. */
-  public static final int LONGEST_SUBJECT = 99;
+  public static final int MAX_SUBJECT_LENGTH = 99;
 
   public Alert {
     subject = subjectLine(subject);
@@ -34,6 +34,8 @@ public record Alert(
    */
   public static String subjectLine(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ").replaceAll("[^ -~]", "?");
-    return line.length() <= LONGEST_SUBJECT ? line : line.substring(0, LONGEST_SUBJECT - 3) + "...";
+    return line.length() <= MAX_SUBJECT_LENGTH
+        ? line
+        : line.substring(0, MAX_SUBJECT_LENGTH - 3) + "...";
   }
 }

@@ -47,7 +47,7 @@ public record Beat(
    * How many groups, resources, attributes and missed beats each a beat may have: more than the
    * largest spec can ask for.
    */
-  public static final int MOST = 2_000;
+  public static final int MAX_ELEMENTS = 2_000;
 
   /**
    * The attribute in which a beacon reports its version, like Pacemaker's {@code #feature-set}. No
@@ -65,10 +65,10 @@ public record Beat(
   public static final String MEASURING = "#measuring";
 
   /** The prefix of attributes that do not come from a probe. */
-  private static final String OWN = "#";
+  private static final String BUILT_IN_PREFIX = "#";
 
   /** How many characters a boot id and the name and value of an attribute may have. */
-  public static final int LONGEST = 256;
+  public static final int MAX_LENGTH = 256;
 
   /**
    * Checks the bounds.
@@ -76,18 +76,18 @@ public record Beat(
    * @throws IllegalArgumentException if something is too large
    */
   public Beat {
-    bounded("groups", groups.size(), MOST);
-    bounded("resources", resources.size(), MOST);
-    bounded("attributes", attributes.size(), MOST);
-    bounded("missed beats", missed.size(), MOST);
-    bounded("characters of a boot id", boot.length(), LONGEST);
+    checkSize("groups", groups.size(), MAX_ELEMENTS);
+    checkSize("resources", resources.size(), MAX_ELEMENTS);
+    checkSize("attributes", attributes.size(), MAX_ELEMENTS);
+    checkSize("missed beats", missed.size(), MAX_ELEMENTS);
+    checkSize("characters of a boot id", boot.length(), MAX_LENGTH);
     attributes.forEach((name, value) -> {
-      bounded("characters of an attribute's name", name.length(), LONGEST);
-      bounded("characters of an attribute's value", value.length(), LONGEST);
+      checkSize("characters of an attribute's name", name.length(), MAX_LENGTH);
+      checkSize("characters of an attribute's value", value.length(), MAX_LENGTH);
     });
-    cluster = PlainText.line(cluster, LONGEST);
-    node = PlainText.line(node, LONGEST);
-    planVersion = PlainText.line(planVersion, LONGEST);
+    cluster = PlainText.line(cluster, MAX_LENGTH);
+    node = PlainText.line(node, MAX_LENGTH);
+    planVersion = PlainText.line(planVersion, MAX_LENGTH);
     groups = List.copyOf(groups);
     resources = List.copyOf(resources);
     attributes = plain(attributes);
@@ -96,14 +96,14 @@ public record Beat(
 
   private static Map<String, String> plain(Map<String, String> attributes) {
     Map<String, String> plain = new TreeMap<>();
-    attributes.forEach(
-        (name, value) -> plain.put(PlainText.line(name, LONGEST), PlainText.line(value, LONGEST)));
+    attributes.forEach((name, value) ->
+        plain.put(PlainText.line(name, MAX_LENGTH), PlainText.line(value, MAX_LENGTH)));
     return Collections.unmodifiableMap(plain);
   }
 
-  private static void bounded(String what, int size, int most) {
-    if (size > most) {
-      throw new IllegalArgumentException(size + " " + what + ", at most " + most);
+  private static void checkSize(String what, int size, int max) {
+    if (size > max) {
+      throw new IllegalArgumentException(size + " " + what + ", at most " + max);
     }
   }
 
@@ -127,10 +127,10 @@ public record Beat(
         missed);
   }
 
-  /** What probes have published. */
+  /** Returns the attributes that probes published. */
   public Map<String, String> measured() {
     Map<String, String> measured = new TreeMap<>(attributes);
-    measured.keySet().removeIf(name -> name.startsWith(OWN));
+    measured.keySet().removeIf(name -> name.startsWith(BUILT_IN_PREFIX));
     return measured;
   }
 

@@ -102,7 +102,7 @@ public sealed interface Cause {
   default String describe() {
     return switch (this) {
       case FirstStart c -> "first start";
-      case NodeSilent c -> c.node + " is silent";
+      case NodeSilent c -> c.node + " is unreachable";
       case NodeLeft c -> c.node + " shut down";
       case NodeRebooted c -> c.node + " rebooted";
       case NodeStandby c -> c.node + " is on standby";

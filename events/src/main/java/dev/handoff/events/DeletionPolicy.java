@@ -15,8 +15,8 @@ public sealed interface DeletionPolicy {
   /** Describes the policy. */
   default String describe() {
     return switch (this) {
-      case Keep d -> "services go on running, and addresses stay where they are";
-      case Release d -> "groups are stopped, then the addresses are taken off";
+      case Keep d -> "services keep running, and addresses stay where they are";
+      case Release d -> "groups are stopped, then the addresses are unassigned";
       case MoveTo d -> "every group moves to " + d.node() + ", and stays there";
     };
   }

@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 /** Why the controller does not act, and what ends it. */
 public sealed interface Hold {
 
-  /** Every node is silent, so the fault is more likely on the controller's side. */
+  /** Every node is unreachable, so the fault is more likely on the controller's side. */
   record AllSilent() implements Hold {}
 
   /** Too many clusters lose nodes at once, so the fault is more likely the controller's. */
@@ -36,10 +36,10 @@ public sealed interface Hold {
         : describe();
   }
 
-  /** What the person who reads this has to know. */
+  /** Describes the hold and what ends it. */
   default String describe() {
     return switch (this) {
-      case AllSilent h -> "every node is silent, so nothing is moved until one is heard again";
+      case AllSilent h -> "every node is unreachable, so nothing is moved until one reports again";
       case SelfPreservation h ->
           h.losing
               + " of "
@@ -61,7 +61,7 @@ public sealed interface Hold {
               + h.detail
               + "), so its group must not start elsewhere until it is off ('handoff doctor' checks the permission)";
       case RecordTooLarge h ->
-          "nothing can be written down ("
+          "the record cannot be saved ("
               + h.detail
               + "), so nothing is moved until the record fits ('handoff apply' with a smaller spec)";
     };

@@ -28,7 +28,7 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
   }
 
   /** Whether nothing depends on it any more. */
-  public boolean isForgotten(Instant now) {
+  public boolean isExpired(Instant now) {
     return over != null && !now.isBefore(over.plus(QUIET));
   }
 
@@ -36,7 +36,7 @@ public record Incident(String about, String id, Instant since, int times, @Nulla
    * Whether to alert: only for the first, second, fourth, eighth … occurrence in a row. A mail for
    * each recurrence of a known problem would hide the other alerts.
    */
-  public boolean isWorthTelling() {
+  public boolean shouldAlert() {
     return times <= 0 || Integer.bitCount(times) == 1;
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record JournalEntry(
     String cluster, long number, Instant at, ClusterEvent happening, @Nullable Incident incident) {
 
-  private static final int DIGITS = 36;
+  private static final int RADIX = 36;
 
   /** An entry that belongs to no incident. */
   public JournalEntry(String cluster, long number, Instant at, ClusterEvent happening) {
@@ -29,6 +29,6 @@ public record JournalEntry(
 
   /** Returns the stable id of the entry and of its alert. */
   public String id() {
-    return cluster + "-" + number + "-" + Long.toString(at.toEpochMilli(), DIGITS);
+    return cluster + "-" + number + "-" + Long.toString(at.toEpochMilli(), RADIX);
   }
 }

@@ -9,18 +9,18 @@ import java.time.Duration;
  * @param node the peer
  * @param boot and {@code sequence}: the last beat that was seen
  * @param silentFor how long that has been so on the watcher's monotonic clock, from zero to {@link
- *     #LONGEST}
+ *     #MAX_SILENCE}
  */
 public record MissedBeat(String node, String boot, long sequence, Duration silentFor) {
 
   /** A longer reported silence is clipped to this. */
-  public static final Duration LONGEST = Duration.ofDays(366);
+  public static final Duration MAX_SILENCE = Duration.ofDays(366);
 
   public MissedBeat {
     if (silentFor.isNegative()) {
       silentFor = Duration.ZERO;
-    } else if (silentFor.compareTo(LONGEST) > 0) {
-      silentFor = LONGEST;
+    } else if (silentFor.compareTo(MAX_SILENCE) > 0) {
+      silentFor = MAX_SILENCE;
     }
   }
 }

@@ -72,13 +72,13 @@ public sealed interface OperatorCommand {
   default String describe() {
     return switch (this) {
       case Apply c -> "apply " + c.spec().cluster();
-      case Move c -> "move " + c.group() + on(c.node()) + living(c.lifetime());
-      case Ban c -> "ban " + c.group() + on(c.node()) + living(c.lifetime());
+      case Move c -> "move " + c.group() + on(c.node()) + lifetimeOption(c.lifetime());
+      case Ban c -> "ban " + c.group() + on(c.node()) + lifetimeOption(c.lifetime());
       case Clear c -> "clear " + c.group() + on(c.node());
       case Cleanup c -> "cleanup " + c.target() + on(c.node());
       case Standby c -> "standby " + c.node();
       case Online c -> "online " + c.node();
-      case Maintenance c -> "maintenance " + (c.on() ? "on" + living(c.lifetime()) : "off");
+      case Maintenance c -> "maintenance " + (c.on() ? "on" + lifetimeOption(c.lifetime()) : "off");
       case Destroy c ->
           switch (c.addresses()) {
             case null -> "destroy";
@@ -93,11 +93,11 @@ public sealed interface OperatorCommand {
     return node == null ? "" : " " + node;
   }
 
-  private static String living(@Nullable Lifetime lifetime) {
+  private static String lifetimeOption(@Nullable Lifetime lifetime) {
     if (lifetime == null) {
       return "";
     }
     Duration limit = lifetime.limit();
-    return " --lifetime " + (limit == null ? "forever" : Durations.shown(limit));
+    return " --lifetime " + (limit == null ? "forever" : Durations.format(limit));
   }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * State of one service on one node.
  *
  * @param failures counts up for as long as the machine is booted and is never reset by the node:
- *     one for a failure, {@value #FATAL} for a failed start. The fail-count that people see is this
+ *     one for a failure, {@value #FATAL} for a failed start. The fail-count that users see is this
  *     minus what the controller has forgiven
  * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
  *     most {@value #LONGEST_DETAIL} characters, because it goes into the record, the journal and
@@ -41,12 +41,12 @@ public record ResourceReport(
   }
 
   /** How much of a detail is kept. */
-  public static final int LONGEST_DETAIL = 200;
+  public static final int MAX_DETAIL_LENGTH = 200;
 
   public ResourceReport {
     failures = Math.max(0, failures);
-    obstacle = obstacle == null ? null : PlainText.line(obstacle, LONGEST_DETAIL);
-    detail = detail == null ? null : PlainText.line(detail, LONGEST_DETAIL);
+    obstacle = obstacle == null ? null : PlainText.line(obstacle, MAX_DETAIL_LENGTH);
+    detail = detail == null ? null : PlainText.line(detail, MAX_DETAIL_LENGTH);
   }
 
   /** Returns the {@code on-fail} action in force once so many failures are forgiven, or null. */

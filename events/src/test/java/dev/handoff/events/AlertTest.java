@@ -12,12 +12,12 @@ class AlertTest {
     String subject = alert("Fällt aus:\n" + "x".repeat(200)).subject();
 
     assertEquals("F?llt aus: " + "x".repeat(85) + "...", subject);
-    assertEquals(Alert.LONGEST_SUBJECT, subject.length());
+    assertEquals(Alert.MAX_SUBJECT_LENGTH, subject.length());
   }
 
   @Test
   void aSubjectThatFitsIsLeftAsItIs() {
-    String subject = "x".repeat(Alert.LONGEST_SUBJECT);
+    String subject = "x".repeat(Alert.MAX_SUBJECT_LENGTH);
 
     assertEquals(subject, alert(subject).subject());
   }

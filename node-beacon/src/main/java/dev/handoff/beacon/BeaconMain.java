@@ -19,20 +19,20 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a node's beacon ({@code run}, also without that word), every check of its plan once ({@code
- * check}), or asks the beacon that runs for its metrics ({@code metrics}): see {@link #USAGE}.
+ * Runs a node's beacon ({@code run}, the default), runs every check of its plan once ({@code
+ * check}), or prints the running beacon's metrics ({@code metrics}). See {@link #USAGE}.
  *
  * <ul>
- *   <li>SIGTERM or SIGINT: the node leaves. Its groups are stopped, the last beat is sent, services
- *       that run everywhere are stopped, the process ends with 0. If the state directory holds a
- *       file {@code keep-services}, or systemd is only restarting the unit, the beacon ends at once
- *       and leaves everything running.
- *   <li>SIGKILL is a crash of the beacon: services go on running, and the next beacon finds them.
+ *   <li>SIGTERM or SIGINT: the node leaves. The beacon stops its groups, sends the last beat, stops
+ *       services that run everywhere and exits with 0. If the state directory has a file {@code
+ *       keep-services}, or systemd is only restarting the unit, it exits at once and leaves
+ *       everything running.
+ *   <li>SIGKILL is a crash: services keep running, and the next beacon finds them.
  * </ul>
  *
- * Exit codes of a run: 0 ended as asked, 1 the beacon cannot go on, 2 the configuration or the
- * command line is wrong. For those of a check see {@link CheckCommand#run}; {@code metrics} ends
- * with 1 if no beacon answers.
+ * Exit codes of {@code run}: 0 clean shutdown, 1 fatal error, 2 invalid configuration or command
+ * line. For {@code check} see {@link CheckCommand#run}. {@code metrics} exits with 1 if no beacon
+ * answers.
  */
 public final class BeaconMain {
 
@@ -46,22 +46,22 @@ public final class BeaconMain {
       """
       usage: handoff-beacon run     [--config FILE]   runs this node's beacon
              handoff-beacon check   [--config FILE]   runs every monitor and probe once
-             handoff-beacon metrics [--config FILE]   prints what the running beacon has counted
+             handoff-beacon metrics [--config FILE]   prints the running beacon's metrics
       FILE is\
       """
-          + (" " + CONFIG + " if none is named.");
+          + (" " + CONFIG + " by default.");
 
   private BeaconMain() {}
 
   public static void main(String[] args) {
-    List<String> words = List.of(args);
-    if (words.equals(List.of("--help"))) {
+    List<String> arguments = List.of(args);
+    if (arguments.equals(List.of("--help"))) {
       System.out.println(USAGE);
       System.exit(0);
     }
-    boolean named = !words.isEmpty() && COMMANDS.contains(words.getFirst());
-    String command = named ? words.getFirst() : "run";
-    List<String> options = words.subList(named ? 1 : 0, words.size());
+    boolean named = !arguments.isEmpty() && COMMANDS.contains(arguments.getFirst());
+    String command = named ? arguments.getFirst() : "run";
+    List<String> options = arguments.subList(named ? 1 : 0, arguments.size());
     if (named && options.isEmpty()) {
       options = List.of("--config", CONFIG);
     }
@@ -74,18 +74,18 @@ public final class BeaconMain {
   }
 
   /**
-   * Runs a beacon until it is asked to end.
+   * Runs a beacon until shutdown.
    *
-   * @param log receives what the beacon has to say
+   * @param log receives log messages
    * @return the exit code
    */
   public static int run(List<String> args, PrintStream log) {
-    BeaconConfig config = configured(args, log);
+    BeaconConfig config = readConfig(args, log);
     return config == null ? 2 : run(config, log);
   }
 
   private static int check(List<String> args, PrintStream out, PrintStream log) {
-    BeaconConfig config = configured(args, log);
+    BeaconConfig config = readConfig(args, log);
     try {
       return config == null ? 2 : CheckCommand.run(config, out, log);
     } catch (InterruptedException e) {
@@ -94,15 +94,15 @@ public final class BeaconMain {
     }
   }
 
-  /** Prints what the beacon of this machine has counted, as OpenMetrics text. */
+  /** Prints the local beacon's metrics as OpenMetrics text. */
   static int metrics(List<String> args, PrintStream out, PrintStream log) {
-    BeaconConfig config = configured(args, log);
+    BeaconConfig config = readConfig(args, log);
     if (config == null) {
       return 2;
     }
     Path socket = MetricsSocket.of(config.stateDirectory());
     try {
-      out.writeBytes(MetricsSocket.ask(socket));
+      out.writeBytes(MetricsSocket.fetch(socket));
       out.flush();
       return out.checkError() ? 1 : 0;
     } catch (IOException e) {
@@ -111,8 +111,8 @@ public final class BeaconMain {
     }
   }
 
-  /** Null: it has been said what is wrong. */
-  private static @Nullable BeaconConfig configured(List<String> args, PrintStream log) {
+  /** Reads the configuration, or logs the errors and returns null. */
+  private static @Nullable BeaconConfig readConfig(List<String> args, PrintStream log) {
     if (args.size() != 2 || !args.getFirst().equals("--config")) {
       log.println(USAGE);
       return null;
@@ -133,7 +133,7 @@ public final class BeaconMain {
           Transports.open(config, text -> log.println(Instant.now() + " " + text));
       BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
       CountDownLatch ended = new CountDownLatch(1);
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "farewell"));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "shutdown"));
       try {
         beacon.run();
       } finally {
@@ -141,7 +141,7 @@ public final class BeaconMain {
       }
       return 0;
     } catch (IOException e) {
-      log.println("the beacon cannot go on: " + e.getMessage());
+      log.println("the beacon cannot continue: " + e.getMessage());
       return 1;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -149,7 +149,7 @@ public final class BeaconMain {
     }
   }
 
-  /** The virtual machine is going down: it waits for this thread, and this thread for the loop. */
+  /** Shutdown hook: keeps the JVM alive until the loop has ended. */
   private static void leave(BeaconProcess beacon, CountDownLatch ended) {
     if (ended.getCount() == 0) {
       return;
@@ -160,7 +160,7 @@ public final class BeaconMain {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    // Without it the exit code would tell of the signal, although all went as it should.
+    // Otherwise the exit code would report the signal, even after a clean shutdown.
     Runtime.getRuntime().halt(0);
   }
 

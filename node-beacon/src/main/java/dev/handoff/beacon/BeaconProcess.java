@@ -33,21 +33,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running beacon: the thread that calls {@link #run} drives the loop, everything that may block
- * has a virtual thread of its own.
+ * A running beacon. The thread that calls {@link #run} drives the loop. Each blocking task gets its
+ * own virtual thread.
  */
 public final class BeaconProcess {
 
   /**
-   * When the heap is collected as a whole and gives back what it does not need: soon after the
-   * start, which leaves most of the garbage, and then rarely. It takes some hundredths of a second.
+   * Delay of the full GC that releases unused heap. It runs soon after startup, which leaves most
+   * of the garbage, and then rarely. It takes tens of milliseconds.
    */
   private static final long FIRST_COLLECTION = Duration.ofMinutes(1).toNanos();
 
   private static final long NEXT_COLLECTION = Duration.ofHours(1).toNanos();
 
-  /** A heartbeat carries it, and should stay small. */
-  private static final int LONGEST_REASON = 200;
+  /** The reason is sent in heartbeats, which should stay small. */
+  private static final int MAX_REASON_LENGTH = 200;
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final MachineClock clock = new MachineClock();
@@ -97,13 +97,13 @@ public final class BeaconProcess {
    */
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = state.failures(self.boot());
-    Meter meter = new Meter(self, failures, clock.soon());
-    state.plan().filter(plan -> wrong(plan) == null).ifPresent(this::arrived);
+    Meter meter = new Meter(self, failures, clock.nowFast());
+    state.plan().filter(plan -> planError(plan) == null).ifPresent(this::arrived);
     Path socket = MetricsSocket.of(config.stateDirectory());
     try (MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), this::log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
       run(new BeaconLoop(self, failures, clock.now()), meter);
-      tellSystemd(host::giveBack);
+      callSystemd(host::releaseUnits);
     }
   }
 
@@ -117,7 +117,7 @@ public final class BeaconProcess {
       perform(actions);
       meter.note(happened, actions, now);
       ahead = now - System.nanoTime();
-      watchdog.turned(clock.soon());
+      watchdog.tick(clock.nowFast());
       if (now > collection) {
         Runtime.getRuntime().gc();
         collection = now + NEXT_COLLECTION;
@@ -126,13 +126,13 @@ public final class BeaconProcess {
     }
   }
 
-  /** On a thread of who asks, for which the loop's clock is not made. */
+  /** Runs on the client's thread, which must not use the loop's clock. */
   private String metrics(Meter meter) {
     return meter.text(
         StoreCalls.VERSION == null ? "unknown" : StoreCalls.VERSION, System.nanoTime() + ahead);
   }
 
-  /** Asks the beacon to end, services first unless they are to be kept; from any thread. */
+  /** Requests a shutdown, which first stops services unless they are to be kept. Thread-safe. */
   public void shutdown() {
     boolean keep = false;
     try {
@@ -147,9 +147,9 @@ public final class BeaconProcess {
     events.add(new Event.ShutdownAsked(keep));
   }
 
-  /** Waits for something to happen; the result is all that has. */
+  /** Waits for an event and returns all pending events. */
   private List<Event> next(long wake) throws InterruptedException {
-    long wait = wake == Long.MAX_VALUE ? wake : Math.max(0, wake - clock.soon());
+    long wait = wake == Long.MAX_VALUE ? wake : Math.max(0, wake - clock.nowFast());
     Event first = events.poll(wait, TimeUnit.NANOSECONDS);
     List<Event> happened = new ArrayList<>();
     happened.add(first == null ? new Event.Tick() : first);
@@ -157,7 +157,7 @@ public final class BeaconProcess {
     return happened;
   }
 
-  /** A beat and a reading of the peers that begin together share calls where the store can. */
+  /** Runs the actions. A beat and a peer read share calls if the store supports it. */
   private void perform(List<Action> actions) {
     Action.Publish beat = first(Action.Publish.class, actions);
     Action.ReadPeers reading = first(Action.ReadPeers.class, actions);
@@ -167,7 +167,7 @@ public final class BeaconProcess {
     }
     for (Action action : actions) {
       if (action.equals(beat)) {
-        aside(() -> store.exchange(beat, reading));
+        runAsync(() -> store.exchange(beat, reading));
       } else if (!action.equals(reading)) {
         perform(action);
       }
@@ -180,9 +180,9 @@ public final class BeaconProcess {
 
   private void perform(Action action) {
     switch (action) {
-      case Action.Publish a -> aside(() -> store.publish(a));
-      case Action.ReadPeers a -> aside(() -> store.readPeers(a));
-      case Action.FetchPlan a -> aside(() -> fetchPlan(a));
+      case Action.Publish a -> runAsync(() -> store.publish(a));
+      case Action.ReadPeers a -> runAsync(() -> store.readPeers(a));
+      case Action.FetchPlan a -> runAsync(() -> fetchPlan(a));
       case Action.Inspect a -> host.inspect(a);
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);
@@ -190,64 +190,66 @@ public final class BeaconProcess {
       case Action.RunProbe a -> host.probe(a);
       case Action.Kill a -> host.kill(a.task());
       case Action.Abandon a -> host.kill(a.task());
-      case Action.RenewLease a -> lifetimes.lend(a);
+      case Action.RenewLease a -> lifetimes.renewLease(a);
       case Action.Remember a -> remember(a);
-      case Action.Reboot a -> aside(() -> reboot(a));
+      case Action.Reboot a -> runAsync(() -> reboot(a));
       case Action.Log a -> log(a.text());
       case Action.Exit _ -> log("ended");
     }
   }
 
-  private static void aside(Runnable work) {
+  private static void runAsync(Runnable work) {
     Thread.startVirtualThread(work);
   }
 
   private void fetchPlan(Action.FetchPlan action) {
     try {
       Plan plan = transport.plan(action.version());
-      String wrong = wrong(plan);
-      if (wrong == null) {
+      String planError = planError(plan);
+      if (planError == null) {
         keep(plan);
         arrived(plan);
       } else {
-        events.add(new Event.PlanRefused(plan.version(), wrong));
+        events.add(new Event.PlanRefused(plan.version(), planError));
       }
     } catch (StoreUnavailable e) {
       events.add(new Event.PlanUnavailable(String.valueOf(e.getMessage())));
     }
   }
 
-  /** Why a plan is not to be followed, whatever store it came from; null: it may be. */
-  private static @Nullable String wrong(Plan plan) {
+  /** Returns why a plan from any store is invalid, or null if it is valid. */
+  private static @Nullable String planError(Plan plan) {
     List<String> problems = PlanChecks.problems(plan);
-    return problems.isEmpty() ? null : PlainText.line(String.join("; ", problems), LONGEST_REASON);
+    return problems.isEmpty()
+        ? null
+        : PlainText.line(String.join("; ", problems), MAX_REASON_LENGTH);
   }
 
   private void arrived(Plan plan) {
     newest = plan;
     FloatingAddresses.follow(plan);
     events.add(new Event.PlanArrived(plan));
-    aside(this::lookAfterUnits);
+    runAsync(this::manageUnits);
   }
 
-  /** One after the other, so that systemd is left with the newest plan. */
-  private synchronized void lookAfterUnits() {
+  /** Synchronized, so that systemd ends up with the newest plan. */
+  private synchronized void manageUnits() {
     Plan plan = newest;
     if (plan != null) {
-      tellSystemd(() -> host.lookAfter(plan));
+      callSystemd(() -> host.manageUnits(plan));
     }
   }
 
-  /** Something that systemd is told; null: it knows. */
-  private interface Message {
+  /** A call to systemd. Returns null on success. */
+  private interface SystemdCall {
     @Nullable String send() throws InterruptedException;
   }
 
-  private void tellSystemd(Message message) {
+  private void callSystemd(SystemdCall message) {
     try {
       String failure = message.send();
       if (failure != null) {
-        log("systemd does not know which units are the cluster's: " + failure);
+        log("cannot register the cluster's units with systemd: " + failure);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -256,21 +258,21 @@ public final class BeaconProcess {
 
   private void keep(Plan plan) {
     try {
-      state.keep(plan);
+      state.savePlan(plan);
     } catch (IOException e) {
-      log("the plan cannot be kept for the next start: " + e.getMessage());
+      log("cannot save the plan for the next start: " + e.getMessage());
     }
   }
 
   /**
-   * On the loop's own thread, so that the beat that follows cannot overtake it. A failure that
-   * cannot be written down is told all the same: better forgotten at a restart than never told.
+   * Runs on the loop's thread, so that the next beat cannot overtake it. A failure that cannot be
+   * saved is still reported, although a restart then loses it.
    */
   private void remember(Action.Remember action) {
     try {
-      state.remember(self.boot(), action.failures());
+      state.saveFailures(self.boot(), action.failures());
     } catch (IOException e) {
-      log("failures cannot be written down: " + e.getMessage());
+      log("cannot save failure counts: " + e.getMessage());
     }
   }
 

@@ -8,12 +8,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monotonic time since the machine's boot, in nanoseconds. It goes on while the machine is
- * suspended, so that a suspended beacon notices: Java's own clock stops then.
+ * Monotonic time since boot, in nanoseconds. Unlike Java's clock it keeps running while the machine
+ * is suspended, so the beacon can detect a suspend.
  */
 final class MachineClock {
 
-  /** The kernel shows its uptime in hundredths of a second; less is no suspension. */
+  /** The kernel's uptime has a resolution of 10 ms. Smaller jumps do not count as a suspend. */
   private static final long JUMP = Duration.ofMillis(100).toNanos();
 
   private static final long NANOS_PER_HUNDREDTH = Duration.ofMillis(10).toNanos();
@@ -29,18 +29,18 @@ final class MachineClock {
     offset = Math.max(0, uptime(System.nanoTime()) - System.nanoTime());
   }
 
-  /** Never smaller than before. */
+  /** Returns the time. It never decreases. */
   long now() {
-    long now = soon();
+    long now = nowFast();
     long ahead = uptime(now) - now;
     if (ahead > JUMP) {
       offset += ahead;
     }
-    return soon();
+    return nowFast();
   }
 
-  /** The same without a look whether the machine was suspended. */
-  long soon() {
+  /** Returns the time without checking for a suspend. */
+  long nowFast() {
     return System.nanoTime() + offset;
   }
 
@@ -52,7 +52,7 @@ final class MachineClock {
     }
   }
 
-  /** Since the boot, suspensions included. */
+  /** Returns the time since boot, including suspends. */
   private long uptime(long unknown) {
     if (uptime == null) {
       return unknown;
@@ -67,7 +67,7 @@ final class MachineClock {
     }
   }
 
-  /** Of {@code 1234.56 2345.67}: 123456. */
+  /** Parses {@code 1234.56 2345.67} as 123456. */
   static long hundredths(String uptime) {
     int point = uptime.indexOf('.');
     return Long.parseLong(uptime, 0, point, 10) * 100

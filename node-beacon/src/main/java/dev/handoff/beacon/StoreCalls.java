@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes beats and reads peers for the loop, and gives it the answers. Every method blocks until
- * the store has answered.
+ * Publishes beats and reads peers for the loop, and posts the results as events. Every method
+ * blocks until the store answers.
  */
 final class StoreCalls {
 
-  /** The beacon's own; null where it was not packaged. */
+  /** The beacon's version; null if it is not packaged. */
   static final @Nullable String VERSION = StoreCalls.class.getPackage().getImplementationVersion();
 
   private final Transport transport;
@@ -46,7 +46,7 @@ final class StoreCalls {
     }
   }
 
-  /** Both, in fewer calls where the store has some for that; else side by side. */
+  /** Publishes and reads in combined calls if the store supports it, else in parallel. */
   void exchange(Action.Publish beat, Action.ReadPeers reading) {
     Optional<Reply> both = transport.exchange(stamped(beat), reading.peers());
     if (both.isEmpty()) {

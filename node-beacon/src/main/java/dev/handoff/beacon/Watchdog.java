@@ -8,24 +8,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells systemd that the beacon is ready, and then, for as long as its loop turns, that it lives. A
- * loop that hangs says nothing, and systemd restarts the beacon ({@code WatchdogSec=} of the unit).
+ * Notifies systemd that the beacon is ready, then sends keep-alives while the loop runs. If the
+ * loop hangs, systemd restarts the beacon ({@code WatchdogSec=} of the unit).
  *
- * <p>All of it happens on the loop's own thread, so that nothing else can speak for a loop that
- * hangs. Ready means that the loop turns, not that a beat was acknowledged: a store that is away
- * must not make systemd give up on the beacon, whose node needs it then most of all.
+ * <p>Keep-alives are sent on the loop's thread, so a hung loop sends none. Ready means that the
+ * loop runs, not that a beat was acknowledged: systemd must not give up on the beacon while the
+ * store is unreachable, when the node needs it most.
  *
- * <p>Not started by systemd, it does nothing.
+ * <p>Does nothing without systemd.
  */
 final class Watchdog {
 
-  /** Where messages to systemd go. */
+  /** Sends messages to systemd. */
   interface Notify {
     void send(String message) throws IOException;
   }
 
-  /** How many signs of life fit into the time after which systemd loses patience. */
-  private static final int SIGNS = 3;
+  /** Keep-alives per watchdog timeout. */
+  private static final int PINGS_PER_TIMEOUT = 3;
 
   private final @Nullable Notify systemd;
   private final long interval;
@@ -35,39 +35,39 @@ final class Watchdog {
   private boolean hasFailed;
 
   /**
-   * @param systemd null: nobody listens
-   * @param patience zero: nobody waits for signs of life
+   * @param systemd null without systemd
+   * @param timeout the watchdog timeout; zero disables keep-alives
    */
-  Watchdog(@Nullable Notify systemd, Duration patience, Consumer<String> log) {
+  Watchdog(@Nullable Notify systemd, Duration timeout, Consumer<String> log) {
     this.systemd = systemd;
-    this.interval = patience.toNanos() / SIGNS;
+    this.interval = timeout.toNanos() / PINGS_PER_TIMEOUT;
     this.log = log;
   }
 
   /**
-   * As the environment says: {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC}, {@code WATCHDOG_PID}
-   * (see sd_watchdog_enabled(3)).
+   * Reads {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC} and {@code WATCHDOG_PID} (see
+   * sd_watchdog_enabled(3)).
    */
   static Watchdog of(Map<String, String> environment, long pid, Consumer<String> log) {
     String socket = environment.get("NOTIFY_SOCKET");
     if (socket == null) {
       return new Watchdog(null, Duration.ZERO, log);
     }
-    Duration patience = Duration.ZERO;
-    String whose = environment.getOrDefault("WATCHDOG_PID", Long.toString(pid));
+    Duration timeout = Duration.ZERO;
+    String watchedPid = environment.getOrDefault("WATCHDOG_PID", Long.toString(pid));
     String micros = environment.getOrDefault("WATCHDOG_USEC", "0");
     try {
-      if (Long.parseLong(whose) == pid) {
-        patience = Duration.ofNanos(Math.multiplyExact(Long.parseLong(micros), 1_000L));
+      if (Long.parseLong(watchedPid) == pid) {
+        timeout = Duration.ofNanos(Math.multiplyExact(Long.parseLong(micros), 1_000L));
       }
     } catch (NumberFormatException | ArithmeticException e) {
-      log.accept("no watchdog: WATCHDOG_USEC=%s WATCHDOG_PID=%s".formatted(micros, whose));
+      log.accept("no watchdog: WATCHDOG_USEC=%s WATCHDOG_PID=%s".formatted(micros, watchedPid));
     }
-    return new Watchdog(new NotifySocket(socket)::send, patience, log);
+    return new Watchdog(new NotifySocket(socket)::send, timeout, log);
   }
 
-  /** The loop has turned. */
-  void turned(long now) {
+  /** Records a loop iteration. */
+  void tick(long now) {
     if (!isReady) {
       isReady = true;
       send("READY=1");
@@ -79,17 +79,17 @@ final class Watchdog {
     }
   }
 
-  /** When the loop has to turn again, whether or not anything happens; in the loop's time. */
+  /** Returns when the next keep-alive is due, in loop time. */
   long nextWake() {
     return due;
   }
 
-  /** The beacon is ending; its loop turns until all is stopped. */
+  /** Reports the shutdown. The loop runs until everything has stopped. */
   void stopping() {
     send("STOPPING=1");
   }
 
-  /** What cannot be told is tried again with the next sign of life, and said once. */
+  /** Logs a failure once. The next keep-alive tries again. */
   private void send(String message) {
     if (systemd == null) {
       return;
@@ -99,7 +99,7 @@ final class Watchdog {
       hasFailed = false;
     } catch (IOException e) {
       if (!hasFailed) {
-        log.accept("systemd cannot be told %s: %s".formatted(message, e.getMessage()));
+        log.accept("cannot send %s to systemd: %s".formatted(message, e.getMessage()));
       }
       hasFailed = true;
     }

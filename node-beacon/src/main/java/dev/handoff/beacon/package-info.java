@@ -1,4 +1,4 @@
-/** The agent of a node as a process: one thread that drives the loop, and the I/O around it. */
+/** The node agent's process: one thread that drives the loop, and the I/O around it. */
 @NullMarked
 package dev.handoff.beacon;
 

@@ -119,7 +119,7 @@ class BeaconMainTest {
   }
 
   @Test
-  void tellsWhatItHasCountedToWhoeverAsks() throws Exception {
+  void servesMetrics() throws Exception {
     beacon();
     cloud.order("boot-1", 1, Role.ACTIVE);
     cloud.await("active", beat -> is(beat, 1, Progress.ACTIVE));
@@ -134,7 +134,7 @@ class BeaconMainTest {
   }
 
   @Test
-  void metricsOfABeaconThatDoesNotRunAreNotToBeHad() throws Exception {
+  void metricsFailsWithoutRunningBeacon() throws Exception {
     Process beacon = beacon();
     cloud.await("first beat", beat -> true);
     beacon.destroyForcibly().waitFor();
@@ -154,7 +154,7 @@ class BeaconMainTest {
   }
 
   @Test
-  void refusesAPlanWhoseNamesLeadOutOfItsFolders() throws Exception {
+  void refusesPlanWithPathTraversal() throws Exception {
     beacon();
     cloud.order("boot-1", 1, Role.ACTIVE);
     cloud.await("active", beat -> is(beat, 1, Progress.ACTIVE));

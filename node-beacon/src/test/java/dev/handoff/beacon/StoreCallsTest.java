@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a beat and a reading of the peers that begin together. */
+/** Tests a beat and a peer read that start together. */
 class StoreCallsTest {
 
   private static final List<PeerBeat> PEERS = List.of(new PeerBeat("b", "boot", 7));

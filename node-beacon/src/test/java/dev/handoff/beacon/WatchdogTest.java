@@ -17,50 +17,50 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What systemd is told. */
+/** Tests notifications to systemd. */
 class WatchdogTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(9);
 
   @TempDir Path folder;
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> notifications = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
 
   @Test
-  void givesASignOfLifeThreeTimesInSystemdsPatience() {
-    Watchdog watchdog = new Watchdog(told::add, PATIENCE, log::add);
+  void sendsThreeKeepAlivesPerTimeout() {
+    Watchdog watchdog = new Watchdog(notifications::add, PATIENCE, log::add);
 
-    watchdog.turned(seconds(100));
-    watchdog.turned(seconds(101));
-    watchdog.turned(seconds(102));
+    watchdog.tick(seconds(100));
+    watchdog.tick(seconds(101));
+    watchdog.tick(seconds(102));
     assertEquals(seconds(103), watchdog.nextWake());
-    watchdog.turned(seconds(103));
+    watchdog.tick(seconds(103));
 
-    assertEquals(List.of("READY=1", "WATCHDOG=1", "WATCHDOG=1"), told);
+    assertEquals(List.of("READY=1", "WATCHDOG=1", "WATCHDOG=1"), notifications);
   }
 
   @Test
-  void givesNoSignOfLifeForALoopThatDoesNotTurn() {
-    Watchdog watchdog = new Watchdog(told::add, PATIENCE, log::add);
-    watchdog.turned(seconds(100));
-    told.clear();
+  void sendsNoKeepAliveWhileLoopHangs() {
+    Watchdog watchdog = new Watchdog(notifications::add, PATIENCE, log::add);
+    watchdog.tick(seconds(100));
+    notifications.clear();
 
-    // An hour in which nobody calls: there is no thread that could speak for the loop.
-    assertEquals(List.of(), told);
-    watchdog.turned(seconds(3700));
-    assertEquals(List.of("WATCHDOG=1"), told);
+    // An hour without calls: no other thread sends keep-alives.
+    assertEquals(List.of(), notifications);
+    watchdog.tick(seconds(3700));
+    assertEquals(List.of("WATCHDOG=1"), notifications);
   }
 
   @Test
-  void saysOnlyThatItIsReadyWhereNobodyWaitsForSignsOfLife() {
-    Watchdog watchdog = new Watchdog(told::add, Duration.ZERO, log::add);
+  void sendsOnlyReadyWithoutWatchdog() {
+    Watchdog watchdog = new Watchdog(notifications::add, Duration.ZERO, log::add);
 
-    watchdog.turned(seconds(100));
-    watchdog.turned(seconds(200));
+    watchdog.tick(seconds(100));
+    watchdog.tick(seconds(200));
     watchdog.stopping();
 
-    assertEquals(List.of("READY=1", "STOPPING=1"), told);
+    assertEquals(List.of("READY=1", "STOPPING=1"), notifications);
     assertEquals(Long.MAX_VALUE, watchdog.nextWake());
   }
 
@@ -68,15 +68,15 @@ class WatchdogTest {
   void doesNothingWithoutSystemd() {
     Watchdog watchdog = Watchdog.of(Map.of("WATCHDOG_USEC", "9000000"), 7, log::add);
 
-    watchdog.turned(seconds(100));
-    watchdog.turned(seconds(200));
+    watchdog.tick(seconds(100));
+    watchdog.tick(seconds(200));
 
     assertEquals(Long.MAX_VALUE, watchdog.nextWake());
     assertEquals(List.of(), log);
   }
 
   @Test
-  void givesNoSignsOfLifeInTheNameOfAnotherProcess() {
+  void sendsNoKeepAliveForAnotherPid() {
     Map<String, String> environment =
         Map.of(
             "NOTIFY_SOCKET",
@@ -87,23 +87,23 @@ class WatchdogTest {
             "8");
     Watchdog watchdog = Watchdog.of(environment, 7, log::add);
 
-    watchdog.turned(seconds(100));
+    watchdog.tick(seconds(100));
 
     assertEquals(Long.MAX_VALUE, watchdog.nextWake());
   }
 
   @Test
-  void saysOnceThatSystemdCannotBeTold() {
+  void logsSendFailureOnce() {
     Watchdog.Notify deaf =
         message -> {
           throw new IOException("no such socket");
         };
     Watchdog watchdog = new Watchdog(deaf, PATIENCE, log::add);
 
-    watchdog.turned(seconds(100));
-    watchdog.turned(seconds(200));
+    watchdog.tick(seconds(100));
+    watchdog.tick(seconds(200));
 
-    assertEquals(List.of("systemd cannot be told READY=1: no such socket"), log);
+    assertEquals(List.of("cannot send READY=1 to systemd: no such socket"), log);
   }
 
   @Test
@@ -113,15 +113,15 @@ class WatchdogTest {
   }
 
   @Test
-  void saysWhatIsWrongWithAnAddressThatIsNone() {
+  void reportsInvalidSocketAddress() {
     Map<String, String> environment = Map.of("NOTIFY_SOCKET", "vsock:2:1234");
 
-    Watchdog.of(environment, 7, log::add).turned(0);
+    Watchdog.of(environment, 7, log::add).tick(0);
 
     assertTrue(log.getFirst().contains("not the address of a Unix socket: vsock"), log::toString);
   }
 
-  /** What python3 hears on a datagram socket, which Java has not. */
+  /** Receives with python3, because Java has no Unix datagram sockets. */
   private List<String> heard(String address) throws IOException {
     Path python = python();
     Process listener =
@@ -145,7 +145,7 @@ class WatchdogTest {
       assertEquals("bound", lines.readLine());
       Map<String, String> environment =
           Map.of("NOTIFY_SOCKET", address, "WATCHDOG_USEC", "9000000");
-      Watchdog.of(environment, 7, log::add).turned(seconds(100));
+      Watchdog.of(environment, 7, log::add).tick(seconds(100));
       assertEquals(List.of(), log);
       return List.of(lines.readLine(), lines.readLine());
     } finally {

@@ -75,7 +75,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       try {
         return accessor.invoke(whole);
       } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(accessor + " cannot be asked", e);
+        throw new IllegalStateException(accessor + " cannot be invoked", e);
       }
     }
 
@@ -84,18 +84,18 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (in.peek() == JsonToken.NULL) {
         in.nextNull();
         if (required) {
-          throw new Misread(path + "." + name, "nothing where something must be");
+          throw new Misread(path + "." + name, "missing required value");
         }
         return null;
       }
       Object value = adapter.read(in);
-      boolean holed =
+      boolean containsNull =
           switch (value) {
             case List<?> list -> hasNull(list);
             case Map<?, ?> map -> hasNull(map.values());
             case null, default -> false;
           };
-      if (holed) {
+      if (containsNull) {
         throw new Misread(path + "." + name, "null among the elements");
       }
       return value;
@@ -121,7 +121,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (isMap) {
         return Map.of();
       }
-      throw new Misread(path + "." + name, "nothing where something must be");
+      throw new Misread(path + "." + name, "missing required value");
     }
   }
 
@@ -185,7 +185,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (in.peek() != JsonToken.BEGIN_OBJECT) {
         throw new Misread(path, "an object was expected");
       }
-      return made(members(in, path), path);
+      return construct(members(in, path), path);
     }
 
     private @Nullable Object[] members(JsonReader in, String path) throws IOException {
@@ -211,7 +211,7 @@ final class CompleteRecords implements TypeAdapterFactory {
     }
 
     @SuppressWarnings("unchecked") // It is the constructor of T.
-    private T made(@Nullable Object[] values, String path) {
+    private T construct(@Nullable Object[] values, String path) {
       try {
         return (T) constructor.newInstance(values);
       } catch (ReflectiveOperationException | IllegalArgumentException e) {

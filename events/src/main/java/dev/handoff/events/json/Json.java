@@ -94,7 +94,7 @@ public final class Json {
       @Override
       public T read(JsonReader in) throws IOException {
         if (in.peek() != JsonToken.STRING) {
-          throw new Misread(in.getPath(), "a text was expected");
+          throw new Misread(in.getPath(), "a string was expected");
         }
         String path = in.getPath();
         String text = in.nextString();

@@ -6,13 +6,13 @@ import dev.handoff.events.text.PlainText;
 public final class MalformedEvent extends Exception {
 
   /** Messages quote what they refuse, and end up in records, logs and alerts. */
-  private static final int LONGEST = 300;
+  private static final int MAX_LENGTH = 300;
 
   public MalformedEvent(String message, Throwable cause) {
-    super(PlainText.line(message, LONGEST), cause);
+    super(PlainText.line(message, MAX_LENGTH), cause);
   }
 
   public MalformedEvent(String message) {
-    super(PlainText.line(message, LONGEST));
+    super(PlainText.line(message, MAX_LENGTH));
   }
 }

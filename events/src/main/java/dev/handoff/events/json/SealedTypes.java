@@ -27,7 +27,7 @@ final class SealedTypes implements TypeAdapterFactory {
 
   static final String TAG = "type";
 
-  private static final int MOST_NAMED = 16;
+  private static final int MAX_LISTED = 16;
 
   @Override
   public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
@@ -43,11 +43,11 @@ final class SealedTypes implements TypeAdapterFactory {
     if (Arrays.stream(record.getInterfaces()).noneMatch(Class::isSealed)) {
       return null;
     }
-    refuseComponentCalledLikeTheTag(record);
+    checkNoTagClash(record);
     return Kebab.of(record);
   }
 
-  private static void refuseComponentCalledLikeTheTag(Class<?> variant) {
+  private static void checkNoTagClash(Class<?> variant) {
     for (RecordComponent component : variant.getRecordComponents()) {
       if (component.getName().equals(TAG)) {
         throw new IllegalStateException(component + " would overwrite the name of its variant");
@@ -76,7 +76,7 @@ final class SealedTypes implements TypeAdapterFactory {
         }
         TypeAdapter<?> variant = byTag.get(tag.getAsString());
         if (variant == null) {
-          throw new Misread(path, tag + " is " + whatElse(raw, byTag));
+          throw new Misread(path, tag + " is " + describeUnknown(raw, byTag));
         }
         try {
           return (T) variant.fromJsonTree(object);
@@ -88,10 +88,10 @@ final class SealedTypes implements TypeAdapterFactory {
   }
 
   /** Omits a long list of variants, so that the path still fits into the message. */
-  private static String whatElse(Class<?> sealed, Map<String, ?> byTag) {
-    return byTag.size() > MOST_NAMED
-        ? "no " + sealed.getSimpleName()
-        : "none of " + new TreeSet<>(byTag.keySet());
+  private static String describeUnknown(Class<?> sealed, Map<String, ?> byTag) {
+    return byTag.size() > MAX_LISTED
+        ? "not a known " + sealed.getSimpleName()
+        : "not one of " + new TreeSet<>(byTag.keySet());
   }
 
   private static void collect(Gson gson, Class<?> sealed, Map<String, TypeAdapter<?>> byTag) {
@@ -99,7 +99,7 @@ final class SealedTypes implements TypeAdapterFactory {
       if (variant.isSealed()) {
         collect(gson, variant, byTag);
       } else {
-        TypeAdapter<?> taken = byTag.put(Kebab.of(variant), new Lazily<>(gson, variant));
+        TypeAdapter<?> taken = byTag.put(Kebab.of(variant), new LazyAdapter<>(gson, variant));
         if (taken != null) {
           throw new IllegalStateException("two variants are called " + Kebab.of(variant));
         }
@@ -108,11 +108,11 @@ final class SealedTypes implements TypeAdapterFactory {
   }
 
   /** Breaks the recursion of a variant that contains its own sealed type. */
-  private static final class Lazily<V> extends TypeAdapter<V> {
+  private static final class LazyAdapter<V> extends TypeAdapter<V> {
     private final Gson gson;
     private final Class<V> variant;
 
-    Lazily(Gson gson, Class<V> variant) {
+    LazyAdapter(Gson gson, Class<V> variant) {
       this.gson = gson;
       this.variant = variant;
     }

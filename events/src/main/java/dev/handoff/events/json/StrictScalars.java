@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 final class StrictScalars implements TypeAdapterFactory {
 
   /** How a type is spelt in JSON, and read from the text of its token. */
-  private record Spelling(JsonToken token, String called, Function<String, Object> parse) {}
+  private record ScalarType(JsonToken token, String called, Function<String, Object> parse) {}
 
-  private static final Spelling TEXT = new Spelling(JsonToken.STRING, "a text", text -> text);
-  private static final Spelling INT =
-      new Spelling(JsonToken.NUMBER, "a whole number of 32 bits", Integer::valueOf);
-  private static final Spelling LONG =
-      new Spelling(JsonToken.NUMBER, "a whole number of 64 bits", Long::valueOf);
-  private static final Map<Class<?>, Spelling> SPELLINGS =
+  private static final ScalarType TEXT = new ScalarType(JsonToken.STRING, "a string", text -> text);
+  private static final ScalarType INT =
+      new ScalarType(JsonToken.NUMBER, "a 32-bit integer", Integer::valueOf);
+  private static final ScalarType LONG =
+      new ScalarType(JsonToken.NUMBER, "a 64-bit integer", Long::valueOf);
+  private static final Map<Class<?>, ScalarType> SCALAR_TYPES =
       Map.of(
           String.class, TEXT,
           int.class, INT,
@@ -37,12 +37,12 @@ final class StrictScalars implements TypeAdapterFactory {
   @Override
   public <T> @Nullable TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
     Class<?> raw = type.getRawType();
-    Spelling spelling = SPELLINGS.get(raw);
-    if (spelling != null) {
-      return adapter(gson.getDelegateAdapter(this, type), in -> scalar(in, spelling));
+    ScalarType scalarType = SCALAR_TYPES.get(raw);
+    if (scalarType != null) {
+      return adapter(gson.getDelegateAdapter(this, type), in -> scalar(in, scalarType));
     }
     return raw == boolean.class || raw == Boolean.class
-        ? adapter(gson.getDelegateAdapter(this, type), StrictScalars::truth)
+        ? adapter(gson.getDelegateAdapter(this, type), StrictScalars::readBoolean)
         : null;
   }
 
@@ -65,21 +65,21 @@ final class StrictScalars implements TypeAdapterFactory {
     }.nullSafe();
   }
 
-  private static Object scalar(JsonReader in, Spelling spelling) throws IOException {
+  private static Object scalar(JsonReader in, ScalarType scalarType) throws IOException {
     String path = in.getPath();
     JsonToken found = in.peek();
-    if (found != spelling.token) {
-      throw new Misread(path, spelling.called + " was expected, not " + found);
+    if (found != scalarType.token) {
+      throw new Misread(path, scalarType.called + " was expected, not " + found);
     }
     String text = in.nextString();
     try {
-      return spelling.parse.apply(text);
+      return scalarType.parse.apply(text);
     } catch (NumberFormatException e) {
-      throw new Misread(path, spelling.called + " was expected, not " + text, e);
+      throw new Misread(path, scalarType.called + " was expected, not " + text, e);
     }
   }
 
-  private static Object truth(JsonReader in) throws IOException {
+  private static Object readBoolean(JsonReader in) throws IOException {
     if (in.peek() != JsonToken.BOOLEAN) {
       throw new Misread(in.getPath(), "true or false was expected, not " + in.peek());
     }

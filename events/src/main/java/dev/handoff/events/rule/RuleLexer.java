@@ -25,11 +25,11 @@ final class RuleLexer {
 
     /** Returns the error message for this token in an unexpected position. */
     String misplaced() {
-      return kind == Kind.END ? "the rule ends here" : "'" + text + "' cannot stand in a rule here";
+      return kind == Kind.END ? "the rule ends here" : "'" + text + "' is unexpected here";
     }
   }
 
-  static final int LONGEST = 1000;
+  static final int MAX_LENGTH = 1000;
   private static final String OPERATOR_CHARS = "<>=!";
 
   private final String text;
@@ -42,9 +42,9 @@ final class RuleLexer {
 
   /** The tokens of a text, the last of which is {@link Kind#END}. */
   static List<Token> tokens(String text) throws RuleMistake {
-    if (text.length() > LONGEST) {
+    if (text.length() > MAX_LENGTH) {
       String wrong = "a rule of " + text.length() + " characters";
-      throw new RuleMistake(LONGEST, wrong, "at most " + LONGEST);
+      throw new RuleMistake(MAX_LENGTH, wrong, "at most " + MAX_LENGTH);
     }
     RuleLexer lexer = new RuleLexer(text);
     while (lexer.skipBlanks()) {

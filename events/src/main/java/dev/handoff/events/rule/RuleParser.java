@@ -21,7 +21,7 @@ final class RuleParser {
   /** A version that cannot be mistaken for a number. */
   static final Pattern PLAIN_VERSION = Pattern.compile("[0-9]+(\\.[0-9]+){2,}");
 
-  private static final int DEEPEST = 16;
+  private static final int MAX_DEPTH = 16;
   private static final Map<String, Rule.Operator> OPERATORS =
       Map.ofEntries(
           Map.entry("<", Rule.Operator.LT),
@@ -59,8 +59,7 @@ final class RuleParser {
     Rule rule = any();
     Token rest = peek();
     if (rest.kind() == Kind.CLOSE) {
-      throw new RuleMistake(
-          rest.index(), "a ')' without its '('", "as many of one as of the other");
+      throw new RuleMistake(rest.index(), "a ')' without its '('", "balance the parentheses");
     }
     if (rest.kind() != Kind.END) {
       throw expected("'and', 'or' or the end of the rule", rest);
@@ -100,7 +99,7 @@ final class RuleParser {
     if (token.is("not")) {
       Token defined = tokens.get(next++);
       if (!defined.is("defined")) {
-        throw expected("'defined': 'not' can turn nothing else around", defined);
+        throw expected("'defined' after 'not'", defined);
       }
       return new Rule.NotDefined(attribute(tokens.get(next++)));
     }
@@ -108,8 +107,8 @@ final class RuleParser {
   }
 
   private Rule inner(Token open) throws RuleMistake {
-    if (++depth > DEEPEST) {
-      throw new RuleMistake(open.index(), "parentheses too deep", "at most " + DEEPEST);
+    if (++depth > MAX_DEPTH) {
+      throw new RuleMistake(open.index(), "parentheses too deep", "at most " + MAX_DEPTH);
     }
     Rule rule = any();
     Token close = tokens.get(next++);

@@ -26,7 +26,7 @@ import dev.handoff.events.text.PlainText;
  */
 public final class RuleText {
 
-  private static final int LONGEST = 500;
+  private static final int MAX_MESSAGE_LENGTH = 500;
 
   private RuleText() {}
 
@@ -43,8 +43,8 @@ public final class RuleText {
    */
   public record Refused(int index, String wrong, String allowed) implements Result {
     public Refused {
-      wrong = PlainText.line(wrong, LONGEST);
-      allowed = PlainText.line(allowed, LONGEST);
+      wrong = PlainText.line(wrong, MAX_MESSAGE_LENGTH);
+      allowed = PlainText.line(allowed, MAX_MESSAGE_LENGTH);
     }
   }
 

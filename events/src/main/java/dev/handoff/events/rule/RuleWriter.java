@@ -55,16 +55,16 @@ final class RuleWriter {
     String value = test.value();
     boolean number = RuleParser.NUMBER.matcher(value).matches();
     return switch (test.valueType()) {
-      case NUMBER -> must(number, value, "number");
+      case NUMBER -> require(number, value, "number");
       case VERSION -> {
-        must(RuleParser.VERSION.matcher(value).matches(), value, "version");
+        require(RuleParser.VERSION.matcher(value).matches(), value, "version");
         yield RuleParser.PLAIN_VERSION.matcher(value).matches() ? value : "version " + value;
       }
       case STRING -> number || !isBare(value) ? quoted(value) : value;
     };
   }
 
-  private static String must(boolean fits, String value, String type) {
+  private static String require(boolean fits, String value, String type) {
     if (!fits) {
       throw new IllegalArgumentException("'" + value + "' is not a " + type);
     }
@@ -83,11 +83,11 @@ final class RuleWriter {
   }
 
   private static String date(Rule.Between test) {
-    boolean sinceEver = test.from().equals(Instant.MIN);
-    boolean forEver = test.to().equals(Instant.MAX);
-    if (sinceEver && !forEver) {
+    boolean noStart = test.from().equals(Instant.MIN);
+    boolean noEnd = test.to().equals(Instant.MAX);
+    if (noStart && !noEnd) {
       return "date < " + test.to();
-    } else if (forEver && !sinceEver) {
+    } else if (noEnd && !noStart) {
       return "date >= " + test.from();
     }
     return "date in_range " + test.from() + " to " + test.to();

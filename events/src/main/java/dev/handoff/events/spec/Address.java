@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Address extends Resource {
 
   /** The monitor of an address. It checks only the machine's own interfaces. */
-  Monitor LOOK =
+  Monitor MONITOR =
       new Monitor(
           new Monitor.Check.Own(),
           Duration.ofSeconds(5),
@@ -35,7 +35,7 @@ public sealed interface Address extends Resource {
   }
 
   private static Service onMachine(String name, Kind kind, Service.Runs runs) {
-    return new Service(name, kind, List.of(LOOK), START_TIMEOUT, STOP_TIMEOUT, runs, null);
+    return new Service(name, kind, List.of(MONITOR), START_TIMEOUT, STOP_TIMEOUT, runs, null);
   }
 
   /**

@@ -78,9 +78,7 @@ public record GroupSpec(
     return resources.stream().filter(Address.class::isInstance).map(Address.class::cast).toList();
   }
 
-  /**
-   * What nodes run for this group, in start order; addresses that they put on an interface, too.
-   */
+  /** Returns the services in start order, including addresses that nodes add to an interface. */
   public List<Service> services() {
     return resources.stream().flatMap(GroupSpec::service).toList();
   }
@@ -116,16 +114,16 @@ public record GroupSpec(
 
   /** The longest time that stopping the group in order may take. */
   public Duration stopTime() {
-    return inTurn(Service::stopTimeout);
+    return totalTime(Service::stopTimeout);
   }
 
   /** The longest time that starting the group in order may take. */
   public Duration startTime() {
-    return inTurn(Service::startTimeout);
+    return totalTime(Service::startTimeout);
   }
 
   /** An external service is neither started nor stopped, and so takes no time. */
-  private Duration inTurn(Function<Service, Duration> time) {
+  private Duration totalTime(Function<Service, Duration> time) {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof Kind.External))
         .map(time)
@@ -144,7 +142,7 @@ public record GroupSpec(
         : with(resources.stream().filter(resource -> !names.contains(resource.name())).toList());
   }
 
-  /** What the operator wants of the group, as Pacemaker's {@code target-role}. */
+  /** The desired state of the group: Pacemaker's {@code target-role}. */
   public enum TargetRole {
     STARTED,
     STOPPED

@@ -45,15 +45,15 @@ public record Isolation(Duration after, Action action) {
    * @param timeout of the beats
    * @return empty: there is no time between the two
    */
-  public Optional<Duration> loan(Duration timeout) {
-    return leastTimeoutForLoan().compareTo(timeout) > 0
+  public Optional<Duration> lease(Duration timeout) {
+    return minTimeoutForLease().compareTo(timeout) > 0
         ? Optional.empty()
         : Optional.of(
             timeout.multipliedBy(100).dividedBy(100 + DRIFT_PERCENT).minus(KERNEL_SECOND));
   }
 
-  /** The shortest timeout of the beats that leaves time for a {@link #loan}. */
-  public Duration leastTimeoutForLoan() {
+  /** The shortest timeout of the beats that leaves time for a {@link #lease}. */
+  public Duration minTimeoutForLease() {
     return stoppedAfter(KERNEL_SECOND.multipliedBy(2));
   }
 

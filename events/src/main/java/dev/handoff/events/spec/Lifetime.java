@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * ISO-8601 duration.
  *
  * @param limit counted from when the command was granted; more than zero and at most {@link
- *     #LONGEST}; null: until it is cleared
+ *     #MAX_LIMIT}; null: until it is cleared
  */
 public record Lifetime(@Nullable Duration limit) {
 
   /** The maximum limit. For anything longer, use forever. */
-  public static final Duration LONGEST = Duration.ofDays(3650);
+  public static final Duration MAX_LIMIT = Duration.ofDays(3650);
 
   /** Lasts until it is cleared. */
   public static final Lifetime FOREVER = new Lifetime(null);
@@ -27,10 +27,10 @@ public record Lifetime(@Nullable Duration limit) {
    * @throws IllegalArgumentException if the limit is out of its range
    */
   public Lifetime {
-    if (limit != null && (limit.compareTo(LONGEST) > 0 || !limit.isPositive())) {
+    if (limit != null && (limit.compareTo(MAX_LIMIT) > 0 || !limit.isPositive())) {
       throw new IllegalArgumentException(
-          "a lifetime of %s is not more than nothing and at most %d days; longer ones are forever"
-              .formatted(limit, LONGEST.toDays()));
+          "a lifetime of %s is out of range: use more than zero and at most %d days, or"
+              + " forever".formatted(limit, MAX_LIMIT.toDays()));
     }
   }
 

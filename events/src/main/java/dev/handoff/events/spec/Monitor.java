@@ -53,7 +53,7 @@ public record Monitor(
   }
 
   /** Returns a copy with another check. */
-  public Monitor asking(Check other) {
+  public Monitor withCheck(Check other) {
     return new Monitor(other, interval, timeout, onFail, startDelay, retry);
   }
 

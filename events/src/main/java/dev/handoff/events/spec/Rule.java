@@ -30,7 +30,7 @@ public sealed interface Rule {
   record All(List<Rule> rules) implements Rule {
     public All {
       rules = List.copyOf(rules);
-      refuseNone(rules);
+      requireNotEmpty(rules);
     }
   }
 
@@ -38,13 +38,13 @@ public sealed interface Rule {
   record Any(List<Rule> rules) implements Rule {
     public Any {
       rules = List.copyOf(rules);
-      refuseNone(rules);
+      requireNotEmpty(rules);
     }
   }
 
-  private static void refuseNone(List<Rule> rules) {
+  private static void requireNotEmpty(List<Rule> rules) {
     if (rules.isEmpty()) {
-      throw new IllegalArgumentException("a rule that joins no rules");
+      throw new IllegalArgumentException("'and' and 'or' need at least one rule");
     }
   }
 

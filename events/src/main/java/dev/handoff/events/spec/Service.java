@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     check enough
  * @param startTimeout longest time a start may take before it counts as failed
  * @param stopTimeout longest time a stop may take before it is forced
- * @param port where the lab's forwarder leads an address of the same group; null: not a network
+ * @param port where the lab's forwarder points an address of the same group; null: not a network
  *     service
  * @param standbyCheck a command that must exit with 0 while the service is stopped, or else the
  *     node may not take its group; empty: none

@@ -33,8 +33,8 @@ public final class Durations {
     return unit == null ? null : unit.multipliedBy(Long.parseLong(matcher.group(1)));
   }
 
-  /** As the spec writes it, in the largest unit that divides it. */
-  public static String shown(Duration duration) {
+  /** Formats a duration as in the spec, in the largest unit that divides it. */
+  public static String format(Duration duration) {
     for (String unit : LARGEST_FIRST) {
       Duration one = UNITS.get(unit);
       if (one != null && !duration.isZero() && duration.toMillis() % one.toMillis() == 0) {

@@ -12,10 +12,10 @@ public final class PlainText {
    * Returns the text on one line. Control characters, invisible characters and unpaired surrogates
    * appear as {@code \\u001b}.
    *
-   * @param most how long the result may be; a longer one ends with an ellipsis
+   * @param maxLength how long the result may be; a longer one ends with an ellipsis
    */
-  public static String line(String text, int most) {
-    if (text.length() <= most && isVisible(text)) {
+  public static String line(String text, int maxLength) {
+    if (text.length() <= maxLength && isVisible(text)) {
       return text;
     }
     StringBuilder shown = new StringBuilder();
@@ -23,7 +23,7 @@ public final class PlainText {
       int c = text.codePointAt(i);
       String next = isVisible(c) ? Character.toString(c) : String.format("\\u%04x", c);
       i += Character.charCount(c);
-      if (shown.length() + next.length() > (i < text.length() ? most - 1 : most)) {
+      if (shown.length() + next.length() > (i < text.length() ? maxLength - 1 : maxLength)) {
         return shown.append('…').toString();
       }
       shown.append(next);

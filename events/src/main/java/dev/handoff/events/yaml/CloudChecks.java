@@ -23,7 +23,7 @@ final class CloudChecks {
 
   private static final String OCID = "ocid1.";
 
-  /** So many of the other nodes watch each node: see the controller's plans. */
+  /** The number of peers that watch each node; see the controller's plans. */
   private static final int WATCHERS = 2;
 
   /**
@@ -33,7 +33,7 @@ final class CloudChecks {
    *     href="https://docs.oracle.com/en-us/iaas/Content/Streaming/Concepts/streamingoverview_topic-Limits_on_Streaming_Resources.htm">its
    *     limits</a>
    */
-  private static final int READS_A_SECOND = 5;
+  private static final int READS_PER_SECOND = 5;
 
   private final Problems problems;
   private final Names names;
@@ -54,7 +54,7 @@ final class CloudChecks {
     eachOnce(spec, "interface", NodeSpec::networkInterface);
     eachTargetOnce(spec);
     onePublicAddressForOnePrivate(spec);
-    onlyIpv4LeadsToOracleNodes(spec);
+    checkOciRoutesAreIpv4(spec);
     List<Evidence> clouds =
         Stream.concat(
                 spec.addresses().flatMap(this::evidence),
@@ -62,8 +62,8 @@ final class CloudChecks {
             .toList();
     oneCloud(clouds);
     if (clouds.stream().anyMatch(evidence -> evidence.cloud() == Cloud.OCI)) {
-      beatsLeaveRoomForTheirReaders(spec);
-      policiesTellNodesApart(spec);
+      checkOciReadLimit(spec);
+      checkOciNodeNames(spec);
     }
   }
 
@@ -75,7 +75,7 @@ final class CloudChecks {
             "node "
                 + Problems.quoted(node.name())
                 + " has no 'interface' that "
-                + called(address)
+                + describe(address)
                 + " could move to",
             Forms.INTERFACE.allowed());
       }
@@ -92,7 +92,7 @@ final class CloudChecks {
         problems.add(
             names.placeOfNode(node.name()),
             "nodes " + both + " have the same '" + key + "'",
-            "every node is a machine of its own");
+            "each node must be a separate machine");
       }
     }
   }
@@ -106,8 +106,8 @@ final class CloudChecks {
             if (other != null) {
               problems.add(
                   names.placeOfResource(address.name()),
-                  called(address) + " moves what " + Problems.quoted(other) + " moves",
-                  "each address once in a cluster");
+                  describe(address) + " is the same address as " + Problems.quoted(other),
+                  "use each address once per cluster");
             }
           }
         });
@@ -143,15 +143,15 @@ final class CloudChecks {
       };
     }
 
-    boolean isBesides(Bound other) {
+    boolean sharesPrivateIp(Bound other) {
       return to.equals(other.to) && address.getClass().equals(other.address.getClass());
     }
 
     String conflict(Bound first) {
       String other = Problems.quoted(first.address.name());
       return address instanceof Address.PublicIp
-          ? called(address) + " would find " + other + " at " + to
-          : called(address) + " would displace " + other + " from " + to;
+          ? describe(address) + " would conflict with " + other + " at " + to
+          : describe(address) + " would displace " + other + " from " + to;
     }
 
     String allowed() {
@@ -172,7 +172,7 @@ final class CloudChecks {
         Bound.of(group, address)
             .forEach(bound -> {
               before.stream()
-                  .filter(bound::isBesides)
+                  .filter(bound::sharesPrivateIp)
                   .findFirst()
                   .ifPresent(other -> conflicting(other, bound, spec));
               before.add(bound);
@@ -211,7 +211,7 @@ final class CloudChecks {
   }
 
   /** OCI knows no prefix lists, and takes only gateways as the target of an IPv6 route. */
-  private void onlyIpv4LeadsToOracleNodes(ClusterSpec spec) {
+  private void checkOciRoutesAreIpv4(ClusterSpec spec) {
     spec.addresses()
         .forEach(address -> {
           if (address instanceof Address.Route route
@@ -219,8 +219,8 @@ final class CloudChecks {
               && (route.destination().contains(":") || route.destination().startsWith("pl-"))) {
             problems.add(
                 names.placeOfResource(route.name()),
-                called(route)
-                    + " cannot lead "
+                describe(route)
+                    + " cannot point "
                     + Problems.quoted(route.destination())
                     + " to a node",
                 "on OCI only IPv4 blocks, such as 10.9.0.0/16");
@@ -232,23 +232,24 @@ final class CloudChecks {
     for (Evidence evidence : all) {
       Evidence first = all.getFirst();
       if (evidence.cloud() != first.cloud()) {
-        problems.add(evidence.place(), evidence + ", but " + first, "a cluster lives in one cloud");
+        problems.add(
+            evidence.place(), evidence + ", but " + first, "a cluster must be in one cloud");
       }
     }
   }
 
   /** Each watcher reads a node's stream once per interval, as does an evaluating controller. */
-  private void beatsLeaveRoomForTheirReaders(ClusterSpec spec) {
+  private void checkOciReadLimit(ClusterSpec spec) {
     int readers = Math.min(WATCHERS, spec.nodes().size() - 1) + 1;
-    Duration shortest = Duration.ofSeconds(readers).dividedBy(READS_A_SECOND);
+    Duration shortest = Duration.ofSeconds(readers).dividedBy(READS_PER_SECOND);
     if (spec.beat().interval().compareTo(shortest) < 0) {
       problems.warn(
           interval,
-          "OCI lets a node's beats be read %d times a second by all together, and %d read them once"
-                  .formatted(READS_A_SECOND, readers)
-              + " an interval: below "
-              + Durations.shown(shortest)
-              + " they are turned away now and then, and a failover may come later");
+          "OCI allows %d reads of a node's beats per second, and there are %d"
+                  .formatted(READS_PER_SECOND, readers)
+              + " per interval: below "
+              + Durations.format(shortest)
+              + " some are throttled, which may delay a failover");
     }
   }
 
@@ -259,7 +260,7 @@ final class CloudChecks {
    *     href="https://docs.oracle.com/en-us/iaas/Content/Identity/Concepts/policysyntax.htm">their
    *     syntax</a>
    */
-  private void policiesTellNodesApart(ClusterSpec spec) {
+  private void checkOciNodeNames(ClusterSpec spec) {
     Map<String, String> others = new HashMap<>();
     for (NodeSpec node : spec.nodes()) {
       String other = others.putIfAbsent(node.name().toLowerCase(Locale.ROOT), node.name());
@@ -282,7 +283,7 @@ final class CloudChecks {
   private record Evidence(Cloud cloud, String what, Place place) {
     @Override
     public String toString() {
-      return what + " is of " + cloud;
+      return what + " is on " + cloud;
     }
   }
 
@@ -295,7 +296,7 @@ final class CloudChecks {
           case Address.Route route -> clouds(route.tables().stream());
         };
     Place place = names.placeOfResource(address.name());
-    return clouds.map(cloud -> new Evidence(cloud, called(address), place));
+    return clouds.map(cloud -> new Evidence(cloud, describe(address), place));
   }
 
   private Stream<Evidence> evidence(NodeSpec node) {
@@ -312,7 +313,7 @@ final class CloudChecks {
         .distinct();
   }
 
-  private static String called(Address address) {
+  private static String describe(Address address) {
     String type =
         switch (address) {
           case Address.ElasticIp ip -> "elastic-ip";

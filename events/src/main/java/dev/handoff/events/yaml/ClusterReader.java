@@ -20,10 +20,10 @@ import org.yaml.snakeyaml.nodes.Node;
 /** Reads the top level of a spec. */
 final class ClusterReader {
 
-  static final Duration SHORTEST = Duration.ofMillis(100);
+  static final Duration MIN_DURATION = Duration.ofMillis(100);
   static final Duration HOUR = Duration.ofHours(1);
-  static final Duration SHORTEST_WINDOW = Duration.ofSeconds(1);
-  static final Duration LONGEST_WINDOW = Duration.ofDays(30);
+  static final Duration MIN_WINDOW = Duration.ofSeconds(1);
+  static final Duration MAX_WINDOW = Duration.ofDays(30);
 
   private final Problems problems;
   private final Names names;
@@ -41,8 +41,8 @@ final class ClusterReader {
     Isolation isolation = isolation(top);
     Fencing fence = top.choice("fence", Fencing.NONE);
     Limits limits = limits(top);
-    boolean symmetric = top.truth("symmetric-cluster", true);
-    boolean stopAll = top.truth("stop-all-resources", false);
+    boolean symmetric = top.bool("symmetric-cluster", true);
+    boolean stopAll = top.bool("stop-all-resources", false);
     Defaults defaults = defaults(top);
     List<ClusterOption> options = new ArrayList<>(defaults.options());
     if (stopAll) {
@@ -81,8 +81,9 @@ final class ClusterReader {
     }
     Fields fields = Fields.of(node, "beat", problems);
     Duration interval =
-        fields.duration("interval", BeatSpec.DEFAULT.interval(), SHORTEST, Duration.ofMinutes(1));
-    Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout(), SHORTEST, HOUR);
+        fields.duration(
+            "interval", BeatSpec.DEFAULT.interval(), MIN_DURATION, Duration.ofMinutes(1));
+    Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout(), MIN_DURATION, HOUR);
     fields.refuseUnknown();
     return new BeatSpec(interval, timeout);
   }
@@ -98,7 +99,7 @@ final class ClusterReader {
       return Isolation.IGNORE;
     }
     Fields fields = Fields.of(node, "isolation", problems);
-    Duration after = fields.duration("after", Isolation.IGNORE.after(), SHORTEST, HOUR);
+    Duration after = fields.duration("after", Isolation.IGNORE.after(), MIN_DURATION, HOUR);
     Isolation.Action action = fields.choice("do", Isolation.Action.IGNORE);
     if (action != Isolation.Action.IGNORE && fields.required("after") == null) {
       after = Duration.ZERO;
@@ -113,9 +114,8 @@ final class ClusterReader {
       return Limits.DEFAULT;
     }
     Fields fields = Fields.of(node, "limits", problems);
-    int maxMoves = fields.whole("max-moves", Limits.DEFAULT.maxMoves(), 1, 1000);
-    Duration window =
-        fields.duration("window", Limits.DEFAULT.window(), SHORTEST_WINDOW, LONGEST_WINDOW);
+    int maxMoves = fields.integer("max-moves", Limits.DEFAULT.maxMoves(), 1, 1000);
+    Duration window = fields.duration("window", Limits.DEFAULT.window(), MIN_WINDOW, MAX_WINDOW);
     fields.refuseUnknown();
     return new Limits(maxMoves, window);
   }
@@ -131,7 +131,7 @@ final class ClusterReader {
     Fields fields = Fields.of(node, "defaults", problems);
     Meta meta = GroupReader.meta(fields, Meta.DEFAULT);
     List<ClusterOption> options = new ArrayList<>();
-    if (!fields.truth("start-failure-is-fatal", true)) {
+    if (!fields.bool("start-failure-is-fatal", true)) {
       options.add(ClusterOption.START_FAILURES_COUNT_ONE);
     }
     fields.refuseUnknown();

@@ -34,16 +34,16 @@ final class Coherence {
 
   void check(ClusterSpec spec) {
     BeatSpec beat = spec.beat();
-    Duration least = beat.interval().multipliedBy(2);
-    if (!beat.timeout().isZero() && beat.timeout().compareTo(least) < 0) {
+    Duration min = beat.interval().multipliedBy(2);
+    if (!beat.timeout().isZero() && beat.timeout().compareTo(min) < 0) {
       problems.add(
           places.apply("beat"),
           "a timeout of "
-              + Durations.shown(beat.timeout())
+              + Durations.format(beat.timeout())
               + " is shorter than two beats, which are "
-              + Durations.shown(beat.interval())
+              + Durations.format(beat.interval())
               + " apart",
-          "one lost beat is no lost node: at least " + Durations.shown(least));
+          "to tolerate one lost beat, use at least " + Durations.format(min));
     }
     if (spec.isolation().action() != Isolation.Action.IGNORE) {
       isolation(spec);
@@ -52,7 +52,7 @@ final class Coherence {
       spec.nodes().stream().filter(node -> node.instance() == null).forEach(this::cannotBeFenced);
     }
     for (Probe probe : spec.probes()) {
-      spec.nodes().forEach(node -> attributeOfItsOwn(probe, node));
+      spec.nodes().forEach(node -> checkAttributeClash(probe, node));
     }
   }
 
@@ -62,43 +62,43 @@ final class Coherence {
     if (isolation.after().isZero() || beat.timeout().isZero()) {
       return;
     }
-    Duration least = beat.interval().multipliedBy(2);
-    if (isolation.after().compareTo(least) < 0) {
+    Duration min = beat.interval().multipliedBy(2);
+    if (isolation.after().compareTo(min) < 0) {
       problems.add(
           places.apply("isolation"),
           "isolation after "
-              + Durations.shown(isolation.after())
+              + Durations.format(isolation.after())
               + " is shorter than two beats, which are "
-              + Durations.shown(beat.interval())
+              + Durations.format(beat.interval())
               + " apart",
-          "one lost beat is no isolation: at least " + Durations.shown(least));
+          "to tolerate one lost beat, use at least " + Durations.format(min));
     }
     spec.groups().stream()
         .max(Comparator.comparing(GroupSpec::stopTime))
         .ifPresent(slowest -> mustFit(isolation, slowest, beat.timeout()));
-    if (isolation.loan(beat.timeout()).isEmpty()) {
+    if (isolation.lease(beat.timeout()).isEmpty()) {
       spec.groups().stream()
           .flatMap(group -> group.addresses().stream())
-          .filter(Coherence::isLent)
+          .filter(Coherence::isLeased)
           .findFirst()
-          .ifPresent(address -> staysOfTheDead(address, isolation, beat.timeout()));
+          .ifPresent(address -> warnNoLease(address, isolation, beat.timeout()));
     }
   }
 
-  private static boolean isLent(Address address) {
+  private static boolean isLeased(Address address) {
     return address instanceof Address.PrivateIp ip && ip.prefix() != null;
   }
 
-  private void staysOfTheDead(Address address, Isolation isolation, Duration timeout) {
+  private void warnNoLease(Address address, Isolation isolation, Duration timeout) {
     problems.warn(
         places.apply("isolation"),
-        "a node whose beacon is dead or stands still keeps the address "
+        "a node whose beacon is dead or paused keeps the address "
             + Problems.quoted(address.name())
             + " on its interface while another has it: a timeout of "
-            + Durations.shown(timeout)
-            + " is too short to lend it, "
-            + Durations.shown(isolation.leastTimeoutForLoan())
-            + " would do");
+            + Durations.format(timeout)
+            + " is too short to lease it, "
+            + Durations.format(isolation.minTimeoutForLease())
+            + " is enough");
   }
 
   /** The promise that no two nodes run a group at once rests on this inequality. */
@@ -111,17 +111,17 @@ final class Coherence {
           "an isolated node may still run group "
               + Problems.quoted(slowest.name())
               + " when another takes it: after "
-              + Durations.shown(isolation.after())
+              + Durations.format(isolation.after())
               + " + "
-              + Durations.shown(slowest.stopTime())
+              + Durations.format(slowest.stopTime())
               + " to stop it + "
-              + Durations.shown(stopped.minus(exact))
+              + Durations.format(stopped.minus(exact))
               + " (10 %) for drift = "
-              + Durations.shown(stopped)
+              + Durations.format(stopped)
               + ", more than the beat's timeout of "
-              + Durations.shown(timeout),
+              + Durations.format(timeout),
           "a timeout of at least "
-              + Durations.shown(stopped)
+              + Durations.format(stopped)
               + ", a shorter 'after', or shorter stop-timeouts");
     }
   }
@@ -133,7 +133,7 @@ final class Coherence {
         Forms.INSTANCE.allowed());
   }
 
-  private void attributeOfItsOwn(Probe probe, NodeSpec node) {
+  private void checkAttributeClash(Probe probe, NodeSpec node) {
     if (node.attributes().containsKey(probe.name())) {
       problems.add(
           names.placeOfNode(node.name()),
@@ -142,7 +142,7 @@ final class Coherence {
               + " has a fixed attribute "
               + Problems.quoted(probe.name())
               + ", which a probe publishes",
-          "another name for one of the two");
+          "rename one of them");
     }
   }
 }

@@ -22,8 +22,8 @@ final class ConstraintChecks {
   private final Names names;
 
   /** For each group the groups that it points to, by one kind of constraint. */
-  private record Arrows(String kind, Map<String, List<String>> from) {
-    Arrows(String kind) {
+  private record Edges(String kind, Map<String, List<String>> from) {
+    Edges(String kind) {
       this(kind, new HashMap<>());
     }
   }
@@ -34,13 +34,13 @@ final class ConstraintChecks {
   }
 
   void check(ClusterSpec spec, List<Placed<Constraint>> constraints) {
-    Arrows colocations = new Arrows("colocation");
-    Arrows orders = new Arrows("order");
+    Edges colocations = new Edges("colocation");
+    Edges orders = new Edges("order");
     Set<String> published = published(spec);
     for (Placed<Constraint> placed : constraints) {
       switch (placed.value()) {
-        case Constraint.Colocation c -> arrow(c.group(), c.with(), colocations, placed.place());
-        case Constraint.Order o -> arrow(o.first(), o.then(), orders, placed.place());
+        case Constraint.Colocation c -> addEdge(c.group(), c.with(), colocations, placed.place());
+        case Constraint.Order o -> addEdge(o.first(), o.then(), orders, placed.place());
         case Constraint.ByRule l -> attributes(l.rule(), published, placed.place());
         case Constraint.OnNode l -> {}
       }
@@ -50,7 +50,7 @@ final class ConstraintChecks {
     }
   }
 
-  private void arrow(String fromName, String toName, Arrows arrows, Place place) {
+  private void addEdge(String fromName, String toName, Edges edges, Place place) {
     String from = names.groupOf(fromName);
     String to = names.groupOf(toName);
     if (from == null || to == null) {
@@ -59,28 +59,29 @@ final class ConstraintChecks {
     if (from.equals(to)) {
       problems.add(
           place,
-          arrows.kind() + " within group " + Problems.quoted(from),
+          edges.kind() + " within group " + Problems.quoted(from),
           "the resources of a group run together, in the order in which it lists them");
       return;
     }
-    List<String> back = path(to, from, arrows.from(), new HashSet<>());
+    List<String> back = path(to, from, edges.from(), new HashSet<>());
     if (back.isEmpty()) {
-      arrows.from().computeIfAbsent(from, g -> new ArrayList<>()).add(to);
+      edges.from().computeIfAbsent(from, g -> new ArrayList<>()).add(to);
     } else {
-      String circle = from + " → " + String.join(" → ", back);
-      problems.add(place, arrows.kind() + " in a circle: " + circle, "one of these less");
+      String cycle = from + " → " + String.join(" → ", back);
+      problems.add(
+          place, edges.kind() + " forms a cycle: " + cycle, "remove one of these constraints");
     }
   }
 
   /** Returns the path from one group to another, both included; empty if there is none. */
   private static List<String> path(
-      String from, String to, Map<String, List<String>> arrows, Set<String> seen) {
+      String from, String to, Map<String, List<String>> edges, Set<String> seen) {
     if (from.equals(to)) {
       return List.of(from);
     }
-    for (String next : arrows.getOrDefault(from, List.of())) {
+    for (String next : edges.getOrDefault(from, List.of())) {
       if (seen.add(next)) {
-        List<String> rest = path(next, to, arrows, seen);
+        List<String> rest = path(next, to, edges, seen);
         if (!rest.isEmpty()) {
           return Stream.concat(Stream.of(from), rest.stream()).toList();
         }

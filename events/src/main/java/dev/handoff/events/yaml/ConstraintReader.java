@@ -46,13 +46,13 @@ final class ConstraintReader {
                   names.groupOrResource(fields, "group"),
                   names.groupOrResource(fields, "with"),
                   fields.score("score"),
-                  fields.optionalTruth("influence"));
+                  fields.optionalBool("influence"));
           case "order" ->
               new Constraint.Order(
                   names.groupOrResource(fields, "first"),
                   names.groupOrResource(fields, "then"),
-                  fields.truth("mandatory", true),
-                  fields.optionalTruth("symmetrical"));
+                  fields.bool("mandatory", true),
+                  fields.optionalBool("symmetrical"));
           default -> throw new IllegalStateException("no constraint is of type " + type);
         };
     fields.refuseUnknown();

@@ -9,15 +9,15 @@ final class Expressions {
 
   /** The allowed values, for error messages. */
   static final String ALLOWED =
-      "a regular expression of Java of at most 1000 characters, for example (?i)</ *html *>";
+      "a Java regular expression of at most 1000 characters, for example (?i)</ " + "*html *>";
 
-  private static final int LONGEST = 1000;
+  private static final int MAX_LENGTH = 1000;
 
   private Expressions() {}
 
   /** Validates an expression before it reaches a node. Returns the error, or null. */
-  static @Nullable String mistake(String expression) {
-    if (expression.length() > LONGEST) {
+  static @Nullable String validate(String expression) {
+    if (expression.length() > MAX_LENGTH) {
       return "a regular expression of " + expression.length() + " characters";
     }
     try {

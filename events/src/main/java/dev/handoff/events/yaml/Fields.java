@@ -64,7 +64,7 @@ public final class Fields {
 
   /** Like {@link #of}, but an empty value counts as an empty mapping. */
   static Fields ofOptional(Node node, String what, Problems problems) {
-    return Scalars.isNothing(node)
+    return Scalars.isNull(node)
         ? new Fields(what, Place.of(node), problems)
         : of(node, what, problems);
   }
@@ -83,7 +83,7 @@ public final class Fields {
     Place at = Place.of(keyNode);
     if (!(keyNode instanceof ScalarNode scalar)) {
       String wrong = what + " has " + Scalars.shape(keyNode) + " as a key";
-      problems.add(at, wrong, "keys are words");
+      problems.add(at, wrong, "keys must be strings");
       return;
     }
     String key = scalar.getValue();
@@ -144,92 +144,96 @@ public final class Fields {
   /** A required text; empty after a problem. */
   public String text(String key, Forms form) {
     Node node = required(key);
-    return node == null ? "" : scalars.text(node, its(key), form);
+    return node == null ? "" : scalars.text(node, describeKey(key), form);
   }
 
   /** A text, or null if it is not there; empty after a problem. */
   public @Nullable String optionalText(String key, Forms form) {
     Node node = optional(key);
-    return node == null ? null : scalars.text(node, its(key), form);
+    return node == null ? null : scalars.text(node, describeKey(key), form);
   }
 
   /** A text that may look like a number, or null if it is not there; empty after a problem. */
   public @Nullable String optionalArgument(String key) {
     Node node = optional(key);
-    return node == null ? null : scalars.argument(node, its(key));
+    return node == null ? null : scalars.argument(node, describeKey(key));
   }
 
   /** A duration within a range, both ends included; zero after a problem. */
   public Duration duration(String key, Duration absent, Duration min, Duration max) {
     Node node = optional(key);
-    return node == null ? absent : scalars.duration(node, its(key), min, max);
+    return node == null ? absent : scalars.duration(node, describeKey(key), min, max);
   }
 
   /** A whole number within a range, or null if it is not there. */
-  public @Nullable Integer optionalWhole(String key, int min, int max) {
+  public @Nullable Integer optionalInteger(String key, int min, int max) {
     Node node = optional(key);
-    return node == null ? null : (Integer) scalars.whole(node, its(key), min, max);
+    return node == null ? null : (Integer) scalars.integer(node, describeKey(key), min, max);
   }
 
   /** A whole number within a range, both ends included. */
-  public int whole(String key, int absent, int min, int max) {
-    Integer value = optionalWhole(key, min, max);
+  public int integer(String key, int absent, int min, int max) {
+    Integer value = optionalInteger(key, min, max);
     return value == null ? absent : value;
   }
 
   Score score(String key) {
     Node node = required(key);
-    return node == null ? Score.ZERO : scalars.score(node, its(key), Score.MINUS_INFINITY);
+    return node == null ? Score.ZERO : scalars.score(node, describeKey(key), Score.MINUS_INFINITY);
   }
 
   Score score(String key, Score absent, Score min) {
     Node node = optional(key);
-    return node == null ? absent : scalars.score(node, its(key), min);
+    return node == null ? absent : scalars.score(node, describeKey(key), min);
   }
 
-  boolean truth(String key, boolean absent) {
+  boolean bool(String key, boolean absent) {
     Node node = optional(key);
-    return node == null ? absent : scalars.truth(node, its(key));
+    return node == null ? absent : scalars.bool(node, describeKey(key));
   }
 
   /** True or false, or null if it is not there. */
-  @Nullable Boolean optionalTruth(String key) {
+  @Nullable Boolean optionalBool(String key) {
     Node node = optional(key);
-    return node == null ? null : (Boolean) scalars.truth(node, its(key));
+    return node == null ? null : (Boolean) scalars.bool(node, describeKey(key));
   }
 
   /** One of an enum's constants, spelt in kebab case. */
   public <E extends Enum<E>> E choice(String key, E absent) {
     Node node = optional(key);
-    return node == null ? absent : scalars.choice(node, its(key), absent.getDeclaringClass());
+    return node == null
+        ? absent
+        : scalars.choice(node, describeKey(key), absent.getDeclaringClass());
   }
 
   /** One of the words, or null if it is missing or wrong, which is then reported. */
   public @Nullable String oneOf(String key, Collection<String> words) {
     Node node = required(key);
-    return node == null ? null : scalars.choice(node, its(key), words);
+    return node == null ? null : scalars.choice(node, describeKey(key), words);
   }
 
   /** The elements of a list with at least one; a missing or wrong list is reported. */
   public List<Node> list(String key, String example) {
     Node node = required(key);
-    return node == null ? List.of() : some(node, key, example);
+    return node == null ? List.of() : nonEmptyList(node, key, example);
   }
 
   /** The elements of a list, of which there may be none. */
   List<Node> elements(Node node, String key, String example) {
     if (!(node instanceof SequenceNode sequence) || !node.getTag().equals(Tag.SEQ)) {
-      problems.add(Place.of(node), its(key) + " is " + Scalars.shape(node), "a list: " + example);
+      problems.add(
+          Place.of(node), describeKey(key) + " is " + Scalars.shape(node), "a list: " + example);
       return List.of();
     }
     return sequence.getValue();
   }
 
   /** The elements of a list that has at least one. */
-  public List<Node> some(Node node, String key, String example) {
+  public List<Node> nonEmptyList(Node node, String key, String example) {
     List<Node> elements = elements(node, key, example);
     if (elements.isEmpty() && node instanceof SequenceNode) {
-      problems.add(Place.of(node), its(key) + " is an empty list", "at least one: " + example);
+      problems.add(
+          Place.of(node), describeKey(key) + " is an empty list", "at least one: " + example);
     }
     return elements;
   }
@@ -237,7 +241,7 @@ public final class Fields {
   /** A list of texts of one form, at least one. */
   public List<String> texts(String key, Forms form, String example) {
     return list(key, example).stream()
-        .map(element -> scalars.text(element, "an element of " + its(key), form))
+        .map(element -> scalars.text(element, "an element of " + describeKey(key), form))
         .toList();
   }
 
@@ -249,17 +253,17 @@ public final class Fields {
 
   List<String> command(Node node, String key) {
     List<String> words = new ArrayList<>();
-    for (Node word : some(node, key, "[/path/to/program, argument]")) {
-      words.add(scalars.argument(word, "an argument in " + its(key)));
+    for (Node word : nonEmptyList(node, key, "[/path/to/program, argument]")) {
+      words.add(scalars.argument(word, "an argument in " + describeKey(key)));
       if (words.size() == 1 && word instanceof ScalarNode program && isBlankText(program)) {
-        problems.add(Place.of(word), its(key) + " names no program", "[/path/to/program]");
+        problems.add(Place.of(word), describeKey(key) + " names no program", "[/path/to/program]");
       }
     }
     return words;
   }
 
   private static boolean isBlankText(ScalarNode node) {
-    return !Scalars.isNothing(node) && node.getValue().isBlank();
+    return !Scalars.isNull(node) && node.getValue().isBlank();
   }
 
   /** Reads a mapping of user-defined names to strings. */
@@ -267,9 +271,9 @@ public final class Fields {
     SortedMap<String, String> strings = new TreeMap<>();
     Node node = optional(key);
     if (node != null) {
-      for (Entry entry : of(node, its(key), problems).entries()) {
-        checkName(entry, "a name in " + its(key), names);
-        String value = "'" + entry.key() + "' in " + its(key);
+      for (Entry entry : of(node, describeKey(key), problems).entries()) {
+        checkName(entry, "a name in " + describeKey(key), names);
+        String value = "'" + entry.key() + "' in " + describeKey(key);
         strings.put(entry.key(), scalars.argument(entry.value(), value));
       }
     }
@@ -295,7 +299,7 @@ public final class Fields {
     }
   }
 
-  private String its(String key) {
+  private String describeKey(String key) {
     return "'" + key + "' of " + what;
   }
 }

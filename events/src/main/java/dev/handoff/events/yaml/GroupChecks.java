@@ -15,7 +15,7 @@ record GroupChecks(ValueChecks values) {
   void check(GroupSpec group) {
     String what = "group " + Problems.quoted(group.name());
     values.form("the name of a group", group.name(), Forms.NAME);
-    values.some("the resources of " + what, group.resources());
+    values.notEmpty("the resources of " + what, group.resources());
     meta(what, group.meta());
     group
         .own()
@@ -53,7 +53,7 @@ record GroupChecks(ValueChecks values) {
         }
       }
       case Address.Route route -> {
-        values.some("the tables " + what, route.tables());
+        values.notEmpty("the tables " + what, route.tables());
         route.tables().forEach(table -> values.form("a table " + what, table, Forms.ROUTE_TABLE));
         if (!Networks.isDestination(route.destination())) {
           values.wrong(
@@ -81,14 +81,14 @@ record GroupChecks(ValueChecks values) {
 
   private void service(GroupSpec group, Service service) {
     String what = "service " + Problems.quoted(service.name());
-    Duration least = ServiceReader.SHORTEST;
+    Duration least = ServiceReader.MIN_TIMEOUT;
     values.within(
-        "the start-timeout of " + what, service.startTimeout(), least, ServiceReader.LONGEST);
+        "the start-timeout of " + what, service.startTimeout(), least, ServiceReader.MAX_TIMEOUT);
     values.within(
-        "the stop-timeout of " + what, service.stopTimeout(), least, ServiceReader.LONGEST);
+        "the stop-timeout of " + what, service.stopTimeout(), least, ServiceReader.MAX_TIMEOUT);
     kind(what, service.kind());
     if (!(service.kind() instanceof Kind.Supervised)) {
-      values.some("the monitors of " + what, service.monitors());
+      values.notEmpty("the monitors of " + what, service.monitors());
     }
     service.monitors().forEach(monitor -> monitor(what, monitor));
     boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
@@ -100,7 +100,7 @@ record GroupChecks(ValueChecks values) {
   private void kind(String what, Kind kind) {
     switch (kind) {
       case Kind.Supervised process -> {
-        values.some("the command of " + what, process.command());
+        values.notEmpty("the command of " + what, process.command());
         process
             .environment()
             .keySet()
@@ -114,31 +114,33 @@ record GroupChecks(ValueChecks values) {
             .forEach(name -> values.form("a parameter of " + what, name, Forms.PARAMETER));
       }
       case Kind.Command command -> {
-        values.some("the start of " + what, command.start());
-        values.some("the stop of " + what, command.stop());
-        values.some("the monitor of " + what, command.monitor());
+        values.notEmpty("the start of " + what, command.start());
+        values.notEmpty("the stop of " + what, command.stop());
+        values.notEmpty("the monitor of " + what, command.monitor());
       }
-      case Kind.InterfaceAddress _ -> values.wrong(what + " is an address", "an address as such");
+      case Kind.InterfaceAddress _ ->
+          values.wrong(what + " is an address", "declare it as an address resource");
       case Kind.External _ -> {}
     }
   }
 
   private void monitor(String what, Monitor monitor) {
-    Duration shortest = MonitorReader.SHORTEST;
-    values.within("a monitor of " + what, monitor.interval(), shortest, MonitorReader.LONGEST);
-    values.within("a monitor of " + what, monitor.timeout(), shortest, MonitorReader.LONGEST);
+    Duration shortest = MonitorReader.MIN_DURATION;
+    values.within("a monitor of " + what, monitor.interval(), shortest, MonitorReader.MAX_DURATION);
+    values.within("a monitor of " + what, monitor.timeout(), shortest, MonitorReader.MAX_DURATION);
     values.within(
         "the start-delay of a monitor of " + what,
         monitor.delay(),
         Duration.ZERO,
-        MonitorReader.LONGEST_DELAY);
+        MonitorReader.MAX_DELAY);
     if (monitor.retry() instanceof Monitor.Retry(int fall, Duration interval)) {
-      values.within("the retry-interval of " + what, interval, shortest, MonitorReader.LONGEST);
+      values.within(
+          "the retry-interval of " + what, interval, shortest, MonitorReader.MAX_DURATION);
       if (fall < 2 || fall > Monitor.Retry.MAX_FALL) {
         values.wrong("the fall of " + what + " is " + fall, "2 to " + Monitor.Retry.MAX_FALL);
       }
     }
-    QuestionReader.mistakes(monitor.check())
+    QuestionReader.validate(monitor.check())
         .forEach(mistake -> values.wrong("a monitor of " + what + ": " + mistake, ""));
   }
 }

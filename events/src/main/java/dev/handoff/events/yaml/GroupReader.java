@@ -52,7 +52,7 @@ final class GroupReader {
     Meta meta = meta(fields, defaults);
     Meta ranked =
         new Meta(
-            fields.whole("priority", meta.priority(), -1_000_000, 1_000_000),
+            fields.integer("priority", meta.priority(), -1_000_000, 1_000_000),
             meta.resourceStickiness(),
             meta.migrationThreshold(),
             meta.failureTimeout());
@@ -60,7 +60,7 @@ final class GroupReader {
         new ResourceOptions(
             ranked,
             fields.choice("target-role", GroupSpec.TargetRole.STARTED),
-            fields.truth("managed", true),
+            fields.bool("managed", true),
             true);
     Map<String, ResourceOptions> own = new TreeMap<>();
     GroupSpec group =
@@ -70,7 +70,7 @@ final class GroupReader {
             ranked,
             shared.targetRole(),
             shared.managed(),
-            fields.truth("overlap", false),
+            fields.bool("overlap", false),
             own);
     fields.refuseUnknown();
     return group;
@@ -102,7 +102,7 @@ final class GroupReader {
       }
     }
     if (fields.entries().isEmpty() && fields.readable()) {
-      problems.add(fields.place(), what + " are none", "at least one resource");
+      problems.add(fields.place(), what + " must not be empty", "at least one resource");
     }
     return read;
   }

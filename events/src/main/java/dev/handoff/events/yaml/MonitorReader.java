@@ -24,22 +24,22 @@ final class MonitorReader {
   /** The default timeout of a monitor, unless its interval is shorter. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  static final Duration SHORTEST = Duration.ofMillis(100);
-  static final Duration LONGEST = Duration.ofHours(24);
+  static final Duration MIN_DURATION = Duration.ofMillis(100);
+  static final Duration MAX_DURATION = Duration.ofHours(24);
 
   /** A service that needs longer must wait in its own start action. */
-  static final Duration LONGEST_DELAY = Duration.ofHours(1);
+  static final Duration MAX_DELAY = Duration.ofHours(1);
 
-  private static final List<String> QUESTIONS = List.of("http", "tcp", "process", "command");
+  private static final List<String> CHECK_TYPES = List.of("http", "tcp", "process", "command");
 
   private final Problems problems;
   private final Networks networks;
-  private final QuestionReader questions;
+  private final QuestionReader checkReader;
 
   MonitorReader(Problems problems) {
     this.problems = problems;
     this.networks = new Networks(problems);
-    this.questions = new QuestionReader(problems, networks);
+    this.checkReader = new QuestionReader(problems, networks);
   }
 
   /**
@@ -50,8 +50,8 @@ final class MonitorReader {
   record Monitors(List<Monitor> checks, List<String> ownCommand) {}
 
   Monitors read(Fields service, String type) {
-    boolean mustSay = type.equals("command") || type.equals("external");
-    Node node = mustSay ? service.required("monitor") : service.optional("monitor");
+    boolean monitorRequired = type.equals("command") || type.equals("external");
+    Node node = monitorRequired ? service.required("monitor") : service.optional("monitor");
     if (node == null) {
       return new Monitors(type.equals("process") ? List.of() : List.of(own()), List.of());
     }
@@ -60,15 +60,15 @@ final class MonitorReader {
     }
     List<Node> each =
         node instanceof SequenceNode
-            ? service.some(node, "monitor", "{interval: 10s}")
+            ? service.nonEmptyList(node, "monitor", "{interval: 10s}")
             : List.of(node);
     List<Monitor> checks = new ArrayList<>();
     List<String> ownCommand = new ArrayList<>();
     for (Node one : each) {
       checks.add(monitor(one, type, ownCommand));
     }
-    boolean allAskOthers = checks.stream().noneMatch(m -> m.check() instanceof Monitor.Check.Own);
-    if (type.equals("command") && allAskOthers && !each.isEmpty()) {
+    boolean lacksOwnCheck = checks.stream().noneMatch(m -> m.check() instanceof Monitor.Check.Own);
+    if (type.equals("command") && lacksOwnCheck && !each.isEmpty()) {
       problems.add(
           Place.of(node),
           "'monitor' of a service of type command has no command",
@@ -89,28 +89,29 @@ final class MonitorReader {
   private Monitor monitor(Node node, String type, List<String> ownCommand) {
     Fields fields = Fields.of(node, "monitor", problems);
     Monitor.Check check = check(fields, type, ownCommand);
-    Duration interval = fields.duration("interval", INTERVAL, SHORTEST, LONGEST);
-    Duration most = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
-    Duration timeout = fields.duration("timeout", most, SHORTEST, Duration.ofHours(1));
+    Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
+    Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
+    Duration timeout =
+        fields.duration("timeout", defaultTimeout, MIN_DURATION, Duration.ofHours(1));
     Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
-    Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, LONGEST_DELAY);
+    Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, MAX_DELAY);
     Monitor.Retry retry = retry(fields, interval);
     fields.refuseUnknown();
     if (!interval.isZero() && timeout.compareTo(interval) > 0) {
       problems.warn(
           fields.placeOf("timeout"),
           "the monitor's timeout of "
-              + Durations.shown(timeout)
+              + Durations.format(timeout)
               + " is longer than its interval of "
-              + Durations.shown(interval)
+              + Durations.format(interval)
               + ": a check that hangs delays the next ones");
     }
     return new Monitor(check, interval, timeout, onFail, delay.isZero() ? null : delay, retry);
   }
 
   private Monitor.@Nullable Retry retry(Fields fields, Duration interval) {
-    int fall = fields.whole("fall", 1, 1, Monitor.Retry.MAX_FALL);
-    Duration between = fields.duration("retry-interval", interval, SHORTEST, LONGEST);
+    int fall = fields.integer("fall", 1, 1, Monitor.Retry.MAX_FALL);
+    Duration between = fields.duration("retry-interval", interval, MIN_DURATION, MAX_DURATION);
     if (fall == 1 && fields.has("retry-interval")) {
       problems.warn(
           fields.placeOf("retry-interval"),
@@ -120,18 +121,18 @@ final class MonitorReader {
   }
 
   private Monitor.Check check(Fields fields, String type, List<String> ownCommand) {
-    List<String> asked = QUESTIONS.stream().filter(fields::has).toList();
-    if (asked.size() > 1) {
+    List<String> given = CHECK_TYPES.stream().filter(fields::has).toList();
+    if (given.size() > 1) {
       problems.add(
-          fields.placeOf(asked.getLast()),
-          "one monitor with " + String.join(" and ", asked),
+          fields.placeOf(given.getLast()),
+          "one monitor with " + String.join(" and ", given),
           "one check each: write a list of monitors");
     }
-    Monitor.Check.Http http = questions.http(fields);
+    Monitor.Check.Http http = checkReader.http(fields);
     Monitor.Check.Tcp tcp = networks.optionalEndpoint(fields, "tcp");
-    Monitor.Check process = questions.process(fields);
+    Monitor.Check process = checkReader.process(fields);
     Node command = fields.optional("command");
-    List<String> words = command == null ? List.of() : fields.command(command, "command");
+    List<String> arguments = command == null ? List.of() : fields.command(command, "command");
     if (http != null) {
       return http;
     } else if (tcp != null) {
@@ -139,15 +140,15 @@ final class MonitorReader {
     } else if (process != null) {
       return process;
     } else if (command != null && type.equals("command") && ownCommand.isEmpty()) {
-      ownCommand.addAll(words);
+      ownCommand.addAll(arguments);
       return new Monitor.Check.Own();
     } else if (command != null) {
-      return new Monitor.Check.Command(words);
+      return new Monitor.Check.Command(arguments);
     }
-    boolean askable = !type.equals("external") && !type.equals("command");
-    if (!askable && asked.isEmpty() && fields.readable()) {
+    boolean hasOwnCheck = !type.equals("external") && !type.equals("command");
+    if (!hasOwnCheck && given.isEmpty() && fields.readable()) {
       String none = "a monitor that checks nothing, as type " + type + " has no check of its own";
-      problems.add(fields.place(), none, "one of " + String.join(", ", QUESTIONS));
+      problems.add(fields.place(), none, "one of " + String.join(", ", CHECK_TYPES));
     }
     return new Monitor.Check.Own();
   }

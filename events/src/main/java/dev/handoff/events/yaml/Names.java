@@ -52,9 +52,9 @@ final class Names {
           place,
           "resource "
               + quoted
-              + " is there twice"
+              + " is declared twice"
               + (place.equals(Place.START) ? "" : ", first at " + first.place()),
-          "a name is used once in a cluster");
+          "names must be unique in a cluster");
     }
   }
 
@@ -65,8 +65,8 @@ final class Names {
       if (group != null && !resource.group().equals(name)) {
         problems.add(
             resource.place(),
-            "resource " + Problems.quoted(name) + " is named like the group at " + group,
-            "a name stands for one thing in a cluster");
+            "resource " + Problems.quoted(name) + " has the same name as the group at " + group,
+            "names must be unique in a cluster");
       }
     });
   }

@@ -20,7 +20,7 @@ final class Networks {
   private static final Pattern PREFIX_LIST = Pattern.compile("pl-\\S+");
   private static final Pattern ENDPOINT =
       Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})|([0-9]{1,5})");
-  static final int MOST_PORTS = 65_535;
+  static final int MAX_PORT = 65_535;
 
   private final Problems problems;
 
@@ -163,7 +163,7 @@ final class Networks {
     try {
       URI uri = new URI(text);
       boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      return web && uri.getHost() != null && uri.getPort() <= MOST_PORTS;
+      return web && uri.getHost() != null && uri.getPort() <= MAX_PORT;
     } catch (URISyntaxException e) {
       return false; // the caller reports it with its place
     }
@@ -188,11 +188,11 @@ final class Networks {
       host = endpoint.group(3) == null ? endpoint.group(1) : host;
     }
     int number = Integer.parseInt(port);
-    if (number < 1 || number > MOST_PORTS) {
+    if (number < 1 || number > MAX_PORT) {
       problems.add(
           place,
           Problems.quoted(text) + " is not an endpoint",
-          "host:port, or a port alone for this machine, from 1 to " + MOST_PORTS);
+          "host:port, or a port alone for this machine, from 1 to " + MAX_PORT);
     }
     return new Monitor.Check.Tcp(host.replaceAll("[\\[\\]]", ""), number);
   }

@@ -14,7 +14,7 @@ public final class PlanChecks {
 
   private PlanChecks() {}
 
-  /** All that is wrong with a plan, a line each; empty when nothing is. */
+  /** Returns the errors of a plan, one per line; empty if it is valid. */
   public static List<String> problems(Plan plan) {
     ValueChecks values = new ValueChecks(new Problems("plan"));
     values.form("the name of the cluster", plan.cluster(), Forms.CLUSTER_NAME);
@@ -22,14 +22,14 @@ public final class PlanChecks {
     values.timing(plan.beat(), plan.isolation());
     plan.groups().forEach(new GroupChecks(values)::check);
     plan.probes().forEach(new ProbeChecks(values)::check);
-    values.eachOnce("group", plan.groups().stream().map(GroupSpec::name).toList());
-    values.eachOnce(
+    values.unique("group", plan.groups().stream().map(GroupSpec::name).toList());
+    values.unique(
         "resource",
         plan.groups().stream()
             .flatMap(group -> group.resources().stream())
             .map(Resource::name)
             .toList());
-    values.eachOnce("probe", plan.probes().stream().map(Probe::name).toList());
+    values.unique("probe", plan.probes().stream().map(Probe::name).toList());
     plan.watch().forEach(peer -> values.form("the name of a peer", peer.node(), Forms.NODE_NAME));
     return values.found();
   }

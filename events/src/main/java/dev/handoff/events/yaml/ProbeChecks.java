@@ -11,21 +11,20 @@ record ProbeChecks(ValueChecks values) {
     values.form("the name of a probe", probe.name(), Forms.ATTRIBUTE);
     switch (probe) {
       case Probe.Ping ping -> {
-        values.some("the hosts of " + what, ping.hosts());
+        values.notEmpty("the hosts of " + what, ping.hosts());
         ping.hosts().forEach(host -> values.form("a host of " + what, host, Forms.HOST));
         multiplier(what, ping.multiplier());
-        if (ping.tries() < 1 || ping.tries() > ProbeReader.MOST_ATTEMPTS) {
+        if (ping.tries() < 1 || ping.tries() > ProbeReader.MAX_ATTEMPTS) {
           values.wrong(
-              what + " has " + ping.tries() + " attempts",
-              "from 1 to " + ProbeReader.MOST_ATTEMPTS);
+              what + " has " + ping.tries() + " attempts", "from 1 to " + ProbeReader.MAX_ATTEMPTS);
         }
       }
       case Probe.Tcp tcp -> {
-        values.some("the endpoints of " + what, tcp.endpoints());
+        values.notEmpty("the endpoints of " + what, tcp.endpoints());
         tcp.endpoints().forEach(endpoint -> values.port("an endpoint of " + what, endpoint.port()));
         multiplier(what, tcp.multiplier());
       }
-      case Probe.Command command -> values.some("the command of " + what, command.command());
+      case Probe.Command command -> values.notEmpty("the command of " + what, command.command());
       case Probe.Disk disk -> values.form("the path of " + what, disk.path(), Forms.PATH);
       case Probe.Load load -> {
         if (!Probe.Load.AVERAGES.contains(load.minutes())) {
@@ -36,15 +35,22 @@ record ProbeChecks(ValueChecks values) {
     }
     Probe.Timing timing = probe.timing();
     values.within(
-        "the interval of " + what, timing.interval(), ProbeReader.SHORTEST, ProbeReader.LONGEST);
+        "the interval of " + what,
+        timing.interval(),
+        ProbeReader.MIN_DURATION,
+        ProbeReader.MAX_DURATION);
     values.within(
-        "the timeout of " + what, timing.timeout(), ProbeReader.SHORTEST, ProbeReader.LONGEST);
-    values.within("the dampen of " + what, timing.dampen(), Duration.ZERO, ProbeReader.LONGEST);
+        "the timeout of " + what,
+        timing.timeout(),
+        ProbeReader.MIN_DURATION,
+        ProbeReader.MAX_DURATION);
+    values.within(
+        "the dampen of " + what, timing.dampen(), Duration.ZERO, ProbeReader.MAX_DURATION);
   }
 
   private void multiplier(String what, int multiplier) {
     if (multiplier < 1) {
-      values.wrong(what + " counts nothing", "a multiplier of at least 1");
+      values.wrong(what + " has an invalid multiplier", "a multiplier of at least 1");
     }
   }
 }

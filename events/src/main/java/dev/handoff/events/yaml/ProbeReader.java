@@ -10,10 +10,10 @@ import org.yaml.snakeyaml.nodes.Node;
 final class ProbeReader {
 
   private static final int MULTIPLIER = 1000;
-  private static final int HIGHEST_MULTIPLIER = 1_000_000;
+  private static final int MAX_MULTIPLIER = 1_000_000;
 
   /** With more packets per round, none would have time to return. */
-  static final int MOST_ATTEMPTS = 10;
+  static final int MAX_ATTEMPTS = 10;
 
   static final String MINUTES = "1, 5 or 15, as the kernel keeps them";
 
@@ -24,8 +24,8 @@ final class ProbeReader {
   /** The default timeout of a probe, unless its interval is shorter. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  static final Duration SHORTEST = Duration.ofMillis(100);
-  static final Duration LONGEST = Duration.ofHours(1);
+  static final Duration MIN_DURATION = Duration.ofMillis(100);
+  static final Duration MAX_DURATION = Duration.ofHours(1);
 
   private final Problems problems;
   private final Networks networks;
@@ -70,7 +70,7 @@ final class ProbeReader {
                   fields.texts("hosts", Forms.HOST, "[192.168.0.1]"),
                   multiplier(fields),
                   timing(fields),
-                  fields.optionalWhole("attempts", 1, MOST_ATTEMPTS));
+                  fields.optionalInteger("attempts", 1, MAX_ATTEMPTS));
         };
     fields.refuseUnknown();
     return probe;
@@ -91,7 +91,7 @@ final class ProbeReader {
 
   private int minutes(Fields fields) {
     List<Integer> averages = Probe.Load.AVERAGES;
-    int minutes = fields.whole("minutes", averages.getFirst(), averages.getFirst(), 15);
+    int minutes = fields.integer("minutes", averages.getFirst(), averages.getFirst(), 15);
     if (!averages.contains(minutes)) {
       problems.add(
           fields.placeOf("minutes"),
@@ -103,15 +103,15 @@ final class ProbeReader {
   }
 
   private static int multiplier(Fields fields) {
-    return fields.whole("multiplier", MULTIPLIER, 1, HIGHEST_MULTIPLIER);
+    return fields.integer("multiplier", MULTIPLIER, 1, MAX_MULTIPLIER);
   }
 
   private static Probe.Timing timing(Fields fields) {
-    Duration interval = fields.duration("interval", INTERVAL, SHORTEST, LONGEST);
-    Duration most = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
+    Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
+    Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
     return new Probe.Timing(
         interval,
-        fields.duration("timeout", most, SHORTEST, LONGEST),
-        fields.duration("dampen", DAMPEN, Duration.ZERO, LONGEST));
+        fields.duration("timeout", defaultTimeout, MIN_DURATION, MAX_DURATION),
+        fields.duration("dampen", DAMPEN, Duration.ZERO, MAX_DURATION));
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 public final class Problems {
 
   /** Enough to show a pattern. A hostile file must not flood the terminal. */
-  private static final int MOST = 100;
+  private static final int MAX_PROBLEMS = 100;
 
-  private static final int LONGEST_QUOTE = 60;
+  private static final int MAX_QUOTE_LENGTH = 60;
 
   private final String file;
   private String source = "";
@@ -37,13 +37,13 @@ public final class Problems {
 
   /** Notes a problem; see {@link SpecProblem} for the two texts. */
   public void add(Place place, String wrong, String allowed) {
-    if (problems.size() < MOST) {
+    if (problems.size() < MAX_PROBLEMS) {
       problems.add(new SpecProblem(file, place.line(), place.column(), wrong, allowed));
     }
   }
 
   void warn(Place place, String what) {
-    if (warnings.size() < MOST) {
+    if (warnings.size() < MAX_PROBLEMS) {
       warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + what, ""));
     }
   }
@@ -54,7 +54,7 @@ public final class Problems {
   }
 
   boolean full() {
-    return problems.size() >= MOST;
+    return problems.size() >= MAX_PROBLEMS;
   }
 
   /** All problems, in the order of the file. */
@@ -72,6 +72,6 @@ public final class Problems {
    * terminal control characters.
    */
   public static String quoted(String text) {
-    return "'" + PlainText.line(text, LONGEST_QUOTE + 1) + "'";
+    return "'" + PlainText.line(text, MAX_QUOTE_LENGTH + 1) + "'";
   }
 }

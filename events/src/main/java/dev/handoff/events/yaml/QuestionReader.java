@@ -15,9 +15,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Reads the checks that have keys of their own: {@code http} and {@code process}. */
 final class QuestionReader {
 
-  private static final int LOWEST_STATUS = 100;
-  private static final int HIGHEST_STATUS = 599;
-  private static final int MOST_PROCESSES = 100_000;
+  private static final int MIN_STATUS = 100;
+  private static final int MAX_STATUS = 599;
+  private static final int MAX_PROCESSES = 100_000;
   private static final Pattern STATUS = Pattern.compile("([1-5][0-9]{2})(?:-([1-5][0-9]{2}))?");
   private static final String STATUS_ALLOWED =
       "a status from 100 to 599, a range such as 200-299, or a list of these";
@@ -60,7 +60,9 @@ final class QuestionReader {
       return List.of();
     }
     List<Node> each =
-        node instanceof SequenceNode ? fields.some(node, "status", "[200, 204]") : List.of(node);
+        node instanceof SequenceNode
+            ? fields.nonEmptyList(node, "status", "[200, 204]")
+            : List.of(node);
     List<StatusRange> ranges = new ArrayList<>();
     for (Node one : each) {
       String text = scalars.argument(one, "a status of http");
@@ -68,8 +70,8 @@ final class QuestionReader {
       if (range != null) {
         ranges.add(range);
       } else if (!text.isEmpty()) {
-        String wrong = Problems.quoted(text) + " is not a status";
-        problems.add(Place.of(one), wrong, STATUS_ALLOWED);
+        String errors = Problems.quoted(text) + " is not a status";
+        problems.add(Place.of(one), errors, STATUS_ALLOWED);
       }
     }
     return ranges;
@@ -87,9 +89,9 @@ final class QuestionReader {
 
   private @Nullable String body(Fields fields) {
     String body = fields.optionalText("body", Forms.ANY);
-    String mistake = body == null ? null : Expressions.mistake(body);
-    if (mistake != null) {
-      problems.add(fields.placeOf("body"), mistake, Expressions.ALLOWED);
+    String error = body == null ? null : Expressions.validate(body);
+    if (error != null) {
+      problems.add(fields.placeOf("body"), error, Expressions.ALLOWED);
     }
     return body;
   }
@@ -101,11 +103,11 @@ final class QuestionReader {
     }
     Fields fields = Fields.of(node, "tls of http", problems);
     Tls tls =
-        new Tls(
-            fields.truth("verify", true), fields.optionalText("server-name", Forms.SERVER_NAME));
+        new Tls(fields.bool("verify", true), fields.optionalText("server-name", Forms.SERVER_NAME));
     fields.refuseUnknown();
     if (url.startsWith("http:")) {
-      problems.add(fields.place(), "tls of a URL without it", "https://… in 'url', or no 'tls'");
+      problems.add(
+          fields.place(), "'tls' is set for a plain http URL", "https://… in 'url', or no 'tls'");
     }
     return tls;
   }
@@ -119,7 +121,7 @@ final class QuestionReader {
     Fields fields = Fields.of(node, "process", problems);
     String file = fields.optionalText("pid-file", Forms.PATH);
     String name = fields.optionalText("name", Forms.PROCESS);
-    Integer atLeast = fields.optionalWhole("at-least", 1, MOST_PROCESSES);
+    Integer atLeast = fields.optionalInteger("at-least", 1, MAX_PROCESSES);
     fields.refuseUnknown();
     if (file != null && atLeast != null) {
       problems.add(
@@ -136,51 +138,49 @@ final class QuestionReader {
   }
 
   /** Returns the errors of a check that did not come from YAML. */
-  static List<String> mistakes(Check check) {
-    List<String> wrong = new ArrayList<>();
+  static List<String> validate(Check check) {
+    List<String> errors = new ArrayList<>();
     switch (check) {
-      case Check.Http http -> mistakes(http, wrong);
+      case Check.Http http -> validate(http, errors);
       case Check.PidFile file -> {
-        refuse(wrong, "the pid-file", file.file(), Forms.PATH);
-        refuse(wrong, "the name of the process", file.name(), Forms.PROCESS);
+        refuse(errors, "the pid-file", file.file(), Forms.PATH);
+        refuse(errors, "the name of the process", file.name(), Forms.PROCESS);
       }
       case Check.Processes processes -> {
-        refuse(wrong, "the name of the process", processes.name(), Forms.PROCESS);
-        if (processes.atLeast() < 1 || processes.atLeast() > MOST_PROCESSES) {
-          wrong.add("at least " + processes.atLeast() + " processes cannot be asked for");
+        refuse(errors, "the name of the process", processes.name(), Forms.PROCESS);
+        if (processes.atLeast() < 1 || processes.atLeast() > MAX_PROCESSES) {
+          errors.add("at least " + processes.atLeast() + " processes is out of range");
         }
       }
       case Check.Command command -> {
         if (command.command().isEmpty()) {
-          wrong.add("its command is empty");
+          errors.add("its command is empty");
         }
       }
       case Check.Tcp _, Check.Own _ -> {}
     }
-    return wrong;
+    return errors;
   }
 
-  private static void mistakes(Check.Http http, List<String> wrong) {
+  private static void validate(Check.Http http, List<String> errors) {
     for (StatusRange range : http.status()) {
-      if (range.from() < LOWEST_STATUS
-          || range.to() > HIGHEST_STATUS
-          || range.from() > range.to()) {
-        wrong.add(range.from() + "-" + range.to() + " is no status (" + STATUS_ALLOWED + ")");
+      if (range.from() < MIN_STATUS || range.to() > MAX_STATUS || range.from() > range.to()) {
+        errors.add(range.from() + "-" + range.to() + " is not a status (" + STATUS_ALLOWED + ")");
       }
     }
-    refuse(wrong, "the host", http.host(), Forms.HOST);
-    String mistake = http.body() == null ? null : Expressions.mistake(http.body());
-    if (mistake != null) {
-      wrong.add(mistake + " (" + Expressions.ALLOWED + ")");
+    refuse(errors, "the host", http.host(), Forms.HOST);
+    String error = http.body() == null ? null : Expressions.validate(http.body());
+    if (error != null) {
+      errors.add(error + " (" + Expressions.ALLOWED + ")");
     }
     if (http.tls() != null) {
-      refuse(wrong, "the server-name", http.tls().serverName(), Forms.SERVER_NAME);
+      refuse(errors, "the server-name", http.tls().serverName(), Forms.SERVER_NAME);
     }
   }
 
-  private static void refuse(List<String> wrong, String what, @Nullable String text, Forms form) {
+  private static void refuse(List<String> errors, String what, @Nullable String text, Forms form) {
     if (text != null && !form.matches(text)) {
-      wrong.add(what + " cannot be " + Problems.quoted(text) + " (" + form.allowed() + ")");
+      errors.add(what + " cannot be " + Problems.quoted(text) + " (" + form.allowed() + ")");
     }
   }
 }

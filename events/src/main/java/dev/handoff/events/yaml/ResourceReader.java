@@ -75,8 +75,8 @@ final class ResourceReader {
     return new ResourceOptions(
         own,
         fields.choice("target-role", shared.targetRole()),
-        fields.truth("managed", shared.managed()),
-        fields.truth("critical", shared.critical()));
+        fields.bool("managed", shared.managed()),
+        fields.bool("critical", shared.critical()));
   }
 
   private Address address(String name, String type, Fields fields) {
@@ -89,7 +89,7 @@ final class ResourceReader {
       case "route" -> route(name, fields);
       case "private-ip" ->
           new Address.PrivateIp(
-              name, networks.address(fields, "address"), fields.optionalWhole("prefix", 1, 32));
+              name, networks.address(fields, "address"), fields.optionalInteger("prefix", 1, 32));
       case "public-ip" ->
           new Address.PublicIp(
               name,
@@ -102,7 +102,7 @@ final class ResourceReader {
   private Address route(String name, Fields fields) {
     String destination = networks.destination(fields, "destination");
     List<String> tables = fields.texts("tables", Forms.ROUTE_TABLE, "[rtb-…]");
-    boolean loopback = fields.truth("loopback", false);
+    boolean loopback = fields.bool("loopback", false);
     if (loopback && !Networks.isOneAddress(destination)) {
       problems.add(
           fields.placeOf("loopback"),

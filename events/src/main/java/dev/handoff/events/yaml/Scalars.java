@@ -24,9 +24,9 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class Scalars {
 
-  private static final Pattern NOTHING = Pattern.compile("~|null|Null|NULL|");
-  private static final Pattern TRUTH = Pattern.compile("true|True|TRUE|false|False|FALSE");
-  private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]+");
+  private static final Pattern NULL = Pattern.compile("~|null|Null|NULL|");
+  private static final Pattern BOOLEAN = Pattern.compile("true|True|TRUE|false|False|FALSE");
+  private static final Pattern INTEGER = Pattern.compile("[-+]?[0-9]+");
   private static final Pattern NUMBER =
       Pattern.compile(
           "[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?"
@@ -38,18 +38,18 @@ final class Scalars {
     this.problems = problems;
   }
 
-  static boolean isNothing(Node node) {
-    return node instanceof ScalarNode s && s.isPlain() && NOTHING.matcher(s.getValue()).matches();
+  static boolean isNull(Node node) {
+    return node instanceof ScalarNode s && s.isPlain() && NULL.matcher(s.getValue()).matches();
   }
 
   /** Reads a string of a given form. A number or boolean must be quoted to count as one. */
   String text(Node node, String what, Forms form) {
-    String value = word(node, what, form.allowed());
+    String value = scalarValue(node, what, form.allowed());
     if (value == null) {
       return "";
     }
-    if (isPlain(node, NUMBER) || isPlain(node, TRUTH)) {
-      String quotes = what + " is a number or truth value: " + value;
+    if (isPlain(node, NUMBER) || isPlain(node, BOOLEAN)) {
+      String quotes = what + " is a number or boolean: " + value;
       problems.add(Place.of(node), quotes, "put it in quotes if it is meant as text");
       return "";
     }
@@ -62,37 +62,37 @@ final class Scalars {
 
   /** A text that may look like a number: an argument, the value of a variable or an attribute. */
   String argument(Node node, String what) {
-    String value = word(node, what, "text or a number");
+    String value = scalarValue(node, what, "text or a number");
     return value == null ? "" : value;
   }
 
   Duration duration(Node node, String what, Duration min, Duration max) {
-    String value = word(node, what, Durations.ALLOWED);
+    String value = scalarValue(node, what, Durations.ALLOWED);
     if (value == null) {
       return Duration.ZERO;
     }
     Duration duration = Durations.parse(value);
     if (duration == null) {
-      boolean bare = WHOLE.matcher(value).matches();
+      boolean bare = INTEGER.matcher(value).matches();
       String wrong = bare ? what + " has no unit: " + value : what + notA("duration", value);
       problems.add(Place.of(node), wrong, Durations.ALLOWED);
       return Duration.ZERO;
     }
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      String range = "from " + Durations.shown(min) + " to " + Durations.shown(max);
+      String range = "from " + Durations.format(min) + " to " + Durations.format(max);
       problems.add(Place.of(node), what + " cannot be " + value, range);
       return Duration.ZERO;
     }
     return duration;
   }
 
-  int whole(Node node, String what, int min, int max) {
+  int integer(Node node, String what, int min, int max) {
     String range = "a whole number from " + min + " to " + max;
-    String value = word(node, what, range);
+    String value = scalarValue(node, what, range);
     if (value == null) {
       return min;
     }
-    if (!isPlain(node, WHOLE)) {
+    if (!isPlain(node, INTEGER)) {
       problems.add(Place.of(node), what + notA("whole number", value), range);
       return min;
     }
@@ -110,7 +110,7 @@ final class Scalars {
             + (min.isMinusInfinity() ? "-1000000" : min)
             + " to 1000000"
             + (min.isMinusInfinity() ? ", INFINITY or -INFINITY" : " or INFINITY");
-    String value = word(node, what, range);
+    String value = scalarValue(node, what, range);
     if (value == null) {
       return Score.ZERO;
     }
@@ -118,7 +118,7 @@ final class Scalars {
         switch (value) {
           case "INFINITY", "+INFINITY" -> Score.INFINITY;
           case "-INFINITY" -> Score.MINUS_INFINITY;
-          default -> isPlain(node, WHOLE) ? finite(value) : null;
+          default -> isPlain(node, INTEGER) ? finite(value) : null;
         };
     if (score == null || score.compareTo(min) < 0) {
       problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), range);
@@ -127,9 +127,9 @@ final class Scalars {
     return score;
   }
 
-  boolean truth(Node node, String what) {
-    String value = word(node, what, "true or false");
-    if (value != null && !isPlain(node, TRUTH)) {
+  boolean bool(Node node, String what) {
+    String value = scalarValue(node, what, "true or false");
+    if (value != null && !isPlain(node, BOOLEAN)) {
       problems.add(Place.of(node), what + " cannot be " + Problems.quoted(value), "true or false");
     }
     return value != null && value.equalsIgnoreCase("true");
@@ -143,24 +143,24 @@ final class Scalars {
   }
 
   /** One of the words, or null after a problem. */
-  @Nullable String choice(Node node, String what, Collection<String> words) {
-    String value = word(node, what, "one of " + String.join(", ", words));
-    if (value == null || words.contains(value)) {
+  @Nullable String choice(Node node, String what, Collection<String> choices) {
+    String value = scalarValue(node, what, "one of " + String.join(", ", choices));
+    if (value == null || choices.contains(value)) {
       return value;
     }
     problems.add(
         Place.of(node),
         what + " cannot be " + Problems.quoted(value),
-        Suggestion.instead(value, words));
+        Suggestion.instead(value, choices));
     return null;
   }
 
-  private @Nullable String word(Node node, String what, String allowed) {
+  private @Nullable String scalarValue(Node node, String what, String allowed) {
     if (!(node instanceof ScalarNode scalar)) {
       problems.add(Place.of(node), what + " is " + shape(node), allowed);
       return null;
     }
-    if (isNothing(node)) {
+    if (isNull(node)) {
       problems.add(Place.of(node), what + " is empty", allowed);
       return null;
     }
@@ -174,7 +174,7 @@ final class Scalars {
 
   /** Describes a node's type, to follow "is" or "has" in a message. */
   static String shape(Node node) {
-    if (isNothing(node)) {
+    if (isNull(node)) {
       return "empty";
     }
     return switch (node.getNodeId()) {

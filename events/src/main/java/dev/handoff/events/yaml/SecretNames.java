@@ -41,8 +41,8 @@ final class SecretNames {
           problems.warn(
               Place.of(name),
               Problems.quoted(name.getValue())
-                  + " looks like a secret, and everybody who may look at the cluster can read it:"
-                  + " put it into a file on the nodes, and its path here");
+                  + " looks like a secret, and anyone who can view the cluster can read it: put "
+                  + "it into a file on the nodes, and its path here");
         }
       }
     }

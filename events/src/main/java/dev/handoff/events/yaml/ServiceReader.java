@@ -15,8 +15,8 @@ final class ServiceReader {
   /** Pacemaker's default timeout of an action. */
   static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
 
-  static final Duration SHORTEST = Duration.ofMillis(100);
-  static final Duration LONGEST = Duration.ofHours(1);
+  static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
+  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
   /** Variables by which loaders, shells and interpreters are made to run other code. */
   private static final Pattern LOADS_CODE =
@@ -41,10 +41,10 @@ final class ServiceReader {
         name,
         kind,
         watched.checks(),
-        fields.duration("start-timeout", ACTION_TIMEOUT, SHORTEST, LONGEST),
-        fields.duration("stop-timeout", ACTION_TIMEOUT, SHORTEST, LONGEST),
+        fields.duration("start-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
+        fields.duration("stop-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
         fields.choice("runs", Service.Runs.ACTIVE),
-        fields.optionalWhole("port", 1, 65_535),
+        fields.optionalInteger("port", 1, 65_535),
         !type.equals("external") && fields.optional("standby-check") != null
             ? fields.command("standby-check")
             : List.of());

@@ -54,13 +54,13 @@ public final class SpecChecks {
     values.within(
         "the window of limits",
         spec.limits().window(),
-        ClusterReader.SHORTEST_WINDOW,
-        ClusterReader.LONGEST_WINDOW);
-    values.some("nodes", spec.nodes());
-    values.some("groups", spec.groups());
-    values.eachOnce("node", spec.nodes().stream().map(NodeSpec::name).toList());
-    values.eachOnce("group", spec.groups().stream().map(GroupSpec::name).toList());
-    values.eachOnce("probe", spec.probes().stream().map(Probe::name).toList());
+        ClusterReader.MIN_WINDOW,
+        ClusterReader.MAX_WINDOW);
+    values.notEmpty("nodes", spec.nodes());
+    values.notEmpty("groups", spec.groups());
+    values.unique("node", spec.nodes().stream().map(NodeSpec::name).toList());
+    values.unique("group", spec.groups().stream().map(GroupSpec::name).toList());
+    values.unique("probe", spec.probes().stream().map(Probe::name).toList());
     values.optional("the topic", spec.topic(), Forms.TOPIC);
   }
 

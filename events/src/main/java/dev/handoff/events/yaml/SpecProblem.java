@@ -22,11 +22,11 @@ public record SpecProblem(String file, int line, int column, String wrong, Strin
           .thenComparing(SpecProblem::allowed)
           .thenComparing(SpecProblem::file);
 
-  private static final int LONGEST = 1_000;
+  private static final int MAX_LENGTH = 1_000;
 
   public SpecProblem {
-    wrong = PlainText.line(wrong, LONGEST);
-    allowed = PlainText.line(allowed, LONGEST);
+    wrong = PlainText.line(wrong, MAX_LENGTH);
+    allowed = PlainText.line(allowed, MAX_LENGTH);
   }
 
   @Override
@@ -34,7 +34,7 @@ public record SpecProblem(String file, int line, int column, String wrong, Strin
     return BY_PLACE.compare(this, other);
   }
 
-  /** One line for people and editors: {@code file:line:column: what is wrong; what is allowed}. */
+  /** Returns {@code file:line:column: what is wrong; what is allowed}, which editors can parse. */
   @Override
   public String toString() {
     String head = file + ":" + line + ":" + column + ": " + wrong;

@@ -10,19 +10,17 @@ import java.util.stream.Collectors;
 public final class Suggestion {
 
   /** Longer words are not typos of valid names, and would make the comparison slow. */
-  private static final int LONGEST = 64;
+  private static final int MAX_LENGTH = 64;
 
   /** Maximum number of names in a message. */
-  private static final int MOST = 24;
+  private static final int MAX_LISTED = 24;
 
   private Suggestion() {}
 
-  /**
-   * What is allowed in place of a word: the likeliest candidate, if one is near, then all of them.
-   */
+  /** Returns a hint: the closest candidate, if one is near, then all candidates. */
   public static String instead(String word, Collection<String> candidates) {
-    String some = candidates.stream().limit(MOST).collect(Collectors.joining(", "));
-    String all = "allowed: " + some + (candidates.size() > MOST ? ", …" : "");
+    String some = candidates.stream().limit(MAX_LISTED).collect(Collectors.joining(", "));
+    String all = "allowed: " + some + (candidates.size() > MAX_LISTED ? ", …" : "");
     return nearest(word, candidates)
         .map(best -> "did you mean '" + best + "'? (" + all + ")")
         .orElse(all);
@@ -30,16 +28,16 @@ public final class Suggestion {
 
   /** Returns the candidate with the smallest edit distance, if that is small for its length. */
   static Optional<String> nearest(String word, Collection<String> candidates) {
-    if (word.length() > LONGEST) {
+    if (word.length() > MAX_LENGTH) {
       return Optional.empty();
     }
     String best = null;
     int fewest = Integer.MAX_VALUE;
     for (String candidate : candidates) {
-      if (candidate.length() <= LONGEST) {
-        int slips = distance(folded(word), folded(candidate));
-        if (slips < fewest) {
-          fewest = slips;
+      if (candidate.length() <= MAX_LENGTH) {
+        int edits = distance(folded(word), folded(candidate));
+        if (edits < fewest) {
+          fewest = edits;
           best = candidate;
         }
       }

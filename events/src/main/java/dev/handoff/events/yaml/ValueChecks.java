@@ -14,7 +14,7 @@ record ValueChecks(Problems problems) {
 
   static final Duration YEAR = Duration.ofDays(365);
 
-  /** All that is wrong, a line each; empty when nothing is. */
+  /** Returns all errors, one per line. */
   List<String> found() {
     return problems.sorted().stream()
         .map(problem ->
@@ -26,10 +26,10 @@ record ValueChecks(Problems problems) {
 
   /** How often nodes send heartbeats, and what their absence means. */
   void timing(BeatSpec beat, Isolation isolation) {
-    within("beat interval", beat.interval(), ClusterReader.SHORTEST, Duration.ofMinutes(1));
-    within("beat timeout", beat.timeout(), ClusterReader.SHORTEST, ClusterReader.HOUR);
+    within("beat interval", beat.interval(), ClusterReader.MIN_DURATION, Duration.ofMinutes(1));
+    within("beat timeout", beat.timeout(), ClusterReader.MIN_DURATION, ClusterReader.HOUR);
     if (isolation.action() != Isolation.Action.IGNORE) {
-      within("isolation after", isolation.after(), ClusterReader.SHORTEST, YEAR);
+      within("isolation after", isolation.after(), ClusterReader.MIN_DURATION, YEAR);
     }
   }
 
@@ -55,21 +55,21 @@ record ValueChecks(Problems problems) {
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
       wrong(
           what + " cannot be " + duration,
-          "from " + Durations.shown(min) + " to " + Durations.shown(max));
+          "from " + Durations.format(min) + " to " + Durations.format(max));
     }
   }
 
-  void some(String what, List<?> list) {
+  void notEmpty(String what, List<?> list) {
     if (list.isEmpty()) {
-      wrong(what + " are none", "at least one");
+      wrong(what + " must not be empty", "at least one");
     }
   }
 
-  void eachOnce(String kind, List<String> names) {
+  void unique(String kind, List<String> names) {
     Set<String> seen = new HashSet<>();
     for (String name : names) {
       if (!seen.add(name)) {
-        wrong(kind + " " + Problems.quoted(name) + " is there twice", "a name is used once");
+        wrong(kind + " " + Problems.quoted(name) + " is declared twice", "names must be unique");
       }
     }
   }
@@ -79,8 +79,8 @@ record ValueChecks(Problems problems) {
   }
 
   void port(String what, int port) {
-    if (port < 1 || port > Networks.MOST_PORTS) {
-      wrong(what + " has port " + port, "from 1 to " + Networks.MOST_PORTS);
+    if (port < 1 || port > Networks.MAX_PORT) {
+      wrong(what + " has port " + port, "from 1 to " + Networks.MAX_PORT);
     }
   }
 }

@@ -27,12 +27,12 @@ import org.yaml.snakeyaml.reader.StreamReader;
 public final class YamlText {
 
   /** A spec of a hundred nodes has about 20 KB. */
-  static final int MOST_BYTES = 256 * 1024;
+  static final int MAX_BYTES = 256 * 1024;
 
-  private static final int DEEPEST = 20;
-  private static final int MOST_ALIASES = 20;
+  private static final int MAX_DEPTH = 20;
+  private static final int MAX_ALIASES = 20;
   private static final String LIMITS =
-      "at most " + DEEPEST + " levels, and " + MOST_ALIASES + " aliases of lists or mappings";
+      "at most " + MAX_DEPTH + " levels, and " + MAX_ALIASES + " aliases of lists or mappings";
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private final String what;
@@ -52,7 +52,7 @@ public final class YamlText {
   public @Nullable String load(Path path) {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(path)) {
-      bytes = in.readNBytes(MOST_BYTES + 1);
+      bytes = in.readNBytes(MAX_BYTES + 1);
     } catch (NoSuchFileException e) {
       problems.add(Place.START, "there is no such file", "the path of a YAML file");
       return null;
@@ -63,7 +63,7 @@ public final class YamlText {
       problems.add(Place.START, "cannot be read: " + e.getMessage(), "a file that can be read");
       return null;
     }
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       tooLarge();
       return null;
     }
@@ -89,15 +89,15 @@ public final class YamlText {
   private void tooLarge() {
     problems.add(
         Place.START,
-        "the file is larger than " + MOST_BYTES / 1024 + " KB",
-        "one " + what + " of at most " + MOST_BYTES + " bytes");
+        "the file is larger than " + MAX_BYTES / 1024 + " KB",
+        "one " + what + " of at most " + MAX_BYTES + " bytes");
   }
 
   /** The root of the text's one document; null after a problem. */
   public @Nullable Node tree(String loaded) {
     String text = loaded.startsWith(BYTE_ORDER_MARK) ? loaded.substring(1) : loaded;
     problems.setSource(text);
-    if (text.length() > MOST_BYTES) {
+    if (text.length() > MAX_BYTES) {
       tooLarge();
       return null;
     }
@@ -118,13 +118,13 @@ public final class YamlText {
 
   private @Nullable Node onlyDocument(String text) {
     LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(MOST_BYTES);
-    options.setNestingDepthLimit(DEEPEST);
-    options.setMaxAliasesForCollections(MOST_ALIASES);
+    options.setCodePointLimit(MAX_BYTES);
+    options.setNestingDepthLimit(MAX_DEPTH);
+    options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setAllowRecursiveKeys(false);
     Iterator<Node> documents = new Yaml(options).composeAll(new StringReader(text)).iterator();
     Node root = documents.hasNext() ? documents.next() : null;
-    if (root == null || Scalars.isNothing(root)) {
+    if (root == null || Scalars.isNull(root)) {
       problems.add(Place.START, "the file is empty", "a " + what);
       return null;
     }

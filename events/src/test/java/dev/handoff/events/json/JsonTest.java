@@ -98,14 +98,14 @@ class JsonTest {
   @Test
   void aMissingNumberIsNotZero() {
     assertEquals(
-        "not a GroupReport: nothing where something must be at $.epoch",
+        "not a GroupReport: missing required value at $.epoch",
         refusal("{\"group\":\"web\",\"progress\":\"active\"}", GroupReport.class));
   }
 
   @Test
   void missingBooleanIsNotFalse() {
     assertEquals(
-        "not a OperatorCommand: nothing where something must be at $.on",
+        "not a OperatorCommand: missing required value at $.on",
         refusal("{\"type\":\"maintenance\"}", OperatorCommand.class));
   }
 
@@ -131,21 +131,21 @@ class JsonTest {
         "{\"type\":\"all\",\"rules\":[{\"type\":\"defined\",\"attribute\":\"a\"},"
             + "{\"type\":\"any\",\"rules\":[{\"type\":\"defined\",\"attribute\":7}]}]}";
     assertEquals(
-        "not a Rule: a text was expected, not NUMBER at $.rules[1].rules[0].attribute",
+        "not a Rule: a string was expected, not NUMBER at $.rules[1].rules[0].attribute",
         refusal(rule, Rule.class));
   }
 
   @Test
   void anUnknownConstantIsRefusedWithTheKnownOnes() {
     assertEquals(
-        "not a Order: 'master' is none of [active, standby] at $.role",
+        "not a Order: 'master' is not one of [active, standby] at $.role",
         refusal("{\"group\":\"g\",\"epoch\":1,\"role\":\"master\",\"forgiven\":{}}", Order.class));
   }
 
   @Test
   void anUnknownVariantIsRefusedWithTheKnownOnes() {
     String refused = refusal("{\"type\":\"bored\"}", Hold.class);
-    assertTrue(refused.startsWith("not a Hold: \"bored\" is none of [all-silent, "), refused);
+    assertTrue(refused.startsWith("not a Hold: \"bored\" is not one of [all-silent, "), refused);
     assertTrue(refused.endsWith(" at $"), refused);
   }
 
@@ -175,7 +175,7 @@ class JsonTest {
   @Test
   void constructorErrorIsReportedWithItsMessage() {
     assertEquals(
-        "not a Rule: a rule that joins no rules at $",
+        "not a Rule: 'and' and 'or' need at least one rule at $",
         refusal("{\"type\":\"any\",\"rules\":[]}", Rule.class));
   }
 

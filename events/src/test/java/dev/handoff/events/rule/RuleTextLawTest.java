@@ -69,7 +69,7 @@ class RuleTextLawTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       Rule rule = rule(new Random(seed), 0);
       String text = RuleText.write(rule);
-      if (text.length() <= RuleLexer.LONGEST) {
+      if (text.length() <= RuleLexer.MAX_LENGTH) {
         assertEquals(new RuleText.Read(rule), RuleText.read(text), "seed " + seed + ": " + text);
       }
     }

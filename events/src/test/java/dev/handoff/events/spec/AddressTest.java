@@ -15,7 +15,7 @@ class AddressTest {
       new Service(
           "httpd",
           new Kind.Systemd("httpd"),
-          List.of(Address.LOOK),
+          List.of(Address.MONITOR),
           Duration.ofSeconds(5),
           Duration.ofSeconds(3),
           Service.Runs.ACTIVE,

@@ -19,7 +19,9 @@ class LifetimeTest {
   void readsWhatItWrites() {
     for (Lifetime lifetime :
         List.of(
-            Lifetime.FOREVER, Lifetime.of(Duration.ofMinutes(90)), Lifetime.of(Lifetime.LONGEST))) {
+            Lifetime.FOREVER,
+            Lifetime.of(Duration.ofMinutes(90)),
+            Lifetime.of(Lifetime.MAX_LIMIT))) {
       assertEquals(lifetime, Lifetime.parse(lifetime.toString()));
     }
   }

@@ -34,7 +34,7 @@ class PlanChecksTest {
       textBlock =
           """
           "name":"unit"              | "name":"../../unit"           | the name of a resource
-          "name":"unit"              | "name":"agent"                | is there twice
+          "name":"unit"              | "name":"agent"                | is declared twice
           "agent":"heartbeat:apache" | "agent":"heartbeat:../../../x"| the agent of service 'agent'
           "unit":"httpd.service"     | "unit":"-H.root@host"         | the unit of service 'unit'
           "PORT":"8080"              | "PO=RT":"8080"               | a variable of service

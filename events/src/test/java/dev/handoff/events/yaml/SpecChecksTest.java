@@ -40,20 +40,20 @@ class SpecChecksTest {
       textBlock =
           """
           "cluster":"Everything-1"   | "cluster":"no spaces here"    | the name of the cluster
-          "name":"node_two"          | "name":"node.one"             | node 'node.one' is there twice
+          "name":"node_two"          | "name":"node.one"             | node 'node.one' is declared twice
           "instance":"i-2"           | "instance":"i-1"              | have the same 'instance'
           "networkInterface":"eni-2" | "networkInterface":"vnic"     | the interface of node_two
-          "allocation":"eipalloc-2"  | "allocation":"eipalloc-1"     | moves what
+          "allocation":"eipalloc-2"  | "allocation":"eipalloc-1"     | is the same address
           "destination":"0.0.0.0/0"  | "destination":"10.0.0.1/8"    | is not a destination
           "unit":"httpd.service"     | "unit":""                     | the unit of service 'unit'
           "agent":"heartbeat:apache" | "agent":"apache"              | the agent of service 'agent'
-          "name":"unit"              | "name":"agent"                | is there twice
+          "name":"unit"              | "name":"agent"                | is declared twice
           "with":"services"          | "with":"nothing"              | no group or resource is called
           "node":"node.one","score"  | "node":"node-x","score"       | no node is called 'node-x'
           "first":"agent"            | "first":"eip"                 | order within group
           "window":"PT48H"           | "window":"PT0S"               | the window of limits
           "body":"(?m)^Scoreboard:"  | "body":"*"                    | is not a regular expression
-          "from":300,"to":302        | "from":302,"to":300           | 302-300 is no status
+          "from":300,"to":302        | "from":302,"to":300           | 302-300 is not a status
           "host":"www.example.com"   | "host":"a b"                  | the host cannot be 'a b'
           "file":"/run/asked.pid"    | "file":"asked.pid"            | the pid-file cannot be
           "atLeast":2                | "atLeast":0                   | at least 0 processes
@@ -80,7 +80,8 @@ class SpecChecksTest {
     ClusterSpec empty = spec.with(spec.nodes(), List.of(spec.groups().getFirst().with(List.of())));
 
     assertEquals(
-        List.of("the resources of group 'g' are none (at least one)"), SpecChecks.problems(empty));
+        List.of("the resources of group 'g' must not be empty (at least one)"),
+        SpecChecks.problems(empty));
   }
 
   @Test

@@ -76,7 +76,7 @@ class SpecLimitsTest {
 
   @Test
   void aFileOfTheLargestSizeIsRead() throws IOException {
-    String padding = "#".repeat(YamlText.MOST_BYTES - GOOD.length());
+    String padding = "#".repeat(YamlText.MAX_BYTES - GOOD.length());
     Path file = Files.writeString(folder.resolve("full.yaml"), GOOD + padding);
     assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file));
   }

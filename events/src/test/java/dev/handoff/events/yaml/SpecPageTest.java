@@ -51,8 +51,8 @@ class SpecPageTest {
   void showsTheDefaultsOfTheReader() {
     for (String row :
         List.of(
-            "| `interval` | `" + Durations.shown(MonitorReader.INTERVAL) + "` |",
-            "| `timeout` | `" + Durations.shown(MonitorReader.TIMEOUT) + "`, or the interval")) {
+            "| `interval` | `" + Durations.format(MonitorReader.INTERVAL) + "` |",
+            "| `timeout` | `" + Durations.format(MonitorReader.TIMEOUT) + "`, or the interval")) {
       assertEquals(true, PAGE.contains(row), row);
     }
   }

@@ -349,7 +349,7 @@ class SpecReaderTest {
     Node whole = new YamlText("scenario", problems).tree(scenario);
     Node spec = ((MappingNode) Objects.requireNonNull(whole)).getValue().getFirst().getValueNode();
     assertEquals(
-        "f:5:66: '~' cannot stand in a rule here; expected an operator:"
+        "f:5:66: '~' is unexpected here; expected an operator:"
             + " < <= = != >= > (or lt lte eq ne gte gt)",
         SpecReader.read(spec, problems).toString());
   }

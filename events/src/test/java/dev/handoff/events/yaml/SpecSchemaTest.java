@@ -65,15 +65,15 @@ class SpecSchemaTest {
   void showsTheDefaultsOfTheReader() {
     assertEquals(
         Map.of(
-            "beat.interval", Durations.shown(BeatSpec.DEFAULT.interval()),
-            "beat.timeout", Durations.shown(BeatSpec.DEFAULT.timeout()),
-            "isolation.after", Durations.shown(Isolation.IGNORE.after()),
+            "beat.interval", Durations.format(BeatSpec.DEFAULT.interval()),
+            "beat.timeout", Durations.format(BeatSpec.DEFAULT.timeout()),
+            "isolation.after", Durations.format(Isolation.IGNORE.after()),
             "isolation.do", Kebab.of(Isolation.IGNORE.action()),
             "limits.max-moves", String.valueOf(Limits.DEFAULT.maxMoves()),
-            "limits.window", Durations.shown(Limits.DEFAULT.window()),
+            "limits.window", Durations.format(Limits.DEFAULT.window()),
             "defaults.resource-stickiness", Meta.DEFAULT.resourceStickiness().toString(),
             "defaults.migration-threshold", Meta.DEFAULT.migrationThreshold().toString(),
-            "defaults.failure-timeout", Durations.shown(Meta.DEFAULT.failureTimeout())),
+            "defaults.failure-timeout", Durations.format(Meta.DEFAULT.failureTimeout())),
         Map.of(
             "beat.interval", defaultOf("beat", "interval"),
             "beat.timeout", defaultOf("beat", "timeout"),
@@ -91,9 +91,9 @@ class SpecSchemaTest {
     JsonObject defs = SCHEMA.getAsJsonObject("$defs");
     assertEquals(
         List.of(
-            Durations.shown(ServiceReader.ACTION_TIMEOUT),
-            Durations.shown(ServiceReader.ACTION_TIMEOUT),
-            Durations.shown(MonitorReader.INTERVAL)),
+            Durations.format(ServiceReader.ACTION_TIMEOUT),
+            Durations.format(ServiceReader.ACTION_TIMEOUT),
+            Durations.format(MonitorReader.INTERVAL)),
         List.of(
             defaultOf(defs.getAsJsonObject("process"), "start-timeout"),
             defaultOf(defs.getAsJsonObject("process"), "stop-timeout"),

@@ -34,7 +34,7 @@ class SpecWarningsTest {
   void warnsOfAPasswordInASpec() {
     assertEquals(
         List.of(
-            "f:4:61: warning: 'PGPASSWORD' looks like a secret, and everybody who may look at the"
+            "f:4:61: warning: 'PGPASSWORD' looks like a secret, and anyone who can view the"
                 + " cluster can read it: put it into a file on the nodes, and its path here"),
         warnings(
             """
@@ -128,9 +128,9 @@ class SpecWarningsTest {
 
     assertEquals(
         List.of(
-            "f:4:12: warning: a node whose beacon is dead or stands still keeps the address 'vip' on"
-                + " its interface while another has it: a timeout of 3s is too short to lend it,"
-                + " 3300ms would do"),
+            "f:4:12: warning: a node whose beacon is dead or paused keeps the address 'vip' on"
+                + " its interface while another has it: a timeout of 3s is too short to lease it,"
+                + " 3300ms is enough"),
         warnings(spec.formatted("3s", ", prefix: 24")));
     assertEquals(List.of(), warnings(spec.formatted("3300ms", ", prefix: 24")));
     assertEquals(List.of(), warnings(spec.formatted("3s", "")));
@@ -185,9 +185,9 @@ class SpecWarningsTest {
   void warnsOfBeatsOnOciThatTheControllerAndTheOtherNodeCannotBothRead() {
     assertEquals(
         List.of(
-            "f:4:13: warning: OCI lets a node's beats be read 5 times a second by all together, and"
-                + " 2 read them once an interval: below 400ms they are turned away now and then,"
-                + " and a failover may come later"),
+            "f:4:13: warning: OCI allows 5 reads of a node's beats per second, and there are"
+                + " 2 per interval: below 400ms some are throttled,"
+                + " which may delay a failover"),
         warnings(onOci("399ms", TWO_NODES)));
     assertEquals(List.of(), warnings(onOci("400ms", TWO_NODES)));
   }

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * CloudWatch's embedded metric format: a line of JSON in the function's log, of which CloudWatch
- * makes metrics. It needs no call and no permission. A figure that is zero is not told, because
- * CloudWatch bills a metric for each hour in which it has a value.
+ * Writes metrics as JSON lines to the function's log, in CloudWatch's embedded metric format. This
+ * needs no API call or permission. Zero values are omitted, because CloudWatch bills a metric for
+ * each hour in which it has a value.
  *
  * @param lines takes each line, without its end
  * @see <a
@@ -30,13 +30,13 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
   private static final String SWITCH = "HANDOFF_METRICS";
   private static final String DIMENSION = "Cluster";
 
-  /** The specification allows a metric so many values in one line. */
-  private static final int MOST_VALUES = 100;
+  /** The specification's limit for values of one metric in one line. */
+  private static final int MAX_VALUES = 100;
 
   /**
-   * As the environment says: {@code HANDOFF_METRICS} is {@code true} or {@code false}, which is
-   * also what its absence means, because metrics cost. Anything else is an error in the log, and
-   * none are told: a slip about figures must not keep the function from a failover.
+   * Reads {@code HANDOFF_METRICS}: {@code true} or {@code false}. The default is false, because
+   * metrics cost money. Any other value logs an error and disables metrics: a typo here must not
+   * prevent a failover.
    */
   static Metrics of(Map<String, String> environment, Consumer<String> lines, Time time) {
     return switch (environment.getOrDefault(SWITCH, "false")) {
@@ -53,18 +53,18 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
   }
 
   @Override
-  public void tell(ClusterMetrics figures) {
+  public void publish(ClusterMetrics figures) {
     List<Move> moves = figures.moves();
-    int first = Math.min(MOST_VALUES, moves.size());
+    int first = Math.min(MAX_VALUES, moves.size());
     Line line = new Line(figures.cluster());
     line.count("Evaluations", figures.evaluations());
     line.count("Conflicts", figures.conflicts());
     line.count("SilentNodes", figures.silentNodes());
     line.moves(moves.subList(0, first));
     print(line);
-    for (int next = first; next < moves.size(); next += MOST_VALUES) {
+    for (int next = first; next < moves.size(); next += MAX_VALUES) {
       Line more = new Line(figures.cluster());
-      more.moves(moves.subList(next, Math.min(next + MOST_VALUES, moves.size())));
+      more.moves(moves.subList(next, Math.min(next + MAX_VALUES, moves.size())));
       print(more);
     }
   }
@@ -73,7 +73,7 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
     lines.accept(line.json(time.now().toEpochMilli()));
   }
 
-  /** One document: the definition of each metric, and beside it the values. */
+  /** One document with the definition and values of each metric. */
   private static final class Line {
     private final JsonArray definitions = new JsonArray();
     private final JsonObject root = new JsonObject();

@@ -12,10 +12,10 @@ import dev.handoff.events.json.MalformedEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What invokes the function. */
+/** An event that invokes the function. */
 sealed interface Event {
 
-  /** EventBridge Scheduler: look at every cluster. */
+  /** EventBridge Scheduler: evaluate every cluster. */
   record Schedule() implements Event {}
 
   /** The stream of the nodes' table. */
@@ -25,32 +25,32 @@ sealed interface Event {
     }
   }
 
-  /** The command line, for an operator. */
+  /** An operator's command from the CLI. */
   record Operator(OperatorEvent asked) implements Event {}
 
-  /** {@code handoff doctor}: what is this function permitted? */
+  /** {@code handoff doctor}: check the function's permissions. */
   record Doctor() implements Event {}
 
   /**
    * One change of a node's item.
    *
-   * @param id the sequence number, by which a failure is reported; empty if there is none, and
-   *     Lambda then takes the whole batch for failed, once the other records have been looked at
-   * @param by who wrote it
+   * @param id the sequence number, used to report a failure. If it is empty, Lambda fails the whole
+   *     batch after the other records are processed
+   * @param by the writer
    * @param beat the beat's JSON, empty if there is none
    */
   record StreamRecord(String id, String by, boolean urgent, String beat) {
 
-    /** What the stream's filter lets through; anything else is none of ours. */
+    /** Matches the stream's filter. Other records are ignored. */
     boolean isUrgentBeat() {
       return urgent && by.equals("node");
     }
   }
 
   /**
-   * Tells events apart.
+   * Parses an event.
    *
-   * @throws MalformedEvent if it is none of them; the message says what was expected
+   * @throws MalformedEvent if its type is unknown; the message lists the expected types
    */
   static Event parse(String json) throws MalformedEvent {
     JsonObject event = EventJson.parse(json);

@@ -12,18 +12,18 @@ import java.nio.charset.StandardCharsets;
 import org.crac.Core;
 
 /**
- * The Lambda function: one for the schedule, the stream of the nodes' table and operators, so that
- * the schedule keeps warm what an urgent beat needs. Its handler's name is that of this class.
+ * The Lambda handler. One function serves the schedule, the nodes table's stream and operators, so
+ * the schedule keeps it warm for urgent beats.
  */
 public final class HandoffFunction implements RequestStreamHandler {
 
-  /** What Lambda passes on at most to a function that is waited for. */
+  /** Lambda's payload limit for synchronous invocations. */
   private static final int MAX_EVENT_BYTES = 6 << 20;
 
   private final Responder responder;
 
-  /** Kept here because the context of checkpoints forgets what nobody else holds. */
-  private final SnapStartWarmUp rehearsal;
+  /** The checkpoint context holds only a weak reference to this. */
+  private final SnapStartWarmUp warmUp;
 
   /**
    * Called by Lambda once for each process.
@@ -38,8 +38,8 @@ public final class HandoffFunction implements RequestStreamHandler {
             .banner(false)
             .start();
     responder = context.getBean(Responder.class);
-    rehearsal = context.getBean(SnapStartWarmUp.class);
-    Core.getGlobalContext().register(rehearsal);
+    warmUp = context.getBean(SnapStartWarmUp.class);
+    Core.getGlobalContext().register(warmUp);
   }
 
   @Override

@@ -20,11 +20,11 @@ import java.util.Map;
 record Responder(Dispatcher dispatcher) {
 
   /**
-   * Answers one event.
+   * Handles one event.
    *
-   * @return JSON for whoever invoked the function
+   * @return JSON for the caller
    * @throws CloudUnavailable if the clusters cannot be listed
-   * @throws EvaluationsFailed if the schedule came to clusters that could not be evaluated
+   * @throws EvaluationsFailed if a scheduled run could not evaluate some clusters
    */
   String answer(Event event, EventLog log) {
     return switch (event) {
@@ -35,7 +35,7 @@ record Responder(Dispatcher dispatcher) {
     };
   }
 
-  /** Records of one cluster are one reason to look at it, however many they are. */
+  /** Evaluates each cluster once, however many records it has. */
   private String beats(List<StreamRecord> records, EventLog log) {
     Map<String, List<String>> idsByCluster = new LinkedHashMap<>();
     List<String> failed = new ArrayList<>();
@@ -65,7 +65,7 @@ record Responder(Dispatcher dispatcher) {
     return batchItemFailures(failed);
   }
 
-  /** Lambda repeats these, and in the end puts them into the queue for what went wrong. */
+  /** Lambda retries these records and finally reports them to the failure queue. */
   private static String batchItemFailures(List<String> ids) {
     JsonArray failures = new JsonArray();
     for (String id : ids) {

@@ -28,10 +28,9 @@ import org.crac.Context;
 import org.crac.Resource;
 
 /**
- * Plays a failover before Lambda takes its snapshot of this process, so that the first real one
- * finds everything loaded that it needs. Every port is asked, and none is told anything: the
- * cluster that is looked for does not exist. What cannot be reached is no trouble: a snapshot that
- * is less warm is still a snapshot.
+ * Runs a simulated failover before the SnapStart snapshot, so that all classes are loaded. It only
+ * reads from the ports, for a cluster that does not exist. An unreachable service only makes the
+ * snapshot less warm.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/lambda/latest/dg/snapstart-runtime-hooks-java.html">runtime
@@ -56,15 +55,15 @@ final class SnapStartWarmUp implements Resource {
     ClusterRecord record = read(RECORD, ClusterRecord.class);
     Decision decision = decide(record);
     Json.write(decision.next());
-    ask("clusters", () -> ports.store().clusters());
-    ask("record", () -> ports.store().read(record.spec().cluster()));
-    ask("beats", () -> ports.channel().read(record.spec()));
-    ask("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
-    ask("addresses", () -> locate(record.spec()));
+    warmUp("clusters", () -> ports.store().clusters());
+    warmUp("record", () -> ports.store().read(record.spec().cluster()));
+    warmUp("beats", () -> ports.channel().read(record.spec()));
+    warmUp("journal", () -> ports.journal().newest(record.spec().cluster(), 1));
+    warmUp("addresses", () -> locate(record.spec()));
     log.info("rehearsed", Map.of("moves", decision.moves()));
   }
 
-  /** Nothing is to be done: connections that were open have run out by their time. */
+  /** Does nothing: open connections have expired by now. */
   @Override
   public void afterRestore(Context<? extends Resource> context) {}
 
@@ -96,9 +95,9 @@ final class SnapStartWarmUp implements Resource {
     }
   }
 
-  private void ask(String what, Runnable question) {
+  private void warmUp(String what, Runnable call) {
     try {
-      question.run();
+      call.run();
     } catch (CloudUnavailable e) {
       log.info("not-rehearsed", Map.of("what", what, "detail", String.valueOf(e.getMessage())));
     }
@@ -107,7 +106,7 @@ final class SnapStartWarmUp implements Resource {
   private static <T> T read(String file, Class<T> type) {
     try (InputStream in = SnapStartWarmUp.class.getResourceAsStream(file)) {
       if (in == null) {
-        throw new IllegalStateException(file + " is missing in this jar");
+        throw new IllegalStateException(file + " is missing from this jar");
       }
       return Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), type);
     } catch (IOException e) {

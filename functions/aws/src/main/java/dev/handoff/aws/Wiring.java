@@ -38,8 +38,8 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * Puts the function together from its environment. Everything is made when it is first asked for:
- * an evaluation that moves nothing needs neither EC2 nor SNS.
+ * Builds the function from its environment. Beans are created lazily: an evaluation that moves
+ * nothing needs neither EC2 nor SNS.
  */
 @Factory
 final class Wiring {
@@ -49,7 +49,7 @@ final class Wiring {
     return AwsSettings.of(System.getenv());
   }
 
-  /** The two places where Lambda puts credentials; the SDK's own chain would look into seven. */
+  /** Checks the two places where Lambda puts credentials. The SDK's default chain checks seven. */
   @Singleton
   @Bean(preDestroy = "close")
   AwsCredentialsProviderChain credentials() {
@@ -121,7 +121,7 @@ final class Wiring {
     return new DynamoDbFleet(client, tables, store);
   }
 
-  /** The client is made for the first alert: it takes longer than all else here. */
+  /** Creates the client on the first alert, because it is the slowest bean. */
   @Singleton
   Notifier notifier(BeanProvider<SnsClient> client) {
     return (topic, alert) -> new SnsNotifier(client.get()).send(topic, alert);
@@ -140,14 +140,14 @@ final class Wiring {
     return new Ports(store, channel, addresses, journal, notifier, fence, fleet, time);
   }
 
-  /** What it says before any invocation goes where Lambda puts what a function prints. */
+  /** Logs to standard output, because it runs before any invocation. */
   @Singleton
   @SuppressWarnings("SystemOut")
-  SnapStartWarmUp rehearsal(Ports ports) {
+  SnapStartWarmUp warmUp(Ports ports) {
     return new SnapStartWarmUp(ports, new EventLog(System.out::println, "checkpoint"));
   }
 
-  /** On standard output, where Lambda finds what is embedded whatever format its own log has. */
+  /** Uses standard output, where Lambda finds embedded metrics with any log format. */
   @Singleton
   @SuppressWarnings("SystemOut")
   Metrics metrics(Time time) {

@@ -1,4 +1,4 @@
-/** The controller on AWS: its entry point and what that is wired from. */
+/** The controller on AWS: entry point and wiring. */
 @NullMarked
 package dev.handoff.aws;
 

@@ -43,8 +43,8 @@ class EmbeddedMetricsTest {
   private final Metrics metrics = new EmbeddedMetrics(lines::add, time);
 
   @Test
-  void aFailoverIsToldWithItsTimes() {
-    metrics.tell(new ClusterMetrics("web", 1, 2, 1, List.of(FAILOVER)));
+  void reportsFailoverTimes() {
+    metrics.publish(new ClusterMetrics("web", 1, 2, 1, List.of(FAILOVER)));
 
     assertEquals(
         """
@@ -65,16 +65,16 @@ class EmbeddedMetricsTest {
   }
 
   @Test
-  void whatIsZeroIsNotTold() {
-    metrics.tell(new ClusterMetrics("web", 1, 0, 0, List.of()));
+  void omitsZeroValues() {
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, List.of()));
 
     assertEquals(List.of("Evaluations"), names(lines.getFirst()));
     checkAll();
   }
 
   @Test
-  void aMoveThatSomebodyWantedHadNothingToDetect() {
-    metrics.tell(new ClusterMetrics("web", 0, 0, 0, List.of(WISH)));
+  void manualMoveHasNoDetectionTime() {
+    metrics.publish(new ClusterMetrics("web", 0, 0, 0, List.of(WISH)));
 
     assertEquals(List.of("Moves", "TimeToMove"), names(lines.getFirst()));
     checkAll();
@@ -83,7 +83,7 @@ class EmbeddedMetricsTest {
   /** A line may hold a hundred values of a metric. */
   @Test
   void aMetricOfManyValuesTakesSeveralLines() {
-    metrics.tell(new ClusterMetrics("web", 1, 0, 0, Collections.nCopies(250, FAILOVER)));
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, Collections.nCopies(250, FAILOVER)));
 
     assertEquals(3, lines.size());
     assertEquals(250, lines.stream().mapToInt(line -> parse(line).get("Moves").getAsInt()).sum());
@@ -92,8 +92,8 @@ class EmbeddedMetricsTest {
   }
 
   @Test
-  void theSchemaNoticesWhatTheSpecificationForbids() {
-    metrics.tell(new ClusterMetrics("web", 1, 0, 0, List.of(FAILOVER)));
+  void schemaRejectsInvalidDocuments() {
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, List.of(FAILOVER)));
     String good = lines.getFirst();
 
     assertEquals(List.of(), complaints(good));
@@ -113,7 +113,7 @@ class EmbeddedMetricsTest {
   }
 
   @Test
-  void anythingElseThanTrueOrFalseIsAnErrorInTheLogAndTellsNone() {
+  void invalidSettingLogsErrorAndDisablesMetrics() {
     assertSame(
         Metrics.NONE, EmbeddedMetrics.of(Map.of("HANDOFF_METRICS", "yes"), lines::add, time));
 
@@ -123,7 +123,7 @@ class EmbeddedMetricsTest {
         "HANDOFF_METRICS is 'yes'; it must be true or false", line.get("detail").getAsString());
   }
 
-  /** By the schema, and by what it cannot say: whatever is defined or refers is there. */
+  /** Checks the schema, and that every defined or referenced member exists. */
   private void checkAll() {
     for (String line : lines) {
       assertEquals(List.of(), complaints(line), line);

@@ -28,12 +28,12 @@ class EventTest {
   }
 
   @Test
-  void aDoctorAsksForNothingElse() throws MalformedEvent {
+  void parsesDoctorEvent() throws MalformedEvent {
     assertEquals(new Event.Doctor(), Event.parse("{\"doctor\": {}}"));
   }
 
   @Test
-  void aStreamsRecordsAreTakenApart() throws MalformedEvent {
+  void parsesStreamRecords() throws MalformedEvent {
     Event event =
         Event.parse(
             """
@@ -96,7 +96,7 @@ class EventTest {
         "{\"source\":\"somebody\"}",
         "{\"Records\":{}}"
       })
-  void whatIsNoneOfTheseIsRefused(String json) {
+  void rejectsUnknownEvents(String json) {
     assertThrows(MalformedEvent.class, () -> Event.parse(json));
   }
 }

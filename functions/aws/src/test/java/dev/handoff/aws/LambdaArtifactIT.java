@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.ec2.Ec2World;
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.AwsServer;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The zip that is deployed, under AWS's own runtime interface client, in a process of its own: one
- * story from the first spec to an address that moved.
+ * Runs the deployed zip in its own process under AWS's runtime interface client, from the first
+ * spec to a moved address.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -43,16 +43,16 @@ class LambdaArtifactIT {
        "detail": "{}"}\
       """;
 
-  private Ec2World world;
+  private Ec2Fixture world;
   private SubscribedQueue queue;
   private LocalFunction function;
-  private PlayedNode n1;
-  private PlayedNode n2;
+  private FakeNode n1;
+  private FakeNode n2;
 
   @BeforeAll
   void start() throws Exception {
     URI aws = AwsServer.require();
-    world = new Ec2World(aws);
+    world = new Ec2Fixture(aws);
     queue = new SubscribedQueue(aws);
     function = LocalFunction.start(aws, "artifact");
     n1 = function.node(world.spec, "n1");
@@ -78,7 +78,7 @@ class LambdaArtifactIT {
     assertEquals("done", reply.get("type").getAsString(), reply::toString);
   }
 
-  /** The same cluster, of which people hear by this topic. */
+  /** Returns the spec with alerts sent to this topic. */
   static ClusterSpec mailing(ClusterSpec spec, String topic) {
     return new ClusterSpec(
         spec.cluster(),
@@ -121,7 +121,8 @@ class LambdaArtifactIT {
   void movesTheAddressWhenItsNodeLeaves() throws Exception {
     queue.take();
 
-    // On a busy machine its last beat is of long ago, and with both gone nothing would be moved.
+    // On a busy machine its last beat is stale, and with both nodes offline nothing would
+    // move.
     n2.beat(false);
     n1.beat(true);
     pump();
@@ -158,7 +159,7 @@ class LambdaArtifactIT {
 
   @Test
   @Order(6)
-  void failsForAnEventThatIsNoneOfOurs() throws Exception {
+  void failsForUnknownEvent() throws Exception {
     Answer answer = function.invoke("{\"hello\": \"world\"}");
 
     assertTrue(answer.failed());
@@ -193,7 +194,7 @@ class LambdaArtifactIT {
     assertEquals("web", documents.getFirst().get("Cluster").getAsString());
   }
 
-  /** Plays beats and stream until nothing is urgent any more. */
+  /** Delivers beats and stream records until none is urgent. */
   private void pump() throws Exception {
     for (int quiet = 0, turn = 0; quiet < 3 && turn < 30; turn++) {
       Optional<String> event = function.pump().poll();

@@ -35,8 +35,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Poison beside a healthy cluster, through the function's own entry: the healthy one is evaluated,
- * the poison ends in the outcome that is meant for it.
+ * Sends malformed input through the function's entry point. A healthy cluster is still evaluated,
+ * and the input gets its expected result.
  */
 class PoisonTest {
 
@@ -44,7 +44,7 @@ class PoisonTest {
 
   private static final String REPLY = "\\{\"type\":\"(done|refused|unavailable)\".*";
 
-  /** One function and its world; small, so that each input can have its own. */
+  /** A function with a simulated cluster, small enough to create per input. */
   private static final class World {
     final MemoryClusterStore store = new MemoryClusterStore();
     final MemoryNodeChannel channel = new MemoryNodeChannel();
@@ -80,7 +80,7 @@ class PoisonTest {
       channel.beat(Samples.beat(cluster, "n2", 2));
     }
 
-    /** What the function answers to an event as it arrives. */
+    /** Returns the function's reply to a raw event. */
     String answer(String event) throws MalformedEvent {
       return responder.answer(Event.parse(event), log);
     }
@@ -90,7 +90,7 @@ class PoisonTest {
     }
 
     /** Only the poison cluster may have failed, and every line of the log is one plain object. */
-    void scheduleHarmsNobodyElse() {
+    void assertOthersUnaffected() {
       long before = version("good");
       channel.beat(Samples.beat("good", "n1", before + 100));
       try {
@@ -158,7 +158,7 @@ class PoisonTest {
   }
 
   @Test
-  void whatIsNoEventIsRefusedInOnePlainLine() {
+  void rejectsMalformedEventInOneLine() {
     List<String> good = new ArrayList<>(operations());
     good.add("{\"source\":\"aws.scheduler\",\"detail\":{}}");
     good.add(batch(record("1", Json.write(Samples.beat("web", "n1", 2)))));
@@ -176,7 +176,7 @@ class PoisonTest {
   }
 
   @Test
-  void aPoisonBeatInABatchFailsAloneAndHarmsNobodyElse() {
+  void malformedBeatFailsOnlyItsOwnRecord() {
     List<String> good =
         List.of(Json.write(Samples.beat("web", "n1", 2)), Json.write(Samples.beat("web", "n2", 4)));
     Fuzz.run(
@@ -196,12 +196,12 @@ class PoisonTest {
                   || reply.equals("{\"batchItemFailures\":[{\"itemIdentifier\":\"1\"}]}"),
               reply);
           assertTrue(world.version("good") > before, "the good cluster was evaluated");
-          world.scheduleHarmsNobodyElse();
+          world.assertOthersUnaffected();
         });
   }
 
   @Test
-  void aRecordOfNoShapeFailsItsBatchOnlyAfterTheOthers() throws MalformedEvent {
+  void malformedRecordFailsBatchAfterOthersAreProcessed() throws MalformedEvent {
     for (String odd : List.of("null", "[]", "7", "\"x\"", "{}", "{\"dynamodb\":[]}")) {
       World world = new World();
       long before = world.version("good");
@@ -218,7 +218,7 @@ class PoisonTest {
   }
 
   @Test
-  void anOperatorsPoisonIsAnsweredAndHarmsNobodyElse() {
+  void malformedCommandIsAnsweredAndAffectsNoOtherCluster() {
     Fuzz.run(
         "operator",
         operations(),
@@ -234,13 +234,13 @@ class PoisonTest {
           if (parsed instanceof Event.Operator) {
             String reply = world.responder.answer(parsed, world.log);
             assertTrue(reply.matches(REPLY), reply);
-            world.scheduleHarmsNobodyElse();
+            world.assertOthersUnaffected();
           }
         });
   }
 
   @Test
-  void aPoisonRecordHarmsNobodyElse() {
+  void malformedRecordAffectsNoOtherCluster() {
     List<String> good = List.of(Json.write(Samples.record("web", 7)));
     Fuzz.run(
         "record",
@@ -249,7 +249,7 @@ class PoisonTest {
         record -> {
           World world = new World();
           world.store.poison("web", record);
-          world.scheduleHarmsNobodyElse();
+          world.assertOthersUnaffected();
         });
   }
 }

@@ -52,7 +52,7 @@ class ResponderTest {
   private final EventLog log = new EventLog(lines::add, "request-1");
 
   @Test
-  void theScheduleLooksAtEveryCluster() {
+  void scheduleEvaluatesEveryCluster() {
     apply("one");
     apply("two");
 
@@ -60,7 +60,7 @@ class ResponderTest {
   }
 
   @Test
-  void aDoctorHearsOfEveryCluster() throws Exception {
+  void doctorReportsEveryCluster() throws Exception {
     apply("one");
 
     DoctorReport checkup = Json.read(responder.answer(new Event.Doctor(), log), DoctorReport.class);
@@ -69,7 +69,7 @@ class ResponderTest {
   }
 
   @Test
-  void anUrgentBeatLooksAtItsCluster() {
+  void urgentBeatEvaluatesItsCluster() {
     apply("web");
     hear("web");
     long version = version("web");

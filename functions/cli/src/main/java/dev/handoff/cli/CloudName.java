@@ -1,17 +1,17 @@
 package dev.handoff.cli;
 
-/** The clouds, as people write them. */
+/** Cloud names as typed on the command line. */
 public enum CloudName {
   aws("AWS"),
   oci("Oracle Cloud");
 
-  private final String words;
+  private final String displayName;
 
-  CloudName(String words) {
-    this.words = words;
+  CloudName(String displayName) {
+    this.displayName = displayName;
   }
 
   public String describe() {
-    return words;
+    return displayName;
   }
 }

@@ -1,11 +1,11 @@
 package dev.handoff.cli;
 
-/** What a command's exit code tells scripts. */
+/** Exit codes of all commands. */
 public final class ExitCode {
 
   public static final int DONE = 0;
 
-  /** It did not come about: an expectation failed, a command was refused. */
+  /** An expectation failed, or a command was refused. */
   public static final int FAILED = 1;
 
   /** Bad input or usage. */

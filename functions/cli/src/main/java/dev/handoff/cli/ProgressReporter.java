@@ -5,20 +5,19 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * Tells how far something is that may take minutes or hours, every ten seconds at most: so people
- * see that it goes on, and whoever stops it knows what it was good for.
- */
+/** Prints the progress of a long command, at most every ten seconds. */
 public final class ProgressReporter {
 
-  static final Duration PACE = Duration.ofSeconds(10);
+  static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final PrintWriter err;
   private final LongSupplier nanos;
   private long last;
 
   /**
-   * @param err where people look, and no program
+   * Creates a reporter.
+   *
+   * @param err standard error
    * @param nanos a monotonic clock
    */
   public ProgressReporter(PrintWriter err, LongSupplier nanos) {
@@ -27,12 +26,12 @@ public final class ProgressReporter {
     this.last = nanos.getAsLong();
   }
 
-  /** Gives one if the last is long enough ago. */
-  public void give(Supplier<String> words) {
+  /** Prints the message if the interval has passed. */
+  public void report(Supplier<String> message) {
     long now = nanos.getAsLong();
-    if (now - last >= PACE.toNanos()) {
+    if (now - last >= INTERVAL.toNanos()) {
       last = now;
-      err.println("... " + words.get());
+      err.println("... " + message.get());
       err.flush();
     }
   }

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** How answers look on this terminal: their colours, and how wide they may be. */
+/** Color and width of terminal output. */
 public final class TerminalOptions {
 
-  /** What goes into a file or a pipe is not wrapped: others read it line by line. */
+  /** Output to a file or pipe is not wrapped, because programs parse its lines. */
   static final int UNLIMITED = Integer.MAX_VALUE / 2;
 
-  private static final int NARROWEST = 40;
+  private static final int MIN_WIDTH = 40;
 
   @Option(
       names = "--color",
@@ -28,30 +28,30 @@ public final class TerminalOptions {
   private final Map<String, String> environment;
 
   /**
-   * Looks at the terminal.
+   * Creates the options.
    *
-   * @param environment variables as a process has them
+   * @param environment the environment variables
    */
   public TerminalOptions(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
   }
 
-  public AnsiColors paint() {
+  public AnsiColors colors() {
     return AnsiColors.of(when, environment, AnsiColors.isTerminal());
   }
 
-  /** How wide a line may be. {@code COLUMNS} says it where it is set. */
+  /** Returns the maximum line width. {@code COLUMNS} overrides it. */
   public int columns() {
-    String said = environment.getOrDefault("COLUMNS", "");
-    if (said.matches("[1-9][0-9]{0,4}")) {
-      return Math.max(NARROWEST, Integer.parseInt(said));
+    String value = environment.getOrDefault("COLUMNS", "");
+    if (value.matches("[1-9][0-9]{0,4}")) {
+      return Math.max(MIN_WIDTH, Integer.parseInt(value));
     }
     return AnsiColors.isTerminal() ? terminalColumns() : UNLIMITED;
   }
 
   /**
-   * What {@code stty} knows. A library would ask the terminal itself, whose answer would then stand
-   * at the prompt of the shell.
+   * Asks {@code stty}. A library would query the terminal, and the reply would appear at the shell
+   * prompt.
    */
   private static int terminalColumns() {
     try {
@@ -64,14 +64,14 @@ public final class TerminalOptions {
           new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
       return columnsOf(size);
     } catch (IOException e) {
-      return UNLIMITED; // No such program: the terminal wraps by itself.
+      return UNLIMITED; // No stty: let the terminal wrap.
     }
   }
 
-  /** Of rows and columns, as {@code 24 80}. */
+  /** Parses rows and columns, such as {@code 24 80}. */
   static int columnsOf(String size) {
     return size.matches("[0-9]{1,4} [1-9][0-9]{0,4}")
-        ? Math.max(NARROWEST, Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
+        ? Math.max(MIN_WIDTH, Integer.parseInt(size.substring(size.indexOf(' ') + 1)))
         : UNLIMITED;
   }
 }

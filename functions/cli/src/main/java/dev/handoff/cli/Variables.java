@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What was set with {@code --set name=value}. Every <code>{{name}}</code> in a scenario or its spec
- * is replaced before the text is read as YAML; lines that are comments are left alone.
+ * Values of {@code --set name=value}. Every <code>{{name}}</code> in a scenario or its spec is
+ * replaced before the YAML is parsed, except in comment lines.
  */
 public record Variables(Map<String, String> values) {
 
-  /** None at all. */
+  /** No variables. */
   public static final Variables NONE = new Variables(Map.of());
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -23,19 +23,19 @@ public record Variables(Map<String, String> values) {
     values = Map.copyOf(values);
   }
 
-  /** Replaces every variable; one that was not set is a problem, and then stays as it is. */
-  public String applied(String text, Problems problems) {
+  /** Replaces all variables. An unset variable is reported and left unchanged. */
+  public String substitute(String text, Problems problems) {
     String plain = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     String[] lines = plain.split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       if (!lines[i].stripLeading().startsWith("#")) {
-        lines[i] = appliedToLine(lines[i], i + 1, problems);
+        lines[i] = substituteLine(lines[i], i + 1, problems);
       }
     }
     return String.join("\n", lines);
   }
 
-  private String appliedToLine(String line, int number, Problems problems) {
+  private String substituteLine(String line, int number, Problems problems) {
     Matcher matcher = REFERENCE.matcher(line);
     StringBuilder result = new StringBuilder();
     while (matcher.find()) {

@@ -14,20 +14,20 @@ class ProgressReporterTest {
   private final ProgressReporter sign = new ProgressReporter(new PrintWriter(err), now::get);
 
   @Test
-  void whatEndsSoonSaysNothing() {
-    now.addAndGet(ProgressReporter.PACE.toNanos() - 1);
-    sign.give(() -> "soon");
+  void shortCommandPrintsNothing() {
+    now.addAndGet(ProgressReporter.INTERVAL.toNanos() - 1);
+    sign.report(() -> "soon");
 
     assertEquals("", err.toString());
   }
 
   @Test
-  void whatTakesLongSaysSoOnceInAWhile() {
-    now.addAndGet(ProgressReporter.PACE.toNanos());
-    sign.give(() -> "first");
-    sign.give(() -> "at once again");
-    now.addAndGet(ProgressReporter.PACE.toNanos());
-    sign.give(() -> "second");
+  void longCommandPrintsPeriodically() {
+    now.addAndGet(ProgressReporter.INTERVAL.toNanos());
+    sign.report(() -> "first");
+    sign.report(() -> "at once again");
+    now.addAndGet(ProgressReporter.INTERVAL.toNanos());
+    sign.report(() -> "second");
 
     assertEquals("... first\n... second\n", err.toString().replace("\r", ""));
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How wide an answer may be. */
+/** Tests the output width. */
 final class TerminalOptionsTest {
 
   @Test
@@ -17,20 +17,20 @@ final class TerminalOptionsTest {
   }
 
   @Test
-  void whatGoesIntoAPipeIsNotWrapped() {
+  void pipedOutputIsNotWrapped() {
     assertEquals(
         TerminalOptions.UNLIMITED, new TerminalOptions(Map.of("COLUMNS", "wide")).columns());
   }
 
   @ParameterizedTest
   @CsvSource({"24 80, 80", "50 211, 211", "24 12, 40"})
-  void sttyTellsRowsAndColumns(String size, int columns) {
+  void parsesSttySize(String size, int columns) {
     assertEquals(columns, TerminalOptions.columnsOf(size));
   }
 
   @ParameterizedTest
   @CsvSource({"0 0", "''", "stty: standard input: Inappropriate ioctl for device"})
-  void aTerminalThatDoesNotKnowWrapsByItself(String size) {
+  void unknownWidthDisablesWrapping(String size) {
     assertEquals(TerminalOptions.UNLIMITED, TerminalOptions.columnsOf(size));
   }
 }

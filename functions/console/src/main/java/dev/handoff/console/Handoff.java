@@ -62,17 +62,17 @@ public final class Handoff {
 
   private Handoff() {}
 
-  /** Runs a command, and ends the process with its exit code. */
+  /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
     System.exit(commandLine().execute(args));
   }
 
-  /** The whole grammar, in the environment of this process. */
+  /** Builds the command tree with this process's environment. */
   static CommandLine commandLine() {
     return commandLine(System.getenv());
   }
 
-  /** The whole grammar; {@code environment} holds variables as a process has them. */
+  /** Builds the command tree with the given environment variables. */
   static CommandLine commandLine(Map<String, String> environment) {
     CommandLine line = new CommandLine(new Handoff());
     line.addSubcommand(new LabCommand((url, spec) -> AwsApiServer.of(url, spec, System.getenv())));
@@ -106,14 +106,14 @@ public final class Handoff {
     line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     line.setExecutionStrategy(Handoff::execute);
-    line.setExecutionExceptionHandler(Handoff::explain);
-    line.setParameterExceptionHandler(Handoff::refuse);
+    line.setExecutionExceptionHandler(Handoff::printError);
+    line.setParameterExceptionHandler(Handoff::printUsageError);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     return line;
   }
 
-  /** One message; the whole help would hide it. */
-  private static int refuse(ParameterException problem, String[] args) {
+  /** Prints only the error, because the full help would hide it. */
+  private static int printUsageError(ParameterException problem, String[] args) {
     CommandLine command = problem.getCommandLine();
     command.getErr().println(problem.getMessage());
     if (!UnmatchedArgumentException.printSuggestions(problem, command.getErr())) {
@@ -132,15 +132,15 @@ public final class Handoff {
                 .build());
   }
 
-  /** An operator's verb says what it wants, and is sent; all others do their work themselves. */
+  /** Sends operator commands to the controller. Runs all other commands locally. */
   private static int execute(ParseResult parsed) {
     if (!parsed.unmatched().isEmpty()) {
       // Picocli does not report an unknown command when help is requested.
       throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
     }
-    Integer helped = CommandLine.executeHelpRequest(parsed);
-    if (helped != null) {
-      return helped;
+    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+    if (helpExitCode != null) {
+      return helpExitCode;
     }
     if (!parsed.hasSubcommand()) {
       parsed.commandSpec().commandLine().usage(parsed.commandSpec().commandLine().getErr());
@@ -168,11 +168,11 @@ public final class Handoff {
       }
       return ExitCode.DONE;
     } catch (InvalidInput | NoController | ClusterClientException e) {
-      return explain(e, leaf.commandLine(), null);
+      return printError(e, leaf.commandLine(), null);
     }
   }
 
-  private static int explain(
+  private static int printError(
       Exception problem, CommandLine line, @org.jspecify.annotations.Nullable ParseResult parsed) {
     line.getErr().println(problem.getMessage());
     return switch (problem) {
@@ -185,7 +185,7 @@ public final class Handoff {
           };
       case NoController _, IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
       default -> {
-        // A fault of ours: whoever reports it needs the place.
+        // This is a bug. A bug report needs the stack trace.
         problem.printStackTrace(line.getErr());
         yield ExitCode.UNREACHABLE;
       }

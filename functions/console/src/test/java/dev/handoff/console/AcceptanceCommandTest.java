@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What the command does before it creates anything. */
+/** Tests the command's steps before it creates anything. */
 final class AcceptanceCommandTest {
 
   private static final String RUNNING =
@@ -36,7 +36,7 @@ final class AcceptanceCommandTest {
   @TempDir private Path folder = Path.of("");
   private String err = "";
 
-  /** A program that leaves a trace if it is run: nothing may be created here. */
+  /** Installs a stub that records any call. These tests must create nothing. */
   @BeforeEach
   void installTerraform() throws IOException {
     Path program =
@@ -101,7 +101,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void aLocalServerThatDoesNotAnswerEndsTheCommandAtOnce() {
+  void failsFastIfLocalServerIsUnreachable() {
     assertEquals(ExitCode.UNREACHABLE, local("--yes"), err);
 
     assertTrue(err.startsWith("no server answers at http://127.0.0.1:1"), err);
@@ -109,7 +109,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void anAddressThatIsNoEmailAddressIsRefused() {
+  void rejectsInvalidEmailAddress() {
     assertEquals(ExitCode.BAD_INPUT, local("--email", "ops"), err);
 
     assertEquals("--email: 'ops' is not an e-mail address", err.strip());
@@ -127,7 +127,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void awsItselfIsNoLocalServer() {
+  void rejectsRealAwsAsEndpoint() {
     assertEquals(
         ExitCode.BAD_INPUT,
         handoff("--yes", "--endpoint", "https://ec2.eu-central-1.amazonaws.com"));
@@ -136,7 +136,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void aRunThatIsNotOverIsNeitherReplacedNorForgotten() throws IOException {
+  void keepsUnfinishedRun() throws IOException {
     Files.createDirectories(folder.resolve("run"));
     Files.writeString(folder.resolve("run/run.json"), RUNNING);
 
@@ -147,7 +147,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void aRunIsNotContinuedInAnotherPlace() throws IOException {
+  void refusesToResumeOnAnotherTarget() throws IOException {
     Files.createDirectories(folder.resolve("run"));
     Files.writeString(folder.resolve("run/run.json"), RUNNING);
 
@@ -157,7 +157,7 @@ final class AcceptanceCommandTest {
   }
 
   @Test
-  void thereHasToBeARunToResume() {
+  void resumeRequiresARun() {
     assertEquals(ExitCode.BAD_INPUT, handoff("--resume"), err);
 
     assertTrue(err.contains("no unfinished run is there"), err);

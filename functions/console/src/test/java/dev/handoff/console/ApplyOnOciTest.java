@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What {@code handoff apply} looks at on Oracle Cloud before it asks the function. */
+/** Tests the checks of {@code handoff apply} on Oracle Cloud before it invokes the function. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class ApplyOnOciTest {
 
@@ -87,7 +87,7 @@ final class ApplyOnOciTest {
   }
 
   @Test
-  void aClusterWhoseNameDiffersInCaseOnlyIsRefusedBeforeAnythingIsAsked() throws Exception {
+  void rejectsCaseOnlyNameClashBeforeInvoking() throws Exception {
     storage.put(NAME, "clusters/Web/record", "{}");
 
     assertEquals(ExitCode.BAD_INPUT, apply("web", "1s"));
@@ -100,7 +100,7 @@ final class ApplyOnOciTest {
   }
 
   @Test
-  void aClusterThatIsThereIsAppliedAnewAndAnotherOneBesidesIt() throws Exception {
+  void appliesExistingAndNewClusters() throws Exception {
     storage.put(NAME, "clusters/web/record", "{}");
 
     assertEquals(ExitCode.DONE, apply("web", "1s"), () -> err);
@@ -111,7 +111,7 @@ final class ApplyOnOciTest {
   }
 
   @Test
-  void whoMayCommandAndNotLookAppliesAllTheSame() throws Exception {
+  void appliesWithoutReadAccess() throws Exception {
     oci.policy(call -> !call.target().toString().startsWith("/n/"));
 
     assertEquals(ExitCode.DONE, apply("web", "1s"), () -> err);
@@ -121,7 +121,7 @@ final class ApplyOnOciTest {
   }
 
   @Test
-  void beatsThatAreTooCloseAreAppliedWithAWarning() throws Exception {
+  void warnsAboutShortBeatInterval() throws Exception {
     assertEquals(ExitCode.DONE, apply("web", "300ms"), () -> err);
 
     assertTrue(err.startsWith(home.resolve("cluster.yaml") + ":2:18: warning: OCI lets"), err);

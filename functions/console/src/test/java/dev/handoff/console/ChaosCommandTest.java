@@ -18,7 +18,7 @@ final class ChaosCommandTest {
   private int exitCode;
 
   @Test
-  void tellsHoursFailoversFaultsAndViolations() {
+  void printsHoursFailoversFaultsAndViolations() {
     String said = run("--seed", "1", "--seeds", "3");
 
     assertEquals(ExitCode.DONE, exitCode, said);
@@ -28,12 +28,12 @@ final class ChaosCommandTest {
   }
 
   @Test
-  void saysTheSameOfTheSameSeeds() {
+  void sameSeedsGiveSameOutput() {
     assertEquals(run("--seed", "7", "--seeds", "3"), run("--seed", "7", "--seeds", "3"));
   }
 
   @Test
-  void speaksJsonToScripts() {
+  void printsJson() {
     String last = run("--seeds", "2", "--json").lines().toList().getLast();
 
     JsonObject result = JsonParser.parseString(last).getAsJsonObject();
@@ -43,15 +43,15 @@ final class ChaosCommandTest {
   }
 
   @Test
-  void playsOnlyTheCalmWorldsOfSomeSeeds() {
+  void runsOnlyCalmSeeds() {
     String said = run("--seeds", "4", "--seed", "1009", "--calm");
 
     assertEquals(ExitCode.DONE, exitCode, said);
-    assertTrue(said.startsWith("worlds      1, seeds 1009 to 1009"), said);
+    assertTrue(said.startsWith("runs        1, seeds 1009 to 1009"), said);
   }
 
   @Test
-  void noCalmWorldAmongTheSeedsIsBadInput() {
+  void rejectsRangeWithoutCalmSeeds() {
     run("--seeds", "4", "--seed", "1010", "--calm");
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
@@ -59,15 +59,15 @@ final class ChaosCommandTest {
   }
 
   @Test
-  void playsOnlyTheDenseWorldsOfSomeSeeds() {
+  void runsOnlyDenseSeeds() {
     String said = run("--seeds", "2", "--seed", "1009", "--dense");
 
     assertEquals(ExitCode.DONE, exitCode, said);
-    assertTrue(said.startsWith("worlds      1, seeds 1010 to 1010"), said);
+    assertTrue(said.startsWith("runs        1, seeds 1010 to 1010"), said);
   }
 
   @Test
-  void noWorldIsBothCalmAndDense() {
+  void calmAndDenseAreMutuallyExclusive() {
     run("--seeds", "4", "--calm", "--dense");
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
@@ -75,7 +75,7 @@ final class ChaosCommandTest {
   }
 
   @Test
-  void noSeedsAtAllIsBadInput() {
+  void rejectsZeroSeeds() {
     run("--seeds", "0");
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);

@@ -22,7 +22,7 @@ final class CostCommandTest {
   private final StringWriter err = new StringWriter();
 
   @Test
-  void everyLineAndTheSumAreTold() {
+  void printsLineItemsAndTotal() {
     assertEquals(ExitCode.DONE, run("cost", "--nodes", "2", "--beat", "2s"), err::toString);
 
     String told = out.toString();
@@ -32,13 +32,12 @@ final class CostCommandTest {
         told.contains("    1.64  beats: an item below 1 KB each: 2,628,000 write units, 0.625 a"),
         told);
     assertTrue(
-        told.contains("its orders, and its peers' beats: 5,256,000 read units, 0.125 a million"),
-        told);
+        told.contains("orders and peers' beats: 5,256,000 read units, 0.125 a million"), told);
     assertTrue(told.contains("USD a month"), told);
   }
 
   @Test
-  void oracleCloudHasPricesOfItsOwn() {
+  void usesOraclePrices() {
     assertEquals(ExitCode.DONE, run("cost", "--cloud", "oci"), err::toString);
 
     String told = out.toString();
@@ -50,7 +49,7 @@ final class CostCommandTest {
   }
 
   @Test
-  void metricsOfTheClusterComeOnTop() {
+  void clusterMetricsCostExtra() {
     assertEquals(ExitCode.DONE, run("cost", "--metrics"), err::toString);
 
     String told = out.toString();
@@ -58,14 +57,14 @@ final class CostCommandTest {
   }
 
   @Test
-  void withoutThemNothingIsSaidOfThem() {
+  void omitsClusterMetricsByDefault() {
     assertEquals(ExitCode.DONE, run("cost"), err::toString);
 
     assertFalse(out.toString().contains("metrics of the cluster"), out::toString);
   }
 
   @Test
-  void theLastObjectOfJsonIsTheSumOfTheOthers() {
+  void lastJsonLineIsTheTotal() {
     assertEquals(ExitCode.DONE, run("cost", "--json"), err::toString);
 
     List<JsonObject> lines =
@@ -90,7 +89,7 @@ final class CostCommandTest {
         "--cloud moon",
         "--cloud oci --metrics"
       })
-  void nonsenseIsBadInput(String options) {
+  void rejectsInvalidOptions(String options) {
     assertEquals(ExitCode.BAD_INPUT, run(("cost " + options).split(" ", -1)));
   }
 

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The page of a lab in a real browser, while real services fail. Its pictures go to {@code
- * target/dashboard}; the one in {@code docs} is taken from there.
+ * Tests the lab's dashboard in a real browser while real services fail. Screenshots go to {@code
+ * target/dashboard}, the source of the one in {@code docs}.
  */
 final class DashboardInBrowserTest {
 
@@ -43,7 +43,7 @@ final class DashboardInBrowserTest {
   @TempDir private Path home = Path.of("");
 
   @Test
-  void aFailoverIsSeenAsItHappensAndEverythingCanBeReadByEverybody() throws Exception {
+  void showsFailoverLiveAndIsAccessible() throws Exception {
     Path program = Browser.program().orElse(null);
     Assumptions.assumeTrue(
         program != null,
@@ -61,7 +61,7 @@ final class DashboardInBrowserTest {
         isReadableByEverybody(tab);
         asksNobodyElse(tab, page);
         staysReadableWhenItIsNarrow(tab);
-        assertEquals(List.of(), tab.troubles());
+        assertEquals(List.of(), tab.errors());
       }
       saysThatItIsStale(tab);
     } finally {
@@ -81,7 +81,7 @@ final class DashboardInBrowserTest {
   private static void showsANodeThatWasNeverHeardAndThenIs(Tab tab, ScenarioTarget stage)
       throws ScenarioTarget.ActionFailed {
     tab.await("document.querySelector('.node.unseen')?.getBoundingClientRect().width > 100");
-    tab.await("document.querySelector('#nodes').textContent.includes('never heard of')");
+    tab.await("document.querySelector('#nodes').textContent.includes('never seen')");
     stage.perform(new ScenarioStep.StartNode("node-b"));
     tab.await("document.querySelectorAll('.node.present').length === 2");
   }
@@ -152,11 +152,11 @@ final class DashboardInBrowserTest {
       tab.scheme(scheme);
       tab.evaluate("window.scrollTo(0, 0)");
       tab.settle();
-      tab.picture(PICTURES.resolve(scheme + ".png"));
-      assertEquals(List.of(), complaints(tab), scheme);
+      tab.screenshot(PICTURES.resolve(scheme + ".png"));
+      assertEquals(List.of(), accessibilityViolations(tab), scheme);
     }
     tab.evaluate("document.querySelectorAll('details').forEach((d) => { d.open = true; })");
-    assertEquals(List.of(), complaints(tab), "with its tables");
+    assertEquals(List.of(), accessibilityViolations(tab), "with its tables");
     assertTrue(tab.text("#resources").contains("httpd"), tab.text("#resources"));
     assertTrue(tab.text("#handovers").contains("moved node-a → node-b"), tab.text("#handovers"));
     assertEquals(
@@ -167,8 +167,8 @@ final class DashboardInBrowserTest {
             .getAsString());
   }
 
-  /** What axe-core finds against the rules of WCAG 2.2 AA and its own best practices. */
-  private static List<String> complaints(Tab tab) {
+  /** Returns axe-core's violations of WCAG 2.2 AA and its best practices. */
+  private static List<String> accessibilityViolations(Tab tab) {
     tab.settle();
     JsonArray violations =
         tab.evaluate(
@@ -179,11 +179,11 @@ final class DashboardInBrowserTest {
                 })\
                 """)
             .getAsJsonArray();
-    List<String> complaints = new ArrayList<>();
+    List<String> accessibilityViolations = new ArrayList<>();
     for (JsonElement violation : violations) {
-      complaints.add(violation.getAsJsonObject().get("id") + ": " + violation);
+      accessibilityViolations.add(violation.getAsJsonObject().get("id") + ": " + violation);
     }
-    return complaints;
+    return accessibilityViolations;
   }
 
   private static String axe() throws IOException {
@@ -195,17 +195,17 @@ final class DashboardInBrowserTest {
   }
 
   private static void asksNobodyElse(Tab tab, URI page) {
-    for (URI asked : tab.asked()) {
+    for (URI asked : tab.requestedUrls()) {
       assertEquals(page.getAuthority(), asked.getAuthority(), asked::toString);
     }
-    assertTrue(tab.asked().size() > 5, () -> tab.asked().toString());
+    assertTrue(tab.requestedUrls().size() > 5, () -> tab.requestedUrls().toString());
   }
 
   private static void staysReadableWhenItIsNarrow(Tab tab) throws IOException {
     tab.evaluate("document.querySelectorAll('details').forEach((d) => { d.open = false; })");
     tab.size(390, 1400);
     tab.await("document.querySelector('#picture').viewBox.baseVal.width < 390");
-    assertEquals(List.of(), complaints(tab), "when it is narrow");
+    assertEquals(List.of(), accessibilityViolations(tab), "when it is narrow");
     assertTrue(
         tab.evaluate("document.documentElement.scrollWidth <= innerWidth").getAsBoolean(),
         "it has to be scrolled sideways");
@@ -216,8 +216,8 @@ final class DashboardInBrowserTest {
     tab.await("!document.querySelector('#stale').hidden");
     assertTrue(tab.text("#stale").startsWith("Not live: "), tab.text("#stale"));
     tab.await("/^not live for [0-9]+/.test(document.querySelector('#age').innerText)");
-    assertEquals(List.of(), complaints(tab), "when it is stale");
-    tab.picture(PICTURES.resolve("stale.png"));
+    assertEquals(List.of(), accessibilityViolations(tab), "when it is stale");
+    tab.screenshot(PICTURES.resolve("stale.png"));
     assertTrue(Files.size(PICTURES.resolve("stale.png")) > 0);
   }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.PlayedNode;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The page and the report of an installation: by its tables, with a person's own credentials. */
+/**
+ * Tests the dashboard and report of an installation, read from its tables with user credentials.
+ */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DeployedDashboardTest {
 
@@ -44,7 +46,7 @@ final class DeployedDashboardTest {
   @BeforeEach
   void start() {
     world = new TestInstallation(home);
-    world.has(WEB);
+    world.addCluster(WEB);
   }
 
   @AfterEach
@@ -53,7 +55,7 @@ final class DeployedDashboardTest {
   }
 
   @Test
-  void theCommandPrintsAnAddressWhereTheStateOfTheInstallationIs() throws Exception {
+  void printsUrlThatServesTheState() throws Exception {
     world.node(WEB, "n1").beat(false);
     CommandLine line = Handoff.commandLine(world.environment);
     try (PipedReader printed = new PipedReader();
@@ -81,8 +83,8 @@ final class DeployedDashboardTest {
   }
 
   @Test
-  void aPulseTellsBeatsAndWhetherThereIsMoreToReadWithoutAskingEc2() throws Exception {
-    PlayedNode node = world.node(WEB, "n1");
+  void snapshotReportsBeatsAndChangesWithoutCallingEc2() throws Exception {
+    FakeNode node = world.node(WEB, "n1");
     world.environment.put("AWS_ENDPOINT_URL_EC2", "http://127.0.0.1:1");
     try (InstallationClient contact =
         new InstallationClient(
@@ -108,16 +110,16 @@ final class DeployedDashboardTest {
   }
 
   @Test
-  void aReportOfWhatNeverHappenedIsNotWritten() {
+  void writesNoReportWithoutAHandover() {
     assertEquals(ExitCode.FAILED, world.handoff("report", "front"));
-    assertTrue(world.err().contains("the journal tells of no handover of front"), world.err());
+    assertTrue(world.err().contains("the journal has no handover of front"), world.err());
 
     assertEquals(ExitCode.FAILED, world.handoff("report", "fornt"));
     assertTrue(world.err().contains("there is no group or resource 'fornt'"), world.err());
   }
 
   @Test
-  void aPortThatIsTakenIsNamed() throws Exception {
+  void reportsPortInUse() throws Exception {
     try (java.net.ServerSocket taken =
         new java.net.ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.ec2.Ec2World;
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.AwsServer;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.console.installation.AwsFront;
 import dev.handoff.events.spec.ClusterSpec;
@@ -31,26 +31,23 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An operator's day with an installation: the command line, and the very zip that is deployed,
- * under AWS's own runtime interface client.
- */
+/** Tests the CLI end to end against the deployable zip, under AWS's runtime interface client. */
 @SuppressWarnings("NullAway.Init") // set before the test, or it is skipped
 final class DeployedIT {
 
   private static final AtomicInteger COUNT = new AtomicInteger();
 
   @TempDir private Path home = Path.of("");
-  private Ec2World cloud;
+  private Ec2Fixture cloud;
   private LocalFunction function;
   private TestInstallation world;
-  private PlayedNode n1;
-  private PlayedNode n2;
+  private FakeNode n1;
+  private FakeNode n2;
 
   @BeforeEach
   void start() throws Exception {
     URI aws = AwsServer.require();
-    cloud = new Ec2World(aws);
+    cloud = new Ec2Fixture(aws);
     String tables = "deployed-artifact" + COUNT.incrementAndGet();
     function = LocalFunction.start(aws, tables);
     world = new TestInstallation(home, tables);
@@ -60,7 +57,7 @@ final class DeployedIT {
     n2 = function.node(cloud.spec, "n2");
   }
 
-  /** As Lambda's Invoke answers for a function that returned, and for one that threw. */
+  /** Responds like Lambda's Invoke when the function returns or throws. */
   private AwsFront.Lambda invoked(AwsFront.Lambda call) {
     Answer answer = function.invoke(call.event());
     return answer.failed()
@@ -80,7 +77,7 @@ final class DeployedIT {
   }
 
   @Test
-  void anAddressIsCommandedFromOneNodeToTheOtherAndBack() throws Exception {
+  void movesAddressToOtherNodeAndBack() throws Exception {
     done("apply " + spec());
     assertTrue(world.out().contains("cluster web created"), world.out());
     n1.beat(false);
@@ -90,7 +87,7 @@ final class DeployedIT {
     assertTrue(world.out().contains("active on n1"), world.out());
     assertTrue(world.out().contains("at n1"), world.out());
 
-    isLookedOver();
+    assertDoctor();
 
     done("standby n1");
     settle();
@@ -112,7 +109,7 @@ final class DeployedIT {
   }
 
   @Test
-  void aFailoverIsRehearsedAndTakenBackWhileNodesBeat() throws Exception {
+  void drillMovesAndReturnsWhileNodesBeat() throws Exception {
     done("apply " + spec());
     n1.beat(false);
     n2.beat(false);
@@ -120,7 +117,7 @@ final class DeployedIT {
     Path report = home.resolve("drill.html");
 
     List<String> holders = new CopyOnWriteArrayList<>();
-    try (var _ = new Playing(holders)) {
+    try (var _ = new BackgroundNodes(holders)) {
       done("drill eip --back -o " + report);
     }
 
@@ -143,11 +140,11 @@ final class DeployedIT {
     done("status");
     assertFalse(world.out().contains("since a move"), world.out());
 
-    isReplayed();
+    assertReplay();
   }
 
-  /** What is exported of an installation shows what a spec that bars n2 would have done. */
-  private void isReplayed() throws IOException {
+  /** Replays the exported journal with a spec that bans n2. */
+  private void assertReplay() throws IOException {
     done("history --json --limit 1000");
     Path journal = Files.writeString(home.resolve("journal.jsonl"), world.out());
     Path barred =
@@ -167,7 +164,7 @@ final class DeployedIT {
   }
 
   @Test
-  void noFailoverIsRehearsedWhileTheOtherNodeStandsBy() throws Exception {
+  void refusesDrillWhileOtherNodeIsInStandby() throws Exception {
     done("apply " + spec());
     n1.beat(false);
     n2.beat(false);
@@ -184,15 +181,15 @@ final class DeployedIT {
     assertFalse(world.out().contains("move front"), world.out());
   }
 
-  /** The nodes and the stream go on while a command waits for what they do. */
-  private final class Playing implements AutoCloseable {
+  /** Keeps the nodes and the stream running while a command waits. */
+  private final class BackgroundNodes implements AutoCloseable {
     private final List<String> holders;
     private final Thread thread = Thread.ofPlatform().unstarted(this::play);
     private volatile boolean over;
     private volatile @Nullable Throwable trouble;
 
-    /** {@code holders} becomes the interfaces that had the address, one after the other. */
-    Playing(List<String> holders) {
+    /** Records in {@code holders} the interfaces that held the address, in order. */
+    BackgroundNodes(List<String> holders) {
       this.holders = holders;
       thread.start();
     }
@@ -223,8 +220,8 @@ final class DeployedIT {
     }
   }
 
-  /** The function itself says what EC2 lets it do; nodes beat on while it is asked. */
-  private void isLookedOver() {
+  /** Runs doctor while the nodes beat. The function reports its EC2 permissions. */
+  private void assertDoctor() {
     world.front.function(call -> {
       n1.beat(false);
       n2.beat(false);
@@ -238,7 +235,7 @@ final class DeployedIT {
           "ok    beats        web: n1 beats",
           "ok    permissions  web: EC2 permits the function all 5 calls that could be tried",
           "warn  plans        web: n1 holds the plan '', and should hold",
-          "ok    schedule     web: the function last noted something",
+          "ok    schedule     web: the function last wrote the record",
           cloud.allocation + " (eip) has no tag handoff, so the function may not move it",
           "attached to nothing, not to",
         }) {
@@ -278,14 +275,14 @@ final class DeployedIT {
     return String.valueOf(spec.node(node).orElseThrow().networkInterface());
   }
 
-  /** Plays beats and stream until nothing is urgent any more. */
+  /** Runs beats and the stream until nothing is urgent. */
   private void settle() throws Exception {
     for (int quiet = 0, turn = 0; quiet < 3 && turn < 30; turn++) {
       quiet = turn() ? 0 : quiet + 1;
     }
   }
 
-  /** Brings the function what is urgent, and lets the nodes obey; whether anything was urgent. */
+  /** Delivers urgent beats and lets the nodes follow orders. Returns whether any was urgent. */
   private boolean turn() throws Exception {
     Optional<String> event = function.pump().poll();
     if (event.isPresent()) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * An operator's day with an installation on Oracle Cloud: the command line, the function's image
- * under Fn's own protocol, and real beacons.
+ * Tests the CLI end to end on Oracle Cloud, with the function's image under the Fn protocol and
+ * real beacons.
  */
 @SuppressWarnings("NullAway.Init") // set before the test
 final class DeployedOnOciIT {
@@ -72,7 +72,7 @@ final class DeployedOnOciIT {
   }
 
   @Test
-  void anAddressIsCommandedFromOneNodeToTheOtherAndBack() throws Exception {
+  void movesAddressToOtherNodeAndBack() throws Exception {
     done("apply " + spec);
     assertTrue(out.contains("cluster " + CLUSTER + " created"), out);
     site.powerOn("node1");
@@ -83,7 +83,7 @@ final class DeployedOnOciIT {
     assertTrue(out.contains("node1"), out);
     assertTrue(out.contains(LocalInstallation.ADDRESS), out);
 
-    isLookedOver();
+    assertDoctor();
 
     done("standby node1");
     site.awaitAt("node2", "node1 is to stand by");
@@ -125,15 +125,15 @@ final class DeployedOnOciIT {
     done("destroy --yes");
   }
 
-  /** The function itself says what Oracle Cloud lets it do. */
-  private void isLookedOver() {
+  /** Runs doctor. The function reports its own permissions. */
+  private void assertDoctor() {
     done("doctor");
 
     for (String line :
         List.of(
             "ok    credentials",
             "Oracle Cloud permits the function all",
-            "its addresses can be led to every node",
+            "its addresses can be moved to every node",
             "its alerts go to " + site.topic,
             "node1 beats")) {
       assertTrue(out.contains(line), () -> line + " is not in:\n" + out);
@@ -142,7 +142,7 @@ final class DeployedOnOciIT {
   }
 
   @Test
-  void whoHasNoProfileIsToldWhatIsMissing() {
+  void reportsMissingProfile() {
     environment.put("OCI_CLI_PROFILE", "nobody");
 
     assertEquals(ExitCode.UNREACHABLE, handoff("status"));

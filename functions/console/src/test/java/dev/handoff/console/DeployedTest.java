@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The command line against an installation: what it reads, asks for, and says when it cannot. */
+/** Tests the CLI against an installation: reads, commands and error messages. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DeployedTest {
 
@@ -44,8 +44,8 @@ final class DeployedTest {
   }
 
   @Test
-  void whoMayOnlyLookSeesAllButWhereTheCloudHasTheAddresses() {
-    world.has(WEB);
+  void viewerSeesEverythingExceptAddressLocations() {
+    world.addCluster(WEB);
     world.node(WEB, "n1").beat(false);
 
     assertEquals(ExitCode.DONE, world.handoff("status"), world::err);
@@ -60,8 +60,8 @@ final class DeployedTest {
   }
 
   @Test
-  void statusIsAlsoJson() {
-    world.has(WEB);
+  void printsStatusAsJson() {
+    world.addCluster(WEB);
 
     assertEquals(ExitCode.DONE, world.handoff("status", "--json"), world::err);
 
@@ -71,8 +71,8 @@ final class DeployedTest {
 
   @Test
   void withSeveralClustersOneHasToBeNamed() {
-    world.has(WEB);
-    world.has(Samples.spec("mail", 2));
+    world.addCluster(WEB);
+    world.addCluster(Samples.spec("mail", 2));
 
     assertEquals(ExitCode.FAILED, world.handoff("explain", "front"));
     assertTrue(world.err().contains("--cluster NAME"), world.err());
@@ -82,9 +82,9 @@ final class DeployedTest {
   }
 
   @Test
-  void theStatusOfSeveralClustersIsALineEach() {
-    world.has(WEB);
-    world.has(Samples.spec("mail", 2));
+  void printsOneLinePerCluster() {
+    world.addCluster(WEB);
+    world.addCluster(Samples.spec("mail", 2));
 
     assertEquals(ExitCode.DONE, world.handoff("status"), world::err);
     assertTrue(world.out().startsWith("2 clusters: 2 MOVING\n"), world.out());
@@ -103,8 +103,8 @@ final class DeployedTest {
   }
 
   @Test
-  void aClusterThatIsNotThereIsToldWithThoseThatAre() {
-    world.has(WEB);
+  void unknownClusterListsExistingOnes() {
+    world.addCluster(WEB);
 
     assertEquals(ExitCode.FAILED, world.handoff("explain", "front", "--cluster", "wbe"));
 
@@ -112,14 +112,14 @@ final class DeployedTest {
   }
 
   @Test
-  void withoutAClusterApplyIsNamed() {
+  void suggestsApplyWithoutACluster() {
     assertEquals(ExitCode.FAILED, world.handoff("status"));
 
     assertTrue(world.err().contains("handoff apply"), world.err());
   }
 
   @Test
-  void tablesThatAreNotThereAreOutOfReach() throws Exception {
+  void missingTablesCountAsUnreachable() throws Exception {
     Files.writeString(world.file, world.deployment().replace("deployed", "removed"));
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("status"));
@@ -128,8 +128,8 @@ final class DeployedTest {
   }
 
   @Test
-  void aCommandGoesToTheFunctionsAliasWithWhoAsked() {
-    world.has(WEB);
+  void sendsCommandAndCallerToFunctionAlias() {
+    world.addCluster(WEB);
     world.front.function(call -> call.returns(reply(new Reply.Done("node n1 is in standby"))));
 
     assertEquals(ExitCode.DONE, world.handoff("standby", "n1"), world::err);
@@ -147,7 +147,7 @@ final class DeployedTest {
   }
 
   @Test
-  void aCallerThatStsDoesNotKnowIsTheUserOfThisMachine() {
+  void fallsBackToLocalUserIfStsFails() {
     world.front.forgetCaller();
     world.front.function(call -> call.returns(reply(new Reply.Done(call.event()))));
 
@@ -175,7 +175,7 @@ final class DeployedTest {
   }
 
   @Test
-  void aRefusalIsTheOperatorsOwnAnswer() {
+  void printsRefusalFromFunction() {
     world.front.function(call -> call.returns(reply(new Reply.Refused("there is no node n7"))));
 
     assertEquals(ExitCode.FAILED, world.handoff("standby", "n7", "--cluster", "web"));
@@ -184,7 +184,7 @@ final class DeployedTest {
   }
 
   @Test
-  void aStoreThatIsAwayIsExitCode3() {
+  void unavailableStoreExitsWith3() {
     world.front.function(call -> call.returns(reply(new Reply.Unavailable("DynamoDB is away"))));
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
@@ -211,7 +211,7 @@ final class DeployedTest {
   }
 
   @Test
-  void whatIsThrottledForAMomentIsTriedAgain() {
+  void retriesThrottledCall() {
     world.front.function(call ->
         world.front.invoked().size() < 3
             ? call.answers(429, Map.of("x-amzn-ErrorType", "TooManyRequestsException"), "{}")
@@ -236,7 +236,7 @@ final class DeployedTest {
   }
 
   @Test
-  void anAnswerThatIsLostSaysThatRepeatingIsHarmless() {
+  void lostResponseSaysRetryIsSafe() {
     world.front.function(AwsFront.Lambda::cut);
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
@@ -246,7 +246,7 @@ final class DeployedTest {
   }
 
   @Test
-  void aFunctionOutOfReachHasChangedNothing() {
+  void unreachableFunctionChangesNothing() {
     world.environment.remove("AWS_ENDPOINT_URL_LAMBDA");
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
@@ -255,17 +255,17 @@ final class DeployedTest {
   }
 
   @Test
-  void anAnswerOfSomethingElseIsNoSuccess() {
+  void unexpectedResponseFails() {
     world.front.function(call -> call.returns("{\"evaluated\": 1}"));
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
 
-    assertTrue(world.err().contains("none that this version understands"), world.err());
+    assertTrue(world.err().contains("this version cannot parse"), world.err());
   }
 
   @Test
   void namesAreCompletedFromTheCluster() {
-    world.has(WEB);
+    world.addCluster(WEB);
     assertEquals(
         ExitCode.DONE, world.handoff("completion", "--names", "--", "move", "front"), world::err);
     assertEquals(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.local.PlayedNode;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.console.installation.AwsFront;
 import dev.handoff.controller.port.Samples;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code handoff doctor} as it is typed, by a person who may look and command, but no more. */
+/** Tests {@code handoff doctor} with only viewer and operator permissions. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DoctorTest {
 
@@ -31,13 +31,13 @@ final class DoctorTest {
 
   @TempDir private Path home = Path.of("");
   private TestInstallation world;
-  private PlayedNode n1;
-  private PlayedNode n2;
+  private FakeNode n1;
+  private FakeNode n2;
 
   @BeforeEach
   void start() {
     world = new TestInstallation(home);
-    world.has(WEB);
+    world.addCluster(WEB);
     n1 = world.node(WEB, "n1");
     n2 = world.node(WEB, "n2");
     n1.beat(false);
@@ -49,7 +49,7 @@ final class DoctorTest {
     world.close();
   }
 
-  /** The function is asked between the two looks at the beats. */
+  /** The function is invoked between the two beat readings. */
   private void meanwhile(Runnable beats, Permission... permissions) {
     DoctorReport checkup = new DoctorReport("", Map.of("web", List.of(permissions)), Map.of());
     world.front.function(call -> {
@@ -72,16 +72,16 @@ final class DoctorTest {
   }
 
   @Test
-  void whatMayNotBeLookedAtIsNoFault() {
+  void deniedReadIsNotAFailure() {
     meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), () -> world.out() + world.err());
 
     says("ok    credentials  you are " + AwsFront.CALLER);
     says("its stream is on");
-    says("warn  function     you may not look at it");
+    says("warn  function     you are not allowed to read it");
     says("EC2 permits the function all 1 calls");
-    says("warn  network      web: EC2 does not show you what the spec names");
+    says("warn  network      web: cannot read the spec's resources from EC2");
     says("1 confirmed subscription");
     says("ok    beats        web: n1 beats");
     says("ok    beats        web: n2 beats");
@@ -90,21 +90,21 @@ final class DoctorTest {
   }
 
   @Test
-  void aFaultIsToldWithHowToMendItAndEndsWith1() {
+  void failurePrintsFixAndExitsWith1() {
     world.front.leaveSubscriptionPending();
     meanwhile(() -> n1.beat(false), associate(Ruling.REFUSED));
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
 
     says("fail  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 is refused");
-    says("mend: tag what is to be moved with handoff = " + world.tables);
+    says("fix: tag the resources to move with handoff = " + world.tables);
     says("fail  topic        nobody has confirmed");
     says("fail  beats        web: n2 has not sent a beat");
     assertFalse(world.out().contains("fail  beats        web: n1"), world.out());
   }
 
   @Test
-  void whatLambdaKnowsOfTheFunctionAndItsStreamIsJudged() {
+  void checksFunctionAndStreamConfiguration() {
     meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
     world.front.describes(
         "functions/" + world.tables + "/configuration?Qualifier=live",
@@ -124,7 +124,7 @@ final class DoctorTest {
   }
 
   @Test
-  void aPermissionThatCouldNotBeTriedIsNoRefusal() {
+  void untestedPermissionIsNotADenial() {
     meanwhile(this::bothBeat, associate(Ruling.UNCLEAR));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
@@ -173,7 +173,7 @@ final class DoctorTest {
   }
 
   @Test
-  void whoMayNotCommandCannotAskTheFunctionAndThatIsNoFault() {
+  void deniedInvokeIsNotAFailure() {
     world.front.function(call -> {
       bothBeat();
       return call.answers(
@@ -181,11 +181,11 @@ final class DoctorTest {
     });
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
-    says("warn  permissions  the function was not asked");
+    says("warn  permissions  the function's permissions were not checked");
   }
 
   @Test
-  void everyCheckIsAnObjectOfJsonAndTheLastIsTheResult() {
+  void printsChecksAndResultAsJsonLines() {
     meanwhile(() -> n1.beat(false), associate(Ruling.PERMITTED));
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor", "--json"), world::err);
@@ -202,12 +202,12 @@ final class DoctorTest {
     assertEquals("check", silent.get("event").getAsString());
     assertEquals("beats", silent.get("area").getAsString());
     assertEquals("fail", silent.get("outcome").getAsString());
-    assertTrue(silent.has("mend"));
+    assertTrue(silent.has("fix"));
   }
 
   @Test
-  void aClusterThatIsNamedIsTheOnlyOneThatIsLookedAt() {
-    world.has(Samples.spec("mail", 2));
+  void checksOnlyTheNamedCluster() {
+    world.addCluster(Samples.spec("mail", 2));
     meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor", "--cluster", "web"), world::out);
@@ -215,7 +215,7 @@ final class DoctorTest {
   }
 
   @Test
-  void anInstallationHasToBeNamed() {
+  void requiresAnInstallation() {
     assertEquals(ExitCode.BAD_INPUT, world.run("doctor"));
     assertTrue(world.err().contains("--stack NAME"), world.err());
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failovers rehearsed in a running lab: real beacons, a real service, and a client that asks. */
+/** Tests drills in a lab with real beacons, a real service and a polling client. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DrillInLabTest {
 
@@ -46,10 +46,10 @@ final class DrillInLabTest {
     terminal.await(this::couldBeTakenOver);
   }
 
-  /** So as soon as the other node has told what runs there. */
+  /** Returns true once the other node has reported its services. */
   private boolean couldBeTakenOver() {
     return terminal.run("status") == ExitCode.DONE
-        && terminal.out().contains("1 of 1 other node could take it");
+        && terminal.out().contains("1 of 1 other node can take over");
   }
 
   @AfterEach
@@ -60,82 +60,83 @@ final class DrillInLabTest {
   }
 
   @Test
-  void theAddressGoesThereAndBackWhileAClientAsks() throws Exception {
+  void movesAddressAndBackWhileClientPolls() throws Exception {
     Path report = home.resolve("drill.html");
 
     terminal.done("drill web --back -o " + report);
 
-    terminal.says("checked  web is served by node-a; node-b could take it; 2 nodes are online");
-    terminal.says("moved    node-a -> node-b; its addresses arrived after ");
-    terminal.says("moved    node-b -> node-a; its addresses arrived after ");
-    assertEquals(2, terminal.out().lines().filter(DrillInLabTest::isOfAClientThatWaited).count());
-    terminal.says("done     web is on node-a again");
+    terminal.assertOutput(
+        "checked  web is served by node-a; node-b could take it; 2 nodes are online");
+    terminal.assertOutput("moved    node-a -> node-b; its addresses arrived after ");
+    terminal.assertOutput("moved    node-b -> node-a; its addresses arrived after ");
+    assertEquals(2, terminal.out().lines().filter(DrillInLabTest::reportsDowntime).count());
+    terminal.assertOutput("done     web is on node-a again");
     assertEquals(NODE_A, stage().place("address"));
     String html = Files.readString(report);
     for (String words : new String[] {"quickstart", "web", "node-a", "node-b", "move web node-b"}) {
       assertTrue(html.contains(words), () -> words + " is not in the report");
     }
     terminal.done("history --kind owner-changed --limit 2");
-    terminal.says("web runs on node-b");
-    terminal.says("web runs on node-a");
+    terminal.assertOutput("web runs on node-b");
+    terminal.assertOutput("web runs on node-a");
     terminal.done("status");
     assertFalse(terminal.out().contains("since a move"), terminal.out());
   }
 
-  /** Stopping one server and starting the other takes a while, so nought would be no measure. */
-  private static boolean isOfAClientThatWaited(String line) {
+  /** Switching servers takes time, so zero is not a valid measurement. */
+  private static boolean reportsDowntime(String line) {
     return line.matches("client   waited \\d+\\.\\d\\d s at most") && !line.contains(" 0.00 s");
   }
 
   @Test
-  void withoutAWayBackItStaysUntilTheWishEnds() {
+  void withoutBackGroupStaysUntilMoveExpires() {
     terminal.done("drill httpd node-b");
 
-    terminal.says("done     web stays on node-b for 10 minutes; then, or after");
+    terminal.assertOutput("done     web stays on node-b for 10 minutes; then, or after");
     assertEquals(NODE_B, stage().place("address"));
     terminal.done("status");
-    terminal.says("lift: handoff clear web node-b");
+    terminal.assertOutput("undo: handoff clear web node-b");
   }
 
   @Test
-  void whatAnOperatorHadAskedForIsInForceAgain() {
+  void restoresEarlierManualMove() {
     terminal.done("move web node-a --lifetime forever");
 
     terminal.done("drill web --back");
 
     terminal.done("status");
-    terminal.says("prefers node-a since a move, no end; lift: handoff clear web node-a");
+    terminal.assertOutput("prefers node-a since a move, no end; undo: handoff clear web node-a");
   }
 
   @Test
-  void nothingMovesWhileTheOtherNodeStandsBy() {
+  void refusesWhileOtherNodeIsInStandby() {
     terminal.done("standby node-b");
     Path report = home.resolve("drill.html");
 
     assertEquals(ExitCode.FAILED, terminal.run("drill", "web", "-o", report.toString()));
 
-    terminal.complains("no drill, and nothing was changed");
-    terminal.complains("node-b");
-    terminal.complains("standby");
+    terminal.assertError("no drill, and nothing was changed");
+    terminal.assertError("node-b");
+    terminal.assertError("standby");
     assertNothingHasMoved();
     assertFalse(Files.exists(report), "a report of nothing");
   }
 
   @Test
-  void nothingMovesForAReportThatCouldNotBeWritten() {
+  void refusesIfReportIsNotWritable() {
     Path nowhere = home.resolve("missing").resolve("drill.html");
 
     assertEquals(ExitCode.BAD_INPUT, terminal.run("drill", "web", "-o", nowhere.toString()));
 
-    terminal.complains(nowhere + ": it cannot be written");
+    terminal.assertError(nowhere + ": it cannot be written");
     assertNothingHasMoved();
   }
 
   @Test
-  void nothingMovesForAClientThatIsNotAnswered() {
+  void refusesIfClientGetsNoResponse() {
     assertEquals(ExitCode.FAILED, terminal.run("drill", "web", "--url", "http://127.0.0.1:1/"));
 
-    terminal.complains("http://127.0.0.1:1/ does not answer steadily");
+    terminal.assertError("http://127.0.0.1:1/ does not answer steadily");
     assertNothingHasMoved();
   }
 

@@ -66,8 +66,7 @@ final class HandoffTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("wrongSpecs")
-  void aWrongSpecIsRefusedWithOneClearMessage(String what, String text, String hint)
-      throws IOException {
+  void rejectsInvalidSpecWithOneMessage(String what, String text, String hint) throws IOException {
     Path spec = write("cluster.yaml", text);
     Path scenario = write("scenario.yaml", "spec: cluster.yaml\nsteps:\n  - wait: 1s\n");
 
@@ -83,15 +82,17 @@ final class HandoffTest {
   }
 
   @Test
-  void aGoodSpecIsSummedUp() throws IOException {
+  void summarizesValidSpec() throws IOException {
     Path spec = write("cluster.yaml", GOOD);
 
     assertEquals(ExitCode.DONE, run("validate", spec.toString()));
     assertEquals(spec + ": cluster web with 2 nodes, 1 group, 1 address", out.toString().strip());
   }
 
-  /** Layers of two groups that both follow both of the layer before: paths double each time. */
-  private static String entangled() {
+  /**
+   * Builds layers of two groups, each following both of the previous layer. Paths double per layer.
+   */
+  private static String overlyComplexSpec() {
     StringBuilder spec = new StringBuilder(GOOD);
     StringBuilder constraints = new StringBuilder("constraints:\n");
     for (int layer = 0; layer < 24; layer++) {
@@ -112,8 +113,8 @@ final class HandoffTest {
   }
 
   @Test
-  void aSpecThatNoEvaluationCanBearIsRefused() throws IOException {
-    Path spec = write("cluster.yaml", entangled());
+  void rejectsSpecTooComplexToEvaluate() throws IOException {
+    Path spec = write("cluster.yaml", overlyComplexSpec());
 
     String validate = refused("validate", spec.toString());
 
@@ -170,7 +171,7 @@ final class HandoffTest {
   }
 
   @Test
-  void aLabThatDoesNotAnswerIsExitCode3() {
+  void unreachableLabExitsWith3() {
     assertEquals(
         ExitCode.UNREACHABLE, run("status", "--endpoint", "http://127.0.0.1:1"), err::toString);
     assertTrue(err.toString().contains("no lab runs at http://127.0.0.1:1"), err.toString());

@@ -42,7 +42,7 @@ final class ImportCommandTest {
   }
 
   @Test
-  void printsTheSpecAndBesideItWhatItCouldNotSay() {
+  void printsSpecAndUnconvertedSettings() {
     int code = run(input);
 
     assertEquals(ExitCode.FAILED, code);
@@ -76,7 +76,7 @@ final class ImportCommandTest {
   }
 
   @Test
-  void writesNothingOfWhatItRefuses() throws IOException {
+  void writesNothingForRejectedInput() throws IOException {
     Path spec = directory.resolve("cluster.yaml");
     Files.writeString(input, "node n1\nprimitive web\n");
 
@@ -99,11 +99,11 @@ final class ImportCommandTest {
     int code = run(input);
 
     assertEquals(ExitCode.FAILED, code);
-    assertTrue(err.toString().contains("'b' moves what 'a' moves"), err.toString());
+    assertTrue(err.toString().contains("'b' is the same address as 'a'"), err.toString());
   }
 
   @Test
-  void placeholdersAloneAreNoFailure() throws IOException {
+  void placeholdersAloneDoNotFail() throws IOException {
     Files.writeString(input, "node n1\nprimitive web systemd:httpd\n");
 
     assertEquals(ExitCode.DONE, run(input));

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays stories on real processes, in real time. */
+/** Runs scenarios on real processes, in real time. */
 final class LabCommandTest {
 
   private static final Path QUICKSTART = LabRun.EXAMPLES.resolve("quickstart");
@@ -25,7 +25,7 @@ final class LabCommandTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void theQuickstartComesTrueAndTellsEveryGap() {
+  void quickstartPassesAndReportsEveryOutage() {
     LabRun run =
         new LabRun(directory, "lab", "--json", "--scenario", QUICKSTART + "/scenario.yaml");
 
@@ -44,7 +44,7 @@ final class LabCommandTest {
   }
 
   @Test
-  void aPageWhosePortIsTakenEndsTheLabAndSaysWhich() throws IOException {
+  void exitsIfDashboardPortIsInUse() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
 
@@ -58,7 +58,7 @@ final class LabCommandTest {
   }
 
   @Test
-  void everyFaultLeadsToWhatItShould() throws IOException {
+  void everyFaultHasExpectedOutcome() throws IOException {
     LabRun run =
         played(
             """
@@ -68,7 +68,7 @@ final class LabCommandTest {
               - expect: {group: web, node: node-b, within: 30s}
               # Until clients are answered there, the next gap would be counted from this fault on.
               - expect: {gap: address, under: 30s}
-              - mend: {node: node-a, resource: httpd}
+              - heal: {node: node-a, resource: httpd}
               - run: cleanup web
               # It does not answer at all: the monitor's patience ends, it is started again.
               - hang: {node: node-b, resource: httpd}
@@ -96,7 +96,7 @@ final class LabCommandTest {
   }
 
   @Test
-  void anExpectationThatDoesNotComeTrueIsExitCode1AndSaysWhatWasSeen() throws IOException {
+  void failedExpectationExitsWith1AndShowsActualState() throws IOException {
     LabRun run =
         played(
             """

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Ec2World;
 import dev.handoff.aws.ec2.Reply;
 import dev.handoff.aws.ec2.Xml;
 import dev.handoff.aws.local.DynamoDbLocalServer;
@@ -31,8 +31,8 @@ import org.testcontainers.localstack.LocalStackContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Plays the scenario of the AWS examples on an AWS API server: LocalStack where Docker runs, else
- * moto. Then asks that server, by another client than the one that moved it, where the address is.
+ * Runs the AWS example scenario on LocalStack if Docker is available, otherwise on moto. Then
+ * verifies the address location with an independent client.
  */
 final class LabOnAwsTest {
 
@@ -71,7 +71,7 @@ final class LabOnAwsTest {
 
   @Test
   void anElasticIpMoves() throws IOException {
-    try (Ec2World world = new Ec2World(server)) {
+    try (Ec2Fixture world = new Ec2Fixture(server)) {
       play(world, "{type: elastic-ip, allocation: %s}".formatted(world.allocation));
 
       assertEquals(
@@ -84,7 +84,7 @@ final class LabOnAwsTest {
 
   @Test
   void aRouteMovesInTwoTables() throws IOException {
-    try (Ec2World world = new Ec2World(server)) {
+    try (Ec2Fixture world = new Ec2Fixture(server)) {
       play(world, "{type: route, destination: 192.168.1.1/32, tables: %s}".formatted(world.tables));
 
       for (String table : world.tables) {
@@ -103,7 +103,7 @@ final class LabOnAwsTest {
 
   @Test
   void aPrivateIpMoves() throws IOException {
-    try (Ec2World world = new Ec2World(server)) {
+    try (Ec2Fixture world = new Ec2Fixture(server)) {
       String address = world.privateIp().address();
       play(world, "{type: private-ip, address: %s}".formatted(address));
 
@@ -121,7 +121,7 @@ final class LabOnAwsTest {
     }
   }
 
-  private void play(Ec2World world, String address) throws IOException {
+  private void play(Ec2Fixture world, String address) throws IOException {
     try (SubscribedQueue queue = new SubscribedQueue(server)) {
       NodeSpec first = world.spec.nodes().getFirst();
       String spec =
@@ -175,13 +175,14 @@ final class LabOnAwsTest {
     }
   }
 
-  private static NodeSpec second(Ec2World world) {
+  private static NodeSpec second(Ec2Fixture world) {
     return world.spec.nodes().getLast();
   }
 
   private List<Xml> items(String action, String parameter, String id, String set) {
     try (Ec2Query client =
-        new Ec2Query(Ec2World.settings(server), DynamoDbLocalServer.TEST, Duration.ofMinutes(1))) {
+        new Ec2Query(
+            Ec2Fixture.settings(server), DynamoDbLocalServer.TEST, Duration.ofMinutes(1))) {
       Reply reply = client.call(action, Map.of(parameter, id));
       return assertInstanceOf(Reply.Success.class, reply, reply::toString).body().items(set);
     }

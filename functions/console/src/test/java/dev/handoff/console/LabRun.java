@@ -21,14 +21,14 @@ final class LabRun {
   private final StringWriter out = new StringWriter();
   private final int exitCode;
 
-  /** Runs the command to its end; its own file goes under that home. */
-  LabRun(Path home, String... words) {
+  /** Runs the command to completion. The lab file goes under {@code home}. */
+  LabRun(Path home, String... args) {
     String former = System.setProperty("user.home", home.toString());
     try {
       CommandLine line = Handoff.commandLine();
       line.setOut(new PrintWriter(out, true));
       line.setErr(new PrintWriter(out, true));
-      exitCode = line.execute(words);
+      exitCode = line.execute(args);
     } finally {
       System.setProperty("user.home", String.valueOf(former));
     }
@@ -42,7 +42,7 @@ final class LabRun {
     assertEquals(expected, exitCode, this::told);
   }
 
-  /** Whatever the lab started is gone, or is about to be. */
+  /** Asserts that all of the lab's processes exit. */
   static void assertNoProcessIsLeft() {
     long end = System.nanoTime() + PATIENCE.toNanos();
     List<String> left = started();

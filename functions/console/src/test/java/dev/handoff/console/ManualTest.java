@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The manual and the completion say what the command line says. */
+/** Tests that man pages and completion match the CLI. */
 final class ManualTest {
 
   @TempDir private Path folder = Path.of("");
@@ -44,7 +44,7 @@ final class ManualTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void everyCommandHasAPageThatTellsAllItsOptions(String command) {
+  void everyCommandHasAPageWithAllOptions(String command) {
     String page = run("man", command);
 
     CommandLine line =
@@ -68,7 +68,7 @@ final class ManualTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void groffHasNothingToSayAgainstAPage(String command) throws Exception {
+  void groffReportsNoWarnings(String command) throws Exception {
     Assumptions.assumeTrue(
         Files.isExecutable(Path.of("/usr/bin/groff")), "no groff here: the pages go unchecked");
     Path page = Files.writeString(folder.resolve(command + ".1"), run("man", command));

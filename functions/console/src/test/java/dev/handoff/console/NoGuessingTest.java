@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line refuses what it would have to guess. */
+/** Tests that the CLI rejects ambiguous input. */
 final class NoGuessingTest {
   static final String IMPORTED =
       """
@@ -36,13 +36,13 @@ final class NoGuessingTest {
   void validateListsPlaceholders(@TempDir Path folder) throws IOException {
     Path spec = Files.writeString(folder.resolve("web.yaml"), IMPORTED);
     assertEquals(ExitCode.FAILED, terminal.run("validate", spec.toString()));
-    terminal.complains("web.yaml:3:19: i-FILL-IN-lb1 is a placeholder");
+    terminal.assertError("web.yaml:3:19: i-FILL-IN-lb1 is a placeholder");
   }
 
   @Test
   void anUnknownCommandWithHelpIsAnError() {
     assertEquals(ExitCode.BAD_INPUT, terminal.run("stauts", "--help"));
-    terminal.complains("stauts");
+    terminal.assertError("stauts");
   }
 
   @Test

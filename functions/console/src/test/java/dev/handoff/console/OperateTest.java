@@ -26,7 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's day with a running lab: each command as it is typed, and what it answers. */
+/** Tests each operator command and its output against a running lab. */
 final class OperateTest {
 
   private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
@@ -35,7 +35,7 @@ final class OperateTest {
   private final Terminal terminal = new Terminal();
 
   @Test
-  void everyCommandSaysWhatItDidForHowLongAndWhatTakesItBack() throws Exception {
+  void everyCommandReportsEffectDurationAndUndo() throws Exception {
     String former = System.setProperty("user.home", home.toString());
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();
     LabSession.Settings settings =
@@ -56,71 +56,73 @@ final class OperateTest {
 
   private void movesAndBans() {
     terminal.done("move web node-b --lifetime 30m");
-    terminal.says("30m; 'handoff clear web node-b' lifts it before");
+    terminal.assertOutput("30m; 'handoff clear web node-b' lifts it earlier");
     terminal.await(() -> terminal.isActive("node-b"));
     terminal.done("status");
-    terminal.says("prefers node-b since a move, 29 min left; lift: handoff clear web node-b");
+    terminal.assertOutput(
+        "prefers node-b since a move, 29 min left; undo: handoff clear web node-b");
 
     assertEquals(ExitCode.FAILED, terminal.run("move", "wbe", "node-a"));
-    terminal.complains("did you mean 'web'?");
+    terminal.assertError("did you mean 'web'?");
     terminal.done("standby node-a");
     assertEquals(ExitCode.FAILED, terminal.run("move", "web", "node-a"));
-    terminal.complains("run 'handoff online node-a' first");
+    terminal.assertError("run 'handoff online node-a' first");
     terminal.done("online node-a");
 
     terminal.done("ban web node-a --lifetime forever");
-    terminal.says("until 'handoff clear web node-a'");
+    terminal.assertOutput("until 'handoff clear web node-a'");
     terminal.done("status");
-    terminal.says("BANNED from node-a, no end; lift: handoff clear web node-a");
+    terminal.assertOutput("BANNED from node-a, no end; undo: handoff clear web node-a");
     terminal.done("clear web");
-    terminal.says("2 moves and bans of web taken back");
+    terminal.assertOutput("2 moves and bans of web cleared");
   }
 
   private void failures(ScenarioTarget stage) throws ScenarioTarget.ActionFailed {
     stage.perform(new ScenarioStep.Kill("node-b", "httpd"));
     terminal.await(() -> failCount("node-b") == 1);
     terminal.done("failcount httpd node-b");
-    terminal.says("httpd on node-b: 1 of 2, last at ");
-    terminal.says("counts until 'handoff cleanup httpd node-b'");
+    terminal.assertOutput("httpd on node-b: 1 of 2, last at ");
+    terminal.assertOutput("counts until 'handoff cleanup httpd node-b'");
     assertEquals(ExitCode.BAD_INPUT, terminal.run("failcount", "htpd"));
-    terminal.complains("did you mean 'httpd'?");
+    terminal.assertError("did you mean 'httpd'?");
 
     terminal.done("cleanup httpd node-b");
     terminal.await(() -> failCount("node-b") == 0);
     terminal.done("cleanup httpd node-b");
-    terminal.says("no failure of httpd counts on node-b");
+    terminal.assertOutput("no failure of httpd counts on node-b");
   }
 
   private void explains() {
     terminal.await(() -> terminal.isActive("node-b"));
     terminal.done("explain web");
-    terminal.says("web is on node-b, where it belongs");
-    terminal.says("What would move it:");
-    terminal.says("2 more failures of httpd on node-b (0 of 2 so far)");
+    terminal.assertOutput("web is on node-b, where it belongs");
+    terminal.assertOutput("What would move it:");
+    terminal.assertOutput("2 more failures of httpd on node-b (0 of 2 so far)");
     terminal.done("explain web --json");
     JsonObject answer = JsonParser.parseString(terminal.out()).getAsJsonObject();
     assertEquals("explanation", answer.get("event").getAsString());
     assertEquals("node-b", answer.get("belongs").getAsString());
     Path report = home.resolve("report.html");
     terminal.done("report httpd -o " + report);
-    terminal.says(report + ": web: ");
+    terminal.assertOutput(report + ": web: ");
     assertTrue(report.toFile().length() > 1_000);
     assertEquals(ExitCode.FAILED, terminal.run("report", "--epoch", "99"));
-    terminal.complains("the journal tells of no handover with epoch 99");
+    terminal.assertError("the journal has no handover with epoch 99");
     terminal.done("history");
-    terminal.says(System.getProperty("user.name") + " asked for: move web node-b --lifetime 30m");
+    terminal.assertOutput(
+        System.getProperty("user.name") + " asked for: move web node-b --lifetime 30m");
     terminal.done("history --group web --kind owner-changed,handover-begun --since 1h --limit 1");
     assertEquals(1, terminal.out().lines().count(), terminal.out());
-    terminal.says("web runs on node-b");
+    terminal.assertOutput("web runs on node-b");
     terminal.done("history --node nobody");
     assertEquals("", terminal.out());
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--kind", "owner-change"));
-    terminal.complains("did you mean 'owner-changed'?");
+    terminal.assertError("did you mean 'owner-changed'?");
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--since", "yesterday"));
-    terminal.complains("for example 500ms");
+    terminal.assertError("for example 500ms");
   }
 
-  /** What a spec adds is started once the other node has told that it does not run there. */
+  /** An added service starts once the other node reports that it does not run there. */
   private void adds() throws IOException {
     Path more = home.resolve("more.yaml");
     Files.writeString(
@@ -140,10 +142,10 @@ final class OperateTest {
     terminal.done("destroy --addresses release --yes");
     // While the services stop, the cluster still exists, and its status is DOWN.
     terminal.await(() -> terminal.run("status") == ExitCode.FAILED && terminal.out().isEmpty());
-    terminal.complains("there is no cluster quickstart any more");
+    terminal.assertError("there is no cluster quickstart any more");
     assertEquals(new Place.Nowhere(), stage.place("address"));
     terminal.done("destroy --addresses release --yes");
-    terminal.says("destroyed already");
+    terminal.assertOutput("already destroyed");
 
     terminal.done("apply " + SPEC);
     terminal.await(() -> terminal.isActive("node-a") || terminal.isActive("node-b"));
@@ -154,15 +156,15 @@ final class OperateTest {
     return JsonParser.parseString(terminal.out()).getAsJsonObject().get("failCount").getAsInt();
   }
 
-  /** Hears what the lab tells, and keeps it to itself. */
+  /** A lab listener that prints nothing. */
   static final class SilentListener implements LabListener {
     @Override
-    public void happened(JournalEntry entry) {}
+    public void onEvent(JournalEntry entry) {}
 
     @Override
-    public void alerted(Alert alert) {}
+    public void onAlert(Alert alert) {}
 
     @Override
-    public void troubled(String what) {}
+    public void onError(String what) {}
   }
 }

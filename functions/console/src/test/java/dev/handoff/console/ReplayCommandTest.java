@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code handoff replay} as it is typed. */
+/** Tests {@code handoff replay}. */
 final class ReplayCommandTest {
 
   private static final String SPEC =
@@ -69,7 +69,7 @@ final class ReplayCommandTest {
     return line.execute(all.toArray(String[]::new));
   }
 
-  /** Bad input: one message, and nothing else. */
+  /** Expects bad input with exactly one message. */
   private String refused() {
     assertEquals(ExitCode.BAD_INPUT, run(), err::toString);
     assertEquals("", out.toString());
@@ -77,7 +77,7 @@ final class ReplayCommandTest {
   }
 
   @Test
-  void theReasonIsTheControllersOwn() {
+  void showsControllersReason() {
     assertEquals(ExitCode.DONE, run(), err::toString);
 
     assertTrue(
@@ -106,15 +106,15 @@ final class ReplayCommandTest {
   }
 
   @Test
-  void onlyWhatChangesIsShownToWhoWantsThat() {
+  void canShowOnlyChangedRows() {
     run("--changed");
 
     assertTrue(out.toString().contains("httpd fails on node-a"), out.toString());
-    assertFalse(out.toString().contains("node-a is heard"), out.toString());
+    assertFalse(out.toString().contains("node-a is reachable"), out.toString());
   }
 
   @Test
-  void aWrongSpecIsRefusedWithItsPlace() throws IOException {
+  void rejectsInvalidSpecWithLocation() throws IOException {
     Files.writeString(spec, SPEC.replace("migration-threshold", "migration-treshold"));
 
     String message = refused();
@@ -128,12 +128,12 @@ final class ReplayCommandTest {
 
     String message = refused();
 
-    assertTrue(message.startsWith(journal + ":5: this is no JSON object"), message);
+    assertTrue(message.startsWith(journal + ":5: not a JSON object"), message);
     assertEquals(1, message.lines().count());
   }
 
   @Test
-  void whatTheSpecLacksIsSaidInOneMessage() throws IOException {
+  void listsMissingNamesInOneMessage() throws IOException {
     Files.writeString(spec, SPEC.replace("node-a", "node-c").replace("web:", "www:"));
     Files.writeString(
         journal,
@@ -157,7 +157,7 @@ final class ReplayCommandTest {
     Files.writeString(spec, SPEC.replace("cluster: shop", "cluster: mall"));
 
     assertEquals(
-        "%s: it is of cluster mall, and %s tells of cluster shop".formatted(spec, journal),
+        "%s: the spec is for cluster mall, but %s is from cluster shop".formatted(spec, journal),
         refused());
   }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real lab's history, exported and replayed: from the first kill to "what if". */
+/** Exports and replays the history of a real lab. */
 final class ReplayInLabTest {
 
   private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
@@ -29,7 +29,7 @@ final class ReplayInLabTest {
   private final Terminal terminal = new Terminal();
 
   @Test
-  void aLargerThresholdWouldHaveSparedTheLabsMove() throws Exception {
+  void largerThresholdAvoidsTheMove() throws Exception {
     Path journal = home.resolve("journal.jsonl");
     Path patient = home.resolve("patient.yaml");
     Files.writeString(
@@ -54,7 +54,7 @@ final class ReplayInLabTest {
     return result.getAsJsonObject(side).get("moves").getAsInt();
   }
 
-  /** What {@code handoff history --json} says of a lab whose web server was killed twice. */
+  /** Returns {@code handoff history --json} for a lab whose web server was killed twice. */
   private String recordedLab() throws Exception {
     String former = System.setProperty("user.home", home.toString());
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec();

@@ -140,7 +140,7 @@ final class ServedInLabTest {
       for (String scheme : List.of("dark", "light")) {
         tab.scheme(scheme);
         tab.settle();
-        tab.picture(Path.of("target", "served", "%s-%d-%s.png".formatted(name, width, scheme)));
+        tab.screenshot(Path.of("target", "served", "%s-%d-%s.png".formatted(name, width, scheme)));
       }
     }
   }

@@ -3,7 +3,7 @@ package dev.handoff.console;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.console.status.StatusCommand;
-import dev.handoff.controller.PlayedCluster;
+import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.dashboard.SimulatedClient;
 import java.time.Instant;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every row of docs/faults.md: what status and the page say each second, against a client. */
+/** Compares status and the dashboard with a client each second, for every row of docs/faults.md. */
 final class ServedInVirtualTimeTest {
   private int answeredFor;
   private int looks;
@@ -19,11 +19,11 @@ final class ServedInVirtualTimeTest {
   @ParameterizedTest
   @MethodSource("dev.handoff.controller.PlayedCluster#faults")
   void statusAndThePageAgreeWithAClient(String row) {
-    PlayedCluster.play(row, this::observer);
+    SimulatedCluster.play(row, this::observer);
     assertTrue(looks > 240);
   }
 
-  private Runnable observer(PlayedCluster cluster) {
+  private Runnable observer(SimulatedCluster cluster) {
     SimulatedClient contact = new SimulatedClient(cluster);
     Supplier<String> title = contact.page();
     Claims status = new Claims(cluster.spec().beat().timeout());

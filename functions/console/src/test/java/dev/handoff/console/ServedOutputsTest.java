@@ -3,7 +3,7 @@ package dev.handoff.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.console.status.StatusCommand;
-import dev.handoff.controller.PlayedCluster;
+import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.events.testing.Golden;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.client.ClusterClientException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What status, explain and the report say after scenes that they once described wrongly. */
+/** Regression tests for the output of status, explain and report. */
 final class ServedOutputsTest {
   private static final Path REPORTS = Path.of("src/test/resources/dev/handoff/status/report");
 
@@ -32,17 +32,17 @@ final class ServedOutputsTest {
   })
   void theLevelAndTheExitCodeFollowTheService(String scene, String level, int code)
       throws ClusterClientException {
-    ClusterView view = new SimulatedClient(PlayedCluster.after(scene)).status();
+    ClusterView view = new SimulatedClient(SimulatedCluster.after(scene)).status();
     assertEquals(level, StatusCommand.line(view).get("level").getAsString());
     assertEquals(code, StatusCommand.exitCode(List.of(view)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"store-outage", "partial-start", "stays-parked", "probe-as-cause"})
-  void theReportReadsAsItsFile(String scene) throws ClusterClientException, IOException {
+  void reportMatchesGoldenFile(String scene) throws ClusterClientException, IOException {
     String html =
         ReportPage.html(
-            HandoverReport.of(new SimulatedClient(PlayedCluster.after(scene)), null, null));
+            HandoverReport.of(new SimulatedClient(SimulatedCluster.after(scene)), null, null));
     String text =
         html.replaceAll("(?s)<(head|svg|details)\\b.*?</\\1>", "")
             .replaceAll("</(td|th|dt)>\\n?", "  ")

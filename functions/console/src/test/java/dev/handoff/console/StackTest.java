@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A deployment found by its stack, which CloudFormation as moto emulates it has created. */
+/** Tests deployment lookup by stack name on moto's CloudFormation. */
 @SuppressWarnings("NullAway.Init") // set before each test, or all are skipped
 final class StackTest {
 
@@ -38,7 +38,7 @@ final class StackTest {
     world = new TestInstallation(home);
     world.environment.put("AWS_ENDPOINT_URL_CLOUDFORMATION", moto.toString());
     world.environment.put("AWS_REGION", DynamoDbLocalServer.REGION.id());
-    world.has(Samples.spec("web", 2));
+    world.addCluster(Samples.spec("web", 2));
   }
 
   @AfterEach
@@ -49,7 +49,7 @@ final class StackTest {
   }
 
   @Test
-  void itsOutputLeadsToTheTables() throws Exception {
+  void findsTablesFromStackOutput() throws Exception {
     String stack = create("Deployment", world.deployment());
 
     assertEquals(ExitCode.DONE, world.run("failcount", "--stack", stack), world::err);
@@ -58,14 +58,14 @@ final class StackTest {
   }
 
   @Test
-  void aStackThatIsNotThereIsExitCode3() {
+  void missingStackExitsWith3() {
     assertEquals(ExitCode.UNREACHABLE, world.run("status", "--stack", "nobody"));
     assertTrue(world.err().contains("nobody"), world.err());
     assertTrue(world.err().contains("does not exist"), world.err());
   }
 
   @Test
-  void aStackOfSomethingElseIsToldByItsOutputs() throws Exception {
+  void unrelatedStackListsItsOutputs() throws Exception {
     String stack = create("Website", "https://example.org");
 
     assertEquals(ExitCode.UNREACHABLE, world.run("status", "--stack", stack));
@@ -74,7 +74,7 @@ final class StackTest {
   }
 
   @Test
-  void anOutputThatIsNoDeploymentIsToldWithTheReason() throws Exception {
+  void reportsWhyOutputIsInvalid() throws Exception {
     String stack = create("Deployment", "{}");
 
     assertEquals(ExitCode.UNREACHABLE, world.run("status", "--stack", stack));
@@ -92,7 +92,7 @@ final class StackTest {
     String form =
         "Action=CreateStack&Version=2010-05-15&StackName=%s&TemplateBody=%s"
             .formatted(stack, URLEncoder.encode(template, StandardCharsets.UTF_8));
-    // moto takes the service and the region from what a call was signed for.
+    // moto takes the service and region from the signature scope.
     String scope = "20260101/" + DynamoDbLocalServer.REGION + "/cloudformation/aws4_request";
     HttpRequest request =
         HttpRequest.newBuilder(moto.resolve("/"))

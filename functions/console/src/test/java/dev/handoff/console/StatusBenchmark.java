@@ -27,10 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
-/**
- * What {@code handoff status} takes of an installation of 200 clusters. Run by its name: {@code
- * -Dtest=StatusBenchmark}.
- */
+/** Times {@code handoff status} with 200 clusters. Run it with {@code -Dtest=StatusBenchmark}. */
 final class StatusBenchmark {
 
   private static final int CLUSTERS = 200;
@@ -45,7 +42,7 @@ final class StatusBenchmark {
     try (TestInstallation world = new TestInstallation(home)) {
       for (int i = 0; i < CLUSTERS; i++) {
         ClusterSpec spec = Samples.spec("cluster-%03d".formatted(i), 2);
-        world.has(spec);
+        world.addCluster(spec);
         spec.nodes().forEach(node -> world.node(spec, node.name()).beat(false));
       }
       print("status, a line each, calls to a local server included", times(() -> all(world)));
@@ -114,7 +111,7 @@ final class StatusBenchmark {
     return times;
   }
 
-  /** The first is what a person waits for: a command runs once in a process. */
+  /** Users see the first timing, because a command runs once per process. */
   private static void print(String what, List<Duration> times) {
     List<Duration> sorted = times.stream().sorted().toList();
     System.out.printf(

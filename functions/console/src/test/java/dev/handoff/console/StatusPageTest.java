@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page that scripts are written by tells what {@code status --json} prints. */
+/** Tests that the documentation matches {@code status --json}. */
 final class StatusPageTest {
 
   private static final Path PAGE = Path.of("../../docs/status.md");
@@ -28,7 +28,7 @@ final class StatusPageTest {
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
   @Test
-  void theExampleOfThePageIsWhatIsPrinted() throws IOException {
+  void documentedExampleMatchesOutput() throws IOException {
     String page = Files.readString(PAGE);
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf("```", begin);
@@ -43,7 +43,7 @@ final class StatusPageTest {
   }
 
   @Test
-  void thePageNamesEveryMember() throws IOException {
+  void everyMemberIsDocumented() throws IOException {
     String page = Files.readString(PAGE);
     Set<String> members =
         Arrays.stream(ClusterView.class.getRecordComponents())
@@ -55,7 +55,7 @@ final class StatusPageTest {
   }
 
   @Test
-  void aLineBeginsWithWhenAndHowWellItIs() {
+  void lineStartsWithTimeAndHealth() {
     JsonObject line = StatusCommand.line(Views.DOWN.view());
 
     assertEquals(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which controller is meant. */
+/** Tests controller selection. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class TargetOptionsTest {
 
@@ -24,7 +24,7 @@ final class TargetOptionsTest {
   @BeforeEach
   void start() {
     world = new TestInstallation(home);
-    world.has(Samples.spec("web", 2));
+    world.addCluster(Samples.spec("web", 2));
   }
 
   @AfterEach
@@ -40,7 +40,7 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void anOptionOutranksTheEnvironment() {
+  void optionOverridesEnvironment() {
     world.environment.put("HANDOFF_STACK", "another");
     world.environment.put("HANDOFF_DEPLOYMENT", "another");
 
@@ -48,14 +48,14 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void twoOptionsAreOneTooMany() {
+  void rejectsTwoTargetOptions() {
     assertEquals(ExitCode.BAD_INPUT, world.handoff("status", "--stack", "prod"));
     assertTrue(world.err().contains("give one of them"), world.err());
     assertEquals(ExitCode.BAD_INPUT, world.handoff("status", "--endpoint", "http://127.0.0.1:1"));
   }
 
   @Test
-  void twoVariablesAreOneTooMany() {
+  void rejectsTwoTargetVariables() {
     world.environment.put("HANDOFF_STACK", "prod");
     world.environment.put("HANDOFF_DEPLOYMENT", world.file.toString());
 
@@ -64,7 +64,7 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void ofTwoVariablesTheCloudChooses() {
+  void cloudOptionChoosesBetweenVariables() {
     world.environment.put("HANDOFF_STACK", "prod");
     world.environment.put("HANDOFF_DEPLOYMENT", home.resolve("oracle.json").toString());
 
@@ -73,11 +73,11 @@ final class TargetOptionsTest {
     world.environment.remove("AWS_REGION");
     world.set("aws.configFile", home.resolve("none").toString());
     assertEquals(ExitCode.BAD_INPUT, world.run("status", "--cloud", "aws"));
-    assertTrue(world.err().contains("in which region is the stack 'prod'?"), world.err());
+    assertTrue(world.err().contains("the region of stack 'prod' is unknown"), world.err());
   }
 
   @Test
-  void anInstallationOnAnotherCloudThanSaidIsRefused() {
+  void rejectsCloudMismatch() {
     assertEquals(ExitCode.BAD_INPUT, world.handoff("destroy", "--yes", "--cloud", "oci"));
     assertTrue(world.err().contains("it is on AWS, not on Oracle Cloud (--cloud)"), world.err());
     assertEquals(ExitCode.DONE, world.handoff("failcount", "--cloud", "aws"), world::err);
@@ -90,17 +90,17 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void aCloudWithoutAnInstallationAsksForOne() {
+  void cloudOptionRequiresInstallation() {
     assertEquals(ExitCode.BAD_INPUT, world.run("status", "--cloud", "oci"));
     assertTrue(
-        world.err().contains("which installation on Oracle Cloud? Say --deployment FILE"),
+        world.err().contains("no installation on Oracle Cloud is selected; use --deployment FILE"),
         world.err());
     assertEquals(ExitCode.BAD_INPUT, world.run("status", "--cloud", "aws"));
     assertTrue(world.err().contains("--stack NAME or --deployment FILE"), world.err());
   }
 
   @Test
-  void aLabIsOnNoCloud() {
+  void rejectsCloudOptionForLab() {
     assertEquals(
         ExitCode.BAD_INPUT,
         world.run("status", "--endpoint", "http://127.0.0.1:1", "--cloud", "oci"));
@@ -108,26 +108,26 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void withNothingNamedAndNoLabTheWaysAreListed() {
+  void listsOptionsIfThereIsNoTarget() {
     assertEquals(ExitCode.UNREACHABLE, world.run("status"));
     assertTrue(world.err().contains("--stack NAME, --deployment FILE"), world.err());
     assertTrue(world.err().contains("handoff lab"), world.err());
   }
 
   @Test
-  void aVariableThatIsLeftOverDoesNotCommandProductionWhileALabRuns() throws Exception {
+  void leftoverVariableDoesNotTargetProductionWhileLabRuns() throws Exception {
     world.environment.put("HANDOFF_DEPLOYMENT", world.file.toString());
 
     try (LabFile _ = LabFile.write(LabFile.directory(), "toy", "http://127.0.0.1:1", "token")) {
       assertEquals(ExitCode.BAD_INPUT, world.run("destroy", "--yes"));
     }
 
-    assertTrue(world.err().contains("a lab of cluster toy is running; say which"), world.err());
+    assertTrue(world.err().contains("a lab of cluster toy is running; choose one"), world.err());
     assertTrue(world.front.invoked().isEmpty(), "the function was invoked");
   }
 
   @Test
-  void aStackWithoutARegionIsAskedFor() {
+  void stackRequiresRegion() {
     world.environment.remove("AWS_REGION");
     world.set("aws.configFile", home.resolve("none").toString());
 
@@ -136,7 +136,7 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void withoutCredentialsTheWaysToSomeAreListed() {
+  void explainsHowToGetCredentials() {
     for (String variable :
         new String[] {
           "AWS_ACCESS_KEY_ID",
@@ -160,13 +160,13 @@ final class TargetOptionsTest {
   }
 
   @Test
-  void aFileInAnotherRegionThanSaidIsRefused() {
+  void rejectsRegionMismatch() {
     assertEquals(ExitCode.BAD_INPUT, world.handoff("status", "--region", "us-east-1"));
     assertTrue(world.err().contains("not in us-east-1"), world.err());
   }
 
   @Test
-  void aFileThatIsNoDeploymentIsBadInput() throws Exception {
+  void rejectsInvalidDeploymentFile() throws Exception {
     Files.writeString(world.file, "{}");
     assertEquals(ExitCode.BAD_INPUT, world.handoff("status"));
     assertTrue(world.err().startsWith(world.file + ": 'region' is missing"), world.err());

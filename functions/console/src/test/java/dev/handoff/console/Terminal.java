@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 
-/** Where an operator of a running lab types commands, and reads what they answer. */
+/** Runs operator commands against a lab and captures their output. */
 final class Terminal {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -19,7 +19,7 @@ final class Terminal {
   private String out = "";
   private String err = "";
 
-  /** Runs {@code handoff} with these words, and gives its exit code. */
+  /** Runs {@code handoff} and returns its exit code. */
   int run(String... words) {
     StringWriter told = new StringWriter();
     StringWriter wrong = new StringWriter();
@@ -37,13 +37,13 @@ final class Terminal {
     assertEquals(ExitCode.DONE, run(line.split(" ", -1)), () -> line + ": " + out + err);
   }
 
-  /** The last command has told this. */
-  void says(String words) {
+  /** Asserts on the last command's output. */
+  void assertOutput(String words) {
     assertTrue(out.contains(words), () -> words + " is not in:\n" + out);
   }
 
-  /** The last command has complained of this. */
-  void complains(String words) {
+  /** Asserts on the last command's error output. */
+  void assertError(String words) {
     assertTrue(err.contains(words), () -> words + " is not in:\n" + err);
   }
 
@@ -59,7 +59,7 @@ final class Terminal {
     }
   }
 
-  /** What the last command told. */
+  /** Returns the last command's output. */
   String out() {
     return out;
   }

@@ -4,7 +4,7 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.dynamodb.DynamoDbClusterStore;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
-import dev.handoff.aws.local.PlayedNode;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.console.installation.AwsFront;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.events.spec.ClusterSpec;
@@ -22,12 +22,12 @@ import picocli.CommandLine;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * An installation on loopback as the command line sees it: its tables in DynamoDB Local, its
- * function whatever the test makes of it, and a person with credentials.
+ * An installation on loopback, with tables in DynamoDB Local, a function supplied by the test, and
+ * user credentials.
  */
 final class TestInstallation implements AutoCloseable {
 
-  /** Looked for in all that is printed. */
+  /** All output is checked for this value. */
   static final String SECRET = "secret-that-nobody-may-see";
 
   private static final String NOWHERE = "http://127.0.0.1:1";
@@ -66,12 +66,12 @@ final class TestInstallation implements AutoCloseable {
     }
   }
 
-  /** Sets a property of the JVM until the end of this world. */
+  /** Sets a system property until this installation is closed. */
   void set(String property, String value) {
     formerly.put(property, String.valueOf(System.setProperty(property, value)));
   }
 
-  /** What the installation gives as its output. */
+  /** Returns the deployment output. */
   String deployment() {
     return """
     {"region": "%s", "account": "%s", "tables": "%s", "function": "%s", "topic": "%s"}\
@@ -90,16 +90,16 @@ final class TestInstallation implements AutoCloseable {
         .formatted(DynamoDbLocalServer.REGION, DynamoDbLocalServer.ACCOUNT, tables);
   }
 
-  /** A cluster that has just been created. */
-  void has(ClusterSpec spec) {
+  /** Stores a new cluster. */
+  void addCluster(ClusterSpec spec) {
     new DynamoDbClusterStore(dynamoDb, new Tables(tables))
         .commit(spec.cluster(), 0, Operations.create(spec, 1, Instant.now(), null));
   }
 
-  PlayedNode node(ClusterSpec spec, String name) {
+  FakeNode node(ClusterSpec spec, String name) {
     AwsSettings settings = DynamoDbLocalServer.shared().settings(tables);
     String key = settings.instanceArn(String.valueOf(spec.node(name).orElseThrow().instance()));
-    return new PlayedNode(dynamoDb, new Tables(tables), key, spec, name);
+    return new FakeNode(dynamoDb, new Tables(tables), key, spec, name);
   }
 
   /** Runs {@code handoff} with the deployment's file. */
@@ -111,7 +111,7 @@ final class TestInstallation implements AutoCloseable {
     return run(all);
   }
 
-  /** Runs {@code handoff} as it is typed. */
+  /** Runs {@code handoff} with exactly these arguments. */
   int run(String... words) {
     StringWriter told = new StringWriter();
     StringWriter wrong = new StringWriter();
@@ -127,12 +127,12 @@ final class TestInstallation implements AutoCloseable {
     return code;
   }
 
-  /** What the last command told. */
+  /** Returns the last command's output. */
   String out() {
     return out;
   }
 
-  /** What the last command complained of. */
+  /** Returns the last command's error output. */
   String err() {
     return err;
   }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failures at night, with real processes: the service returns by itself, or a person is told. */
+/** Tests unattended failures with real processes. The service recovers, or an alert is sent. */
 final class UnattendedFailuresTest {
 
   @TempDir private Path directory = Path.of("");
@@ -36,8 +36,8 @@ final class UnattendedFailuresTest {
         - fail: {node: b, resource: app, with: 503}
         - fail: {node: a, resource: app, with: 503}
         - expect: {alert: web, contains: check what they share, within: 90s}
-        - mend: {node: a, resource: app}
-        - mend: {node: b, resource: app}
+        - heal: {node: a, resource: app}
+        - heal: {node: b, resource: app}
         - expect: {group: web, state: active, within: 90s}
         """);
   }
@@ -50,7 +50,7 @@ final class UnattendedFailuresTest {
         """
         - fail: {node: a, resource: app, with: 503}
         - wait: 1500ms
-        - mend: {node: a, resource: app}
+        - heal: {node: a, resource: app}
         - wait: 2s
         - expect: {resource: app, node: a, fail-count: 0}
         """);

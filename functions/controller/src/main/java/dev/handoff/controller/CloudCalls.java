@@ -102,13 +102,13 @@ final class CloudCalls {
   }
 
   /** Makes the calls of a decision whose record is committed. */
-  void carryOut(ClusterRecord record, Decision decision) {
+  void execute(ClusterRecord record, Decision decision) {
     ClusterSpec spec = record.spec();
     if (decision.deletionStep() instanceof DeletionStep.Release(List<String> groups)) {
       List<Address> addresses =
           groups.stream().flatMap(g -> spec.group(g).orElseThrow().addresses().stream()).toList();
       var current = stored(spec, now -> Objects.equals(now.deletion(), record.deletion()));
-      note("", ports.addresses().release(spec, addresses, current), releases);
+      recordResults("", ports.addresses().release(spec, addresses, current), releases);
     }
     for (String node : decision.powerOffs()) {
       spec.node(node).ifPresent(n -> fences.put(node, ports.fence().powerOff(n)));
@@ -119,7 +119,7 @@ final class CloudCalls {
       List<Address> addresses = assignment.addresses(spec.group(group).orElseThrow());
       NodeSpec owner = spec.node(Objects.requireNonNull(assignment.owner())).orElseThrow();
       var current = stored(spec, now -> now.hasSameDecisionsAs(record));
-      note(group + ": ", ports.addresses().move(spec, addresses, owner, current), results);
+      recordResults(group + ": ", ports.addresses().move(spec, addresses, owner, current), results);
     }
   }
 
@@ -130,7 +130,7 @@ final class CloudCalls {
             && current.test(found.record());
   }
 
-  private void note(String prefix, List<Moved> calls, Map<String, Moved> into) {
+  private void recordResults(String prefix, List<Moved> calls, Map<String, Moved> into) {
     for (Moved result : calls) {
       into.put(result.address().name(), result);
       places.remove(result.address().name());

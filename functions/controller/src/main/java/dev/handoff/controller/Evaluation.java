@@ -43,7 +43,7 @@ public final class Evaluation {
           return new Outcome.Unavailable(unreadable.detail());
         }
         case Reading.Found found -> {
-          Outcome outcome = round.play(found);
+          Outcome outcome = round.runRound(found);
           if (outcome != null) {
             return outcome;
           }

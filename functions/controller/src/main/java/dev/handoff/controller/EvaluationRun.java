@@ -34,7 +34,7 @@ final class EvaluationRun {
   static final Duration TIME_BUDGET = Duration.ofSeconds(20);
 
   /** A longer wait is left to the event that ends it, or to the schedule. */
-  private static final Duration WORTH_WAITING = Duration.ofSeconds(10);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /** A handover takes about five rounds. Many more indicate a decision loop. */
   private static final int MAX_ROUNDS = 100;
@@ -52,12 +52,12 @@ final class EvaluationRun {
   private final List<String> troubles = new ArrayList<>();
 
   /** When the first read ended. Silence is measured from then to the start of the latest read. */
-  private long firstLookAt;
+  private long firstReadAt;
 
   /** The record at the first read. */
   private @Nullable ClusterRecord firstRecord;
 
-  private long lookedAt;
+  private long lastReadAt;
   private long knownVersion;
 
   private int conflicts;
@@ -75,12 +75,12 @@ final class EvaluationRun {
   }
 
   /** Runs one round. Returns null if another round must follow. */
-  @Nullable Outcome play(Reading.Found found) {
+  @Nullable Outcome runRound(Reading.Found found) {
     ClusterRecord record = found.record();
     if (found.version() != knownVersion) {
       cloud.forgetPlaces(); // After another writer's commit the locations are outdated.
     }
-    lookedAt = ports.time().nanos();
+    lastReadAt = ports.time().nanos();
     Map<String, NodeReading> readings =
         StaleBeats.asMalformed(record, ports.channel().read(record.spec()));
     look(record, readings);
@@ -110,35 +110,34 @@ final class EvaluationRun {
       }
     }
     knownVersion = version;
-    ClusterRecord standing = worthIt ? next : record;
-    act(standing, version, decision, readings);
-    return again(standing, decision) ? null : flush.finish(standing, version, decision);
+    ClusterRecord current = worthIt ? next : record;
+    act(current, version, decision, readings);
+    return needsAnotherRound(current, decision) ? null : flush.finish(current, version, decision);
   }
 
-  /** A loss is only believed when not too many other clusters have one too. */
+  /** Accepts a node loss only if not too many other clusters have one at the same time. */
   private Decision decide(ClusterRecord record, Map<String, NodeReading> readings) {
     Snapshot snapshot =
         cloud.snapshot(
             new Evidence(
-                record, readings, firstLook, sinceFirstLook(lookedAt), ports.time().now()));
+                record, readings, firstLook, sinceFirstLook(lastReadAt), ports.time().now()));
     relay.observe(snapshot);
     Decision decision = Controller.decide(snapshot);
     if (!decision.losesNodes(record)) {
       return decision;
     }
     try {
-      Losses losses =
-          ports.fleet().noteLoss(cluster, ports.time().now(), Controller.LOSSES_COUNT_FOR);
+      Losses losses = ports.fleet().noteLoss(cluster, ports.time().now(), Controller.LOSS_WINDOW);
       return Controller.decide(snapshot.with(losses));
     } catch (CloudUnavailable e) {
-      troubles.add("not known what other clusters lose: " + e.getMessage());
+      troubles.add("cannot check node losses in other clusters: " + e.getMessage());
       return decision;
     }
   }
 
   private void look(ClusterRecord record, Map<String, NodeReading> readings) {
     if (firstRecord == null || isOutOfDate(firstRecord, record)) {
-      firstLookAt = ports.time().nanos();
+      firstReadAt = ports.time().nanos();
       firstLook.putAll(readings);
       firstRecord = record;
     }
@@ -157,7 +156,7 @@ final class EvaluationRun {
   }
 
   private Duration sinceFirstLook(long nanos) {
-    return Duration.ofNanos(Math.max(0, nanos - firstLookAt));
+    return Duration.ofNanos(Math.max(0, nanos - firstReadAt));
   }
 
   private void act(
@@ -166,29 +165,29 @@ final class EvaluationRun {
       return; // A late evaluation must not recreate what is about to be deleted.
     }
     orders.send(record, version, readings, () -> isNewest(version));
-    cloud.carryOut(record, decision);
+    cloud.execute(record, decision);
   }
 
   private boolean isNewest(long version) {
     return ports.store().read(cluster) instanceof Reading.Found found && found.version() == version;
   }
 
-  private boolean again(ClusterRecord record, Decision decision) {
+  private boolean needsAnotherRound(ClusterRecord record, Decision decision) {
     if (++rounds >= MAX_ROUNDS) {
       troubles.add("stopped after " + rounds + " rounds, last " + decision.steps());
       return false;
     }
     Duration spent = Duration.ofNanos(ports.time().nanos() - start);
-    Duration worthWaiting = worthWaiting(decision);
-    Duration stay = TIME_BUDGET.plus(worthWaiting).minus(WORTH_WAITING);
-    if (spent.compareTo(stay) > 0) {
+    Duration maxWait = maxWait(decision);
+    Duration budget = TIME_BUDGET.plus(maxWait).minus(MAX_WAIT);
+    if (spent.compareTo(budget) > 0) {
       return false;
     }
     if (decision.progressed()) {
       return true;
     }
-    Duration wait = decision.lookAgain(sinceFirstLook(ports.time().nanos())).orElse(worthWaiting);
-    if (wait.compareTo(worthWaiting) >= 0 || spent.plus(wait).compareTo(stay) > 0) {
+    Duration wait = decision.lookAgain(sinceFirstLook(ports.time().nanos())).orElse(maxWait);
+    if (wait.compareTo(maxWait) >= 0 || spent.plus(wait).compareTo(budget) > 0) {
       return false;
     }
     relay.deliver(record);
@@ -201,8 +200,8 @@ final class EvaluationRun {
    * Only a waiting evaluation can see that a beat does not change. If no watcher is left, only the
    * scheduled one can detect the silence, so it waits as long as the confirmation takes.
    */
-  private Duration worthWaiting(Decision decision) {
-    Duration look = decision.suspectsNeed().plus(Duration.ofSeconds(1));
-    return trigger == Trigger.SCHEDULE && look.compareTo(WORTH_WAITING) > 0 ? look : WORTH_WAITING;
+  private Duration maxWait(Decision decision) {
+    Duration look = decision.suspectRecheckTime().plus(Duration.ofSeconds(1));
+    return trigger == Trigger.SCHEDULE && look.compareTo(MAX_WAIT) > 0 ? look : MAX_WAIT;
   }
 }

@@ -70,14 +70,14 @@ public final class Operator {
           }
         }
         case Reading.Found found -> {
-          Reply reply = ruled(cluster, found, command, by);
+          Reply reply = applyCommand(cluster, found, command, by);
           if (reply != null) {
             return reply;
           }
         }
       }
     }
-    return new Reply.Unavailable("other evaluations were first, again and again; try once more");
+    return new Reply.Unavailable("too many conflicts with concurrent evaluations; try again");
   }
 
   /** Handles a command for a cluster that does not exist. Returns null if it exists by now. */
@@ -91,13 +91,13 @@ public final class Operator {
     if (command instanceof OperatorCommand.Destroy
         && !last.isEmpty()
         && last.getLast().happening() instanceof ClusterEvent.ClusterDestroyed) {
-      return new Reply.Done("cluster " + cluster + " is destroyed already");
+      return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
     if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec))) {
       return new Reply.Refused("there is no cluster '" + cluster + "'; apply a spec first");
     }
     if (!spec.cluster().equals(cluster)) {
-      return new Reply.Refused("the spec is of cluster " + spec.cluster());
+      return new Reply.Refused("the spec is for cluster " + spec.cluster());
     }
     // A recreated cluster continues the numbering of its old journal. With the same numbers, its
     // alerts would look like duplicates.
@@ -106,19 +106,19 @@ public final class Operator {
     Commit commit = ports.store().commit(cluster, 0, first);
     return commit instanceof Commit.Conflict
         ? null
-        : concluded(cluster, commit, "cluster " + cluster + " created");
+        : replyToCommit(cluster, commit, "cluster " + cluster + " created");
   }
 
   /** Returns null if another writer committed first. */
-  private @Nullable Reply ruled(
+  private @Nullable Reply applyCommand(
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
     return switch (Operations.rule(evidence(found.record()), command, by)) {
       case Ruling.Refused refused -> new Reply.Refused(refused.why());
-      case Ruling.Unchanged already -> concludedBefore(cluster, found.record(), already.message());
+      case Ruling.Unchanged already -> replyToDuplicate(cluster, found.record(), already.message());
       case Ruling.Granted(ClusterRecord next, String message) -> {
         Commit commit = ports.store().commit(cluster, found.version(), next);
         Reply reply =
-            commit instanceof Commit.Conflict ? null : concluded(cluster, commit, message);
+            commit instanceof Commit.Conflict ? null : replyToCommit(cluster, commit, message);
         yield reply instanceof Reply.Done done
                 && command instanceof OperatorCommand.Maintenance
                 && next.maintenance()
@@ -171,13 +171,14 @@ public final class Operator {
   }
 
   /** A repeated command triggers another evaluation if the cluster is being destroyed. */
-  private Reply concludedBefore(String cluster, ClusterRecord record, String message) {
+  private Reply replyToDuplicate(String cluster, ClusterRecord record, String message) {
     return record.deletion() == null ? new Reply.Done(message) : evaluated(cluster, message);
   }
 
-  private Reply concluded(String cluster, Commit commit, String message) {
+  private Reply replyToCommit(String cluster, Commit commit, String message) {
     if (commit instanceof Commit.Unknown unknown) {
-      return new Reply.Unavailable("not known whether it took effect: " + unknown.detail());
+      return new Reply.Unavailable(
+          "the command may or may not have taken effect: " + unknown.detail());
     }
     if (commit instanceof Commit.TooLarge tooLarge) {
       return new Reply.Refused(tooLarge.detail());

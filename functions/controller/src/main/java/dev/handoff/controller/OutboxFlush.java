@@ -29,8 +29,8 @@ final class OutboxFlush {
   }
 
   /**
-   * The new record does not fit into the store. Delivers the outbox to make room, then puts the
-   * cluster on hold, which alerts people. If even that does not fit, only the outcome reports it.
+   * Handles a record that does not fit into the store. Delivers the outbox to make room, then puts
+   * the cluster on hold with an alert. If even that does not fit, only the outcome reports it.
    */
   Outcome holdAsTooLarge(Reading.Found found, String detail) {
     troubles.add(detail);
@@ -44,10 +44,10 @@ final class OutboxFlush {
         && ports.store().commit(cluster, found.version(), next)
             instanceof Commit.Committed(long version)) {
       relay.deliver(next);
-      ClusterRecord struck = next.delivered(relay.delivered());
-      if (!struck.equals(next)
-          && !(ports.store().commit(cluster, version, struck) instanceof Commit.Committed)) {
-        troubles.add("outbox not struck: what is delivered will be delivered once more");
+      ClusterRecord cleared = next.delivered(relay.delivered());
+      if (!cleared.equals(next)
+          && !(ports.store().commit(cluster, version, cleared) instanceof Commit.Committed)) {
+        troubles.add("outbox not cleared: its entries will be delivered again");
       }
     }
     return new Outcome.TooLarge(detail);
@@ -59,45 +59,45 @@ final class OutboxFlush {
    */
   Outcome finish(ClusterRecord record, long version, Decision decision) {
     relay.deliver(record);
-    ClusterRecord present = record;
-    long presentVersion = version;
-    if (isOver(present)) {
-      return forget(present, presentVersion, decision);
+    ClusterRecord current = record;
+    long currentVersion = version;
+    if (isReadyForRemoval(current)) {
+      return removeCluster(current, currentVersion, decision);
     }
     for (int attempt = 0; attempt <= ClusterStore.MAX_CONFLICTS; attempt++) {
-      ClusterRecord struck = present.delivered(relay.delivered());
-      if (struck.equals(present)) {
+      ClusterRecord cleared = current.delivered(relay.delivered());
+      if (cleared.equals(current)) {
         break;
       }
-      switch (ports.store().commit(cluster, presentVersion, struck)) {
+      switch (ports.store().commit(cluster, currentVersion, cleared)) {
         case Commit.Committed committed -> {
-          return isOver(struck)
-              ? forget(struck, committed.version(), decision)
-              : evaluated(struck, decision);
+          return isReadyForRemoval(cleared)
+              ? removeCluster(cleared, committed.version(), decision)
+              : evaluated(cleared, decision);
         }
         case Commit.TooLarge tooLarge -> {
-          troubles.add("outbox not struck: " + tooLarge.detail());
-          return evaluated(present, decision);
+          troubles.add("outbox not cleared: " + tooLarge.detail());
+          return evaluated(current, decision);
         }
         case Commit.Unknown unknown -> {
-          troubles.add("outbox not struck: " + unknown.detail());
-          return evaluated(present, decision);
+          troubles.add("outbox not cleared: " + unknown.detail());
+          return evaluated(current, decision);
         }
         case Commit.Conflict _ -> {
           if (!(ports.store().read(cluster) instanceof Reading.Found found)) {
-            return evaluated(present, decision);
+            return evaluated(current, decision);
           }
-          // Another evaluation has gone on from here; what was delivered stays delivered.
-          present = found.record();
-          presentVersion = found.version();
+          // Another evaluation has committed since. Retry with its record.
+          current = found.record();
+          currentVersion = found.version();
         }
       }
     }
-    return evaluated(present, decision);
+    return evaluated(current, decision);
   }
 
-  /** An operator may have taken it back while people were told of it. */
-  private static boolean isOver(ClusterRecord record) {
+  /** An operator may have cancelled the deletion during the delivery. */
+  private static boolean isReadyForRemoval(ClusterRecord record) {
     Deletion deletion = record.deletion();
     return deletion != null && deletion.done() && record.outbox().isEmpty();
   }
@@ -106,16 +106,16 @@ final class OutboxFlush {
    * Removes a cluster once its outbox is empty: first the nodes' data, which is safe to repeat, and
    * then the record, which names the nodes.
    */
-  private Outcome forget(ClusterRecord record, long version, Decision decision) {
-    boolean left = false;
+  private Outcome removeCluster(ClusterRecord record, long version, Decision decision) {
+    boolean incomplete = false;
     for (NodeSpec node : record.spec().nodes()) {
       if (ports.channel().forget(record.spec(), node) instanceof Sent.Failed failed) {
-        troubles.add("node " + node.name() + " is not forgotten yet: " + failed.detail());
-        left = true;
+        troubles.add("node " + node.name() + " is not removed yet: " + failed.detail());
+        incomplete = true;
       }
     }
     Deletion deletion = Objects.requireNonNull(record.deletion());
-    if (!left) {
+    if (!incomplete) {
       switch (ports.store().remove(cluster, version)) {
         case Commit.Committed _ -> {
           return new Outcome.Destroyed(cluster, deletion.policy());

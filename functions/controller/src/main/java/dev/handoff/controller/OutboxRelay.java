@@ -17,12 +17,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the outbox to the journal and to people. At least once: an entry leaves the record only
- * after both have it.
+ * Delivers the outbox to the journal and the notifier, at least once. An entry leaves the record
+ * only after both have it.
  */
 final class OutboxRelay {
 
-  /** Entries beyond this many are not kept for a topic that refuses them; the journal has them. */
+  /** The outbox limit for a topic that refuses alerts. Dropped entries remain in the journal. */
   private static final int MAX_REFUSED = 100;
 
   /**
@@ -32,17 +32,17 @@ final class OutboxRelay {
   private static final int MAX_FAILED = 300;
 
   /** An unanswered call may take seconds of a function's minute, so further alerts are deferred. */
-  private static final int MAX_FRUITLESS = 3;
+  private static final int MAX_UNANSWERED = 3;
 
   private final Ports ports;
   private final List<String> troubles;
   private final Set<String> delivered = new HashSet<>();
 
-  /** What did not go through is left to the next evaluation: this one has more urgent work. */
+  /** Each entry gets one attempt. The next evaluation retries: this one has more urgent work. */
   private final Set<String> attempted = new HashSet<>();
 
   /** Calls of this evaluation that the topic did not answer. */
-  private int fruitless;
+  private int unanswered;
 
   private @Nullable Snapshot seen;
 
@@ -52,19 +52,19 @@ final class OutboxRelay {
   }
 
   /**
-   * Ids of the entries that this evaluation has delivered: a number may come again when the record
-   * is restored meanwhile.
+   * Returns the ids of the entries that this evaluation has delivered. Numbers alone may repeat if
+   * the record is restored meanwhile.
    */
   Set<String> delivered() {
     return delivered;
   }
 
-  /** Notes what the evaluation has read last. */
+  /** Keeps the evaluation's latest snapshot. */
   void observe(Snapshot snapshot) {
     seen = snapshot;
   }
 
-  /** Returns whether each group is served, by what the evaluation has read last. */
+  /** Returns whether each group is served, according to the latest snapshot. */
   Map<String, ServiceStatus> service(ClusterRecord record) {
     return seen == null
         ? Map.of()
@@ -96,19 +96,19 @@ final class OutboxRelay {
   private boolean notified(ClusterRecord record, JournalEntry entry, int waiting) {
     String topic = record.spec().topic();
     Optional<Alert> alert =
-        !Alerts.isTold(entry) || Alerts.isOvertaken(entry, record.outbox())
+        !Alerts.needsAlert(entry) || Alerts.isSuperseded(entry, record.outbox())
             ? Optional.empty()
             : Alerts.of(entry, record, service(record));
     if (topic == null || alert.isEmpty()) {
       return true;
     }
-    if (fruitless >= MAX_FRUITLESS) {
+    if (unanswered >= MAX_UNANSWERED) {
       return waiting > MAX_FAILED;
     }
     return switch (ports.notifier().send(topic, alert.get())) {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {
-        fruitless++;
+        unanswered++;
         troubles.add("alert " + entry.id() + ": " + failed.detail());
         yield waiting > MAX_FAILED;
       }

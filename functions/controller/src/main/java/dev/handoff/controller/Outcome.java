@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an evaluation came to. */
+/** The result of an evaluation. */
 public sealed interface Outcome {
 
   /**
-   * It ran to its end.
+   * The evaluation completed.
    *
-   * @param record as it is now
-   * @param decision the last one
-   * @param troubles what did not work and will be repeated by the next evaluation, for the log
+   * @param record the current record
+   * @param decision the last decision
+   * @param troubles errors for the log; the next evaluation retries these operations
    * @param service whether each group is served, by name
    */
   record Evaluated(
@@ -32,7 +32,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** What an operator asked for is done: the cluster is forgotten, and this was its last look. */
+  /** This evaluation removed the cluster, as an operator requested. */
   record Destroyed(String cluster, DeletionPolicy disposal) implements Outcome {
 
     /** Returns the message for the operator. */
@@ -41,8 +41,8 @@ public sealed interface Outcome {
           + cluster
           + " is destroyed: "
           + switch (disposal) {
-            case DeletionPolicy.Keep _ -> "services go on running, addresses stay where they are";
-            case DeletionPolicy.Release _ -> "groups are stopped, and the addresses are taken off";
+            case DeletionPolicy.Keep _ -> "services keep running, addresses stay where they are";
+            case DeletionPolicy.Release _ -> "groups are stopped and addresses are released";
             case DeletionPolicy.MoveTo to -> "everything is on " + to.node() + ", and stays there";
           };
     }

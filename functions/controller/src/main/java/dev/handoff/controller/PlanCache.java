@@ -17,26 +17,26 @@ import java.util.function.Function;
 public final class PlanCache {
 
   /** Maximum number of clusters. Each has a few plans of some kilobytes. */
-  private static final int MOST = 256;
+  private static final int MAX_CLUSTERS = 256;
 
-  private record Page(ClusterSpec spec, Map<String, Plan> plans) {}
+  private record CachedPlans(ClusterSpec spec, Map<String, Plan> plans) {}
 
-  private final LinkedHashMap<String, Page> pages = new LinkedHashMap<>(16, 0.75f, true);
+  private final LinkedHashMap<String, CachedPlans> byCluster = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * The plan of a node.
+   * Returns the plan of a node.
    *
    * @param key the store's key of a node's beats; the same for the same spec
    */
   synchronized Plan plan(ClusterSpec spec, NodeSpec node, Function<NodeSpec, String> key) {
-    Page page = pages.get(spec.cluster());
-    if (page == null || !page.spec().equals(spec)) {
-      page = new Page(spec, new HashMap<>());
-      pages.put(spec.cluster(), page);
-      if (pages.size() > MOST) {
-        pages.pollFirstEntry();
+    CachedPlans cached = byCluster.get(spec.cluster());
+    if (cached == null || !cached.spec().equals(spec)) {
+      cached = new CachedPlans(spec, new HashMap<>());
+      byCluster.put(spec.cluster(), cached);
+      if (byCluster.size() > MAX_CLUSTERS) {
+        byCluster.pollFirstEntry();
       }
     }
-    return page.plans().computeIfAbsent(node.name(), name -> Plans.of(spec, node, key));
+    return cached.plans().computeIfAbsent(node.name(), name -> Plans.of(spec, node, key));
   }
 }

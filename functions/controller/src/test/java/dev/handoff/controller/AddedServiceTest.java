@@ -24,7 +24,7 @@ class AddedServiceTest {
   private static final ClusterSpec AFTER =
       Specs.twoNodes().resources(Specs.EIP, HTTPD, WORKER).spec();
 
-  private final Stage stage = Stage.serving(AFTER);
+  private final TestCluster stage = TestCluster.serving(AFTER);
 
   @Test
   void ownersPlanOmitsTheServiceUntilTheOtherNodeReportsIt() {

@@ -19,7 +19,7 @@ class AdmissionTest {
 
   private static final ClusterSpec GOOD = Specs.twoNodes().spec();
 
-  private final Stage stage = new Stage(GOOD);
+  private final TestCluster stage = new TestCluster(GOOD);
 
   private static String why(Operator.Reply reply) {
     return assertInstanceOf(Operator.Reply.Refused.class, reply).why();
@@ -34,11 +34,11 @@ class AdmissionTest {
         "\"timeout\":\"PT4S\" | \"timeout\":\"-PT4S\" | beat timeout cannot be",
         "\"window\":\"PT1H\" | \"window\":\"PT9223372036854775807S\" | the window of limits",
         "\"stopTimeout\":\"PT1S\" | \"stopTimeout\":\"-PT1S\" | cannot be PT-1S",
-        "\"name\":\"node-b\" | \"name\":\"node-a\" | 'node-a' is there twice",
+        "\"name\":\"node-b\" | \"name\":\"node-a\" | 'node-a' is declared twice",
         "\"name\":\"node-b\" | \"name\":\"b\\u001b[2J\" | b\\u001b[2J",
-        "\"name\":\"httpd\" | \"name\":\"eip\" | 'eip' is there twice",
+        "\"name\":\"httpd\" | \"name\":\"eip\" | 'eip' is declared twice",
         "\"name\":\"web\" | \"name\":\"\" | the name of a group",
-        "\"resources\":[ | \"nothing\":[ | the resources of group 'web' are none"
+        "\"resources\":[ | \"nothing\":[ | the resources of group 'web' must not be empty"
       })
   void specThatCannotBeEvaluatedIsNotStored(String good, String bad, String why)
       throws MalformedEvent {
@@ -53,13 +53,13 @@ class AdmissionTest {
 
   @Test
   void refusedSpecLeavesARunningClusterUnchanged() {
-    Stage serving = Stage.serving(GOOD);
+    TestCluster serving = TestCluster.serving(GOOD);
     ClusterRecord before = serving.record();
     ClusterSpec empty = GOOD.with(GOOD.nodes(), List.of(GOOD.groups().getFirst().with(List.of())));
 
     String refused = why(serving.apply(empty));
 
-    assertTrue(refused.contains("the resources of group 'web' are none"), refused);
+    assertTrue(refused.contains("the resources of group 'web' must not be empty"), refused);
     assertEquals(before, serving.record());
   }
 

@@ -18,7 +18,7 @@ class CloudCallTest {
 
   @Test
   void movesADriftedAddressBack() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.lead(Specs.EIP, "node-b");
 
     stage.schedule();
@@ -34,7 +34,7 @@ class CloudCallTest {
 
   @Test
   void neverMovesForAnAddressThatCannotBeRead() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     int calls = stage.addresses.calls().size();
     stage.addresses.outage("EC2 does not answer");
 
@@ -46,7 +46,7 @@ class CloudCallTest {
 
   @Test
   void recognisesAMoveWhoseReplyWasLost() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.LOSE_REPLY);
 
     stage.node("node-a").leave();
@@ -59,7 +59,7 @@ class CloudCallTest {
 
   @Test
   void doesNotMoveAgainBeforeALostCallCanNoLongerLand() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.APPLY_LATE);
     stage.node("node-a").leave();
     Instant first = stage.clock.now();
@@ -72,7 +72,7 @@ class CloudCallTest {
 
   @Test
   void unansweredCallMayStillLandAlthoughTheAddressHasMoved() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.LOSE_REPLY);
     stage.node("node-a").leave();
 
@@ -84,7 +84,7 @@ class CloudCallTest {
 
   @Test
   void knowsAfterALostRaceThatItsOwnCallCanNoLongerLandLate() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").leave();
     // Another writer commits between this evaluation's read and its commit.
     Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
@@ -97,7 +97,7 @@ class CloudCallTest {
 
   @Test
   void addressLocationsAreDiscardedAfterAPause() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.spec.nodes().forEach(node -> stage.channel.poisonBeat(stage.spec, node, "{"));
     stage.addresses.lead(Specs.EIP, "node-b");
     Ports returning = stage.ports.with(InterferingAddresses.leading(stage, Specs.EIP, "node-a"));
@@ -109,7 +109,7 @@ class CloudCallTest {
 
   @Test
   void alternatingCloudAnswersCauseNoMoveLoop() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.channel.poisonBeat(stage.spec, stage.spec.nodes().getLast(), "{"); // is read twice
     Ports wavering =
         stage.ports.with(InterferingAddresses.wavering(stage, Specs.EIP, "node-b", "node-a"));
@@ -121,7 +121,7 @@ class CloudCallTest {
 
   @Test
   void locatesAddressesAgainAfterALostRace() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.lead(Specs.EIP, "node-b");
     Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
 
@@ -132,7 +132,7 @@ class CloudCallTest {
 
   @Test
   void alertsOnceOnACloudRefusalAndKeepsRetrying() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
 
     stage.node("node-a").leave();

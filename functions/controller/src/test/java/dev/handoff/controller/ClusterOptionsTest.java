@@ -21,7 +21,7 @@ class ClusterOptionsTest {
 
   @Test
   void stopAllResourcesStopsEveryGroupAndSaysWhy() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
     stage.play(3);
@@ -35,7 +35,7 @@ class ClusterOptionsTest {
 
   @Test
   void groupsRestartWhenStopAllIsRemoved() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
     stage.play(3);
 
@@ -47,12 +47,12 @@ class ClusterOptionsTest {
   }
 
   /** db is colocated with web, and has failed permanently on web's node. */
-  private static Stage followerFails(Boolean influence) {
+  private static TestCluster followerFails(Boolean influence) {
     Specs strict = Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO));
     GroupSpec db = strict.group("db", "postgres");
     ClusterSpec spec =
         strict.beside(db, new Constraint.Colocation("db", "web", Score.INFINITY, influence));
-    Stage stage = Stage.serving(spec);
+    TestCluster stage = TestCluster.serving(spec);
     assertEquals("node-a", stage.record().group("db").owner());
     stage.node("node-a").fail("db", "postgres", true);
     stage.play(5);
@@ -61,7 +61,7 @@ class ClusterOptionsTest {
 
   @Test
   void failingDependentMovesItsPrimary() {
-    Stage stage = followerFails(true);
+    TestCluster stage = followerFails(true);
 
     assertEquals("node-b", stage.owner());
     assertEquals("node-b", stage.record().group("db").owner());
@@ -69,7 +69,7 @@ class ClusterOptionsTest {
 
   @Test
   void dependentWithoutInfluenceStopsAndItsPrimaryStays() {
-    Stage stage = followerFails(false);
+    TestCluster stage = followerFails(false);
 
     assertEquals("node-a", stage.owner());
     assertNull(stage.record().group("db").owner());
@@ -79,8 +79,8 @@ class ClusterOptionsTest {
   void handoverDoesNotMoveAnOptionallyColocatedPrimary() {
     Specs strict = Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO));
     GroupSpec db = strict.group("db", "postgres", "exporter");
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             strict.beside(db, new Constraint.Colocation("db", "web", new Score(50), null)));
 
     stage.node("node-a").fail("db", "postgres", true);

@@ -65,15 +65,15 @@ class DeletionKillPointTest {
   }
 
   private static List<String> callsOf(Scene scene) {
-    Stage stage = set(scene);
+    TestCluster stage = set(scene);
     Killing counting = Killing.nobody(stage.ports);
     act(scene, stage, counting.ports());
     return counting.calls();
   }
 
   /** Runs up to the evaluation under test. The nodes have acted, but that is not evaluated yet. */
-  private static Stage set(Scene scene) {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private static TestCluster set(Scene scene) {
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     if (scene.evaluations > 0) {
       stage.operate(scene.command());
@@ -81,12 +81,12 @@ class DeletionKillPointTest {
         stage.play(1);
       }
       stage.clock.advance(stage.spec.beat().interval());
-      stage.actors.values().forEach(Actor::beat);
+      stage.actors.values().forEach(TestNode::beat);
     }
     return stage;
   }
 
-  private static void act(Scene scene, Stage stage, Ports ports) {
+  private static void act(Scene scene, TestCluster stage, Ports ports) {
     if (scene.evaluations == 0) {
       new Operator(ports).run(stage.spec.cluster(), scene.command());
     } else {
@@ -95,7 +95,7 @@ class DeletionKillPointTest {
   }
 
   private static void killedAt(Scene scene, KillPoint point) {
-    Stage stage = set(scene);
+    TestCluster stage = set(scene);
     Killing killing = new Killing(stage.ports, point.call(), point.moment());
     try {
       act(scene, stage, killing.ports());

@@ -28,7 +28,7 @@ class DestroyTest {
 
   @Test
   void keepDeletesTheClusterAndChangesNothingElse() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     int calls = stage.addresses.calls().size();
 
     Reply.Done reply = done(stage, new DeletionPolicy.Keep());
@@ -50,7 +50,7 @@ class DestroyTest {
 
   @Test
   void releasesAddressesOnceTheGroupsHaveStopped() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     Reply.Done reply = done(stage, new DeletionPolicy.Release());
 
@@ -66,7 +66,7 @@ class DestroyTest {
 
   @Test
   void releasesAddressesEvenIfAllNodesAreDead() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     stage.node("node-a").die();
     stage.node("node-b").die();
@@ -82,7 +82,7 @@ class DestroyTest {
 
   @Test
   void doesNotReleaseBeforeAMoveCanNoLongerLandLate() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.APPLY_LATE);
     stage.node("node-a").leave();
     Killing killing = new Killing(stage.ports, 9, Killing.Moment.AFTER);
@@ -108,7 +108,7 @@ class DestroyTest {
 
   @Test
   void movesEverythingToTheNodeThatIsNamed() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     done(stage, new DeletionPolicy.MoveTo("node-b"));
     stage.play(4);
@@ -121,7 +121,7 @@ class DestroyTest {
 
   @Test
   void refusesATargetNodeThatCannotRunTheGroup() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Standby("node-b"));
     var before = stage.record();
 
@@ -136,7 +136,7 @@ class DestroyTest {
 
   @Test
   void deletionCanBeCancelledUntilItIsDone() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     done(stage, new DeletionPolicy.Release());
     assertInstanceOf(
         Reply.Refused.class, stage.operate(new OperatorCommand.Move("web", "node-b", null)));
@@ -152,7 +152,7 @@ class DestroyTest {
 
   @Test
   void destroyCanBeRepeatedDuringAndAfterTheDeletion() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     done(stage, new DeletionPolicy.Release());
     done(stage, new DeletionPolicy.Release());
     stage.play(3);
@@ -160,7 +160,7 @@ class DestroyTest {
 
     Reply.Done reply = done(stage, new DeletionPolicy.Release());
 
-    assertTrue(reply.message().contains("destroyed already"), reply.message());
+    assertTrue(reply.message().contains("already destroyed"), reply.message());
     assertEquals(1, stage.happenings(ClusterEvent.ClusterDestroyed.class).size());
     assertInstanceOf(
         Reply.Refused.class, new Operator(stage.ports).run("typo", new OperatorCommand.Destroy()));
@@ -168,7 +168,7 @@ class DestroyTest {
 
   @Test
   void alertsOnceOnARefusedReleaseAndKeepsRetrying() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
 
     done(stage, new DeletionPolicy.Release());
@@ -183,8 +183,8 @@ class DestroyTest {
 
   @Test
   void waitsForANodeThatCannotStopAndMustNotBeIgnored() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
                 .spec());
@@ -202,7 +202,7 @@ class DestroyTest {
 
   @Test
   void recreatedClusterAdoptsRunningGroups() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
     done(stage, new DeletionPolicy.Keep());
@@ -224,14 +224,14 @@ class DestroyTest {
 
   @Test
   void deletionWaitsForItsAlertUnlessTheTopicIsMissing() {
-    Stage slow = Stage.serving(Specs.twoNodes().spec());
+    TestCluster slow = TestCluster.serving(Specs.twoNodes().spec());
     slow.notifier.failNext(MemoryNotifier.Fault.FAIL);
     done(slow, new DeletionPolicy.Keep());
     assertInstanceOf(Reading.Found.class, slow.store.read("cluster-1"));
     slow.evaluate(Trigger.SCHEDULE);
     assertGone(slow);
 
-    Stage gone = Stage.serving(Specs.twoNodes().spec());
+    TestCluster gone = TestCluster.serving(Specs.twoNodes().spec());
     gone.notifier.drop("topic");
     done(gone, new DeletionPolicy.Keep());
     assertGone(gone);
@@ -239,7 +239,7 @@ class DestroyTest {
 
   @Test
   void deletionCancelledDuringItsAlertKeepsTheCluster() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     Notifier meanwhile =
         (topic, alert) -> {
           if (alert.subject().contains("destroyed")) {
@@ -272,11 +272,11 @@ class DestroyTest {
         "its nodes were forgotten");
   }
 
-  private static Reply.Done done(Stage stage, DeletionPolicy policy) {
+  private static Reply.Done done(TestCluster stage, DeletionPolicy policy) {
     return assertInstanceOf(Reply.Done.class, stage.operate(new OperatorCommand.Destroy(policy)));
   }
 
-  private static void assertGone(Stage stage) {
+  private static void assertGone(TestCluster stage) {
     assertInstanceOf(Reading.Absent.class, stage.store.read("cluster-1"));
     assertEquals(
         1,
@@ -284,7 +284,7 @@ class DestroyTest {
         stage.happenings()::toString);
   }
 
-  private static Place place(Stage stage) {
+  private static Place place(TestCluster stage) {
     Located located = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst();
     return located.place();
   }

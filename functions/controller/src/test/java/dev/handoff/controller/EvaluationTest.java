@@ -29,7 +29,7 @@ class EvaluationTest {
 
   @Test
   void startsAGroupOnTheFirstNodeOnceAllHaveReported() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     assertTrue(stage.node("node-a").isActive("web"));
     assertEquals(1, stage.group().epoch());
@@ -38,7 +38,7 @@ class EvaluationTest {
 
   @Test
   void startsWithoutANodeThatDoesNotReportInTime() {
-    Stage stage = new Stage(Specs.twoNodes().spec());
+    TestCluster stage = new TestCluster(Specs.twoNodes().spec());
     stage.node("node-a").die();
     stage.apply(stage.spec);
 
@@ -49,7 +49,7 @@ class EvaluationTest {
 
   @Test
   void asksEveryNodeBeforeAFirstStart() {
-    Stage stage = new Stage(Specs.twoNodes().spec());
+    TestCluster stage = new TestCluster(Specs.twoNodes().spec());
     stage.node("node-b").knowsNoPlan(true);
     stage.apply(stage.spec);
     stage.play(20);
@@ -66,7 +66,7 @@ class EvaluationTest {
 
   @Test
   void leavesAServiceThatFailedBelowItsThresholdWhereItIs() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(3);
@@ -78,7 +78,7 @@ class EvaluationTest {
 
   @Test
   void movesAServiceThatReachedItsThreshold() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(2);
@@ -98,7 +98,7 @@ class EvaluationTest {
 
   @Test
   void restartsAGroupWhoseOwnerRebooted() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").reboot();
     stage.play(4);
@@ -110,7 +110,7 @@ class EvaluationTest {
 
   @Test
   void triesTheNextBestNodeWhenAStartFails() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     stage.node("node-b").startsFail(true);
 
     stage.node("node-a").leave();
@@ -123,7 +123,7 @@ class EvaluationTest {
 
   @Test
   void givesUpANodeThatNeverReportsTheStart() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     stage.node("node-b").ignoresOrders(true);
 
     stage.node("node-a").leave();
@@ -140,7 +140,7 @@ class EvaluationTest {
 
   @Test
   void stopsAGroupThatMayRunNowhereAndSaysWhatWouldHelp() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-b").die();
     stage.play(6);
     stage.node("node-a").reportMissed(stage.node("node-b"), LONG_SILENCE);
@@ -156,12 +156,12 @@ class EvaluationTest {
     assertEquals("cluster-1/web: eip on node-a, httpd stopped (no eligible node)", alert.subject());
     assertTrue(alert.text().contains("handoff cleanup web"), alert.text());
     assertTrue(alert.text().contains("- node-a: httpd failed 2 of 2"), alert.text());
-    assertTrue(alert.text().contains("- node-b: silent"), alert.text());
+    assertTrue(alert.text().contains("- node-b: unreachable"), alert.text());
   }
 
   @Test
   void startsAgainAfterACleanup() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Ban("web", "node-b", null));
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(1);
@@ -179,7 +179,7 @@ class EvaluationTest {
 
   @Test
   void asksTheOldOwnerToStopBeforeTheAddressMoves() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
 
@@ -194,8 +194,8 @@ class EvaluationTest {
 
   @Test
   void needsOneCloudCallWhenServicesRunEverywhere() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
@@ -209,8 +209,8 @@ class EvaluationTest {
 
   @Test
   void doesNotGiveTheAddressToANodeWhoseServiceIsNotHealthyYet() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
@@ -224,7 +224,7 @@ class EvaluationTest {
 
   @Test
   void startsServicesWhileTheCloudCallRunsWhenTheyMayOverlap() {
-    Stage stage = Stage.serving(Specs.twoNodes().overlapping().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().overlapping().spec());
     stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE);
 
     stage.node("node-a").leave();
@@ -236,8 +236,8 @@ class EvaluationTest {
 
   @Test
   void doesNotRunAnExclusiveServiceTwiceWhenAStopFails() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
                 .spec());
@@ -253,7 +253,7 @@ class EvaluationTest {
 
   @Test
   void continuesWithoutTheOldOwnerIfTheSpecAllowsRunningTwice() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").cannotStop("web");
 
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
@@ -264,10 +264,10 @@ class EvaluationTest {
 
   @Test
   void failsBackOnlyToAStrictlyBetterNode() {
-    Stage sticky = Stage.serving(Specs.twoNodes().preferring("node-a", 400).spec());
-    Stage loose = Stage.serving(Specs.twoNodes().preferring("node-a", 401).spec());
+    TestCluster sticky = TestCluster.serving(Specs.twoNodes().preferring("node-a", 400).spec());
+    TestCluster loose = TestCluster.serving(Specs.twoNodes().preferring("node-a", 401).spec());
 
-    for (Stage stage : List.of(sticky, loose)) {
+    for (TestCluster stage : List.of(sticky, loose)) {
       stage.node("node-a").leave();
       stage.evaluate();
       stage.play(3);
@@ -281,8 +281,8 @@ class EvaluationTest {
 
   @Test
   void forgivesFailuresAfterTheirTimeout() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .meta(new Meta(0, Score.ZERO, new Score(2), Duration.ofMinutes(1)))
                 .spec());
@@ -298,7 +298,7 @@ class EvaluationTest {
 
   @Test
   void emptiesANodeOnStandby() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.operate(new OperatorCommand.Standby("node-a"));
     stage.play(3);
@@ -308,7 +308,7 @@ class EvaluationTest {
 
   @Test
   void changesNothingInMaintenance() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Maintenance(true));
 
     stage.node("node-a").leave();
@@ -323,7 +323,7 @@ class EvaluationTest {
 
   @Test
   void stopsAGroupOnDemand() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.apply(Specs.twoNodes().stopped().spec());
     stage.play(3);
@@ -335,7 +335,7 @@ class EvaluationTest {
 
   @Test
   void keepsAnAlertUntilItIsDelivered() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.notifier.failNext(MemoryNotifier.Fault.FAIL);
     stage.node("node-a").leave();
     int before = stage.notifier.delivered().size();
@@ -349,7 +349,7 @@ class EvaluationTest {
 
   @Test
   void recreatedClusterContinuesItsJournalNumbers() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     long last = stage.journal.newest(stage.spec.cluster(), 1).getLast().number();
 
     stage.operate(new OperatorCommand.Destroy());

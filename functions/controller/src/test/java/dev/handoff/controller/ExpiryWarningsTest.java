@@ -17,15 +17,15 @@ class ExpiryWarningsTest {
   private static final Lifetime EIGHT_MINUTES = Lifetime.of(Duration.ofMinutes(8));
 
   /** Nothing but a preference for node-a decides where the group is. */
-  private static Stage drawnToA() {
-    return Stage.serving(
+  private static TestCluster drawnToA() {
+    return TestCluster.serving(
         Specs.twoNodes()
             .meta(new Meta(0, Score.ZERO, new Score(2), Duration.ZERO))
             .preferring("node-a", 50)
             .spec());
   }
 
-  private static List<ClusterEvent.ConstraintExpiring> told(Stage stage, int minutes) {
+  private static List<ClusterEvent.ConstraintExpiring> told(TestCluster stage, int minutes) {
     for (int minute = 0; minute < minutes; minute++) {
       stage.schedule();
     }
@@ -34,7 +34,7 @@ class ExpiryWarningsTest {
 
   @Test
   void banExpiryIsAnnouncedOnceWithTheGroupsNextNode() {
-    Stage stage = drawnToA();
+    TestCluster stage = drawnToA();
     stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
     stage.play(4);
 
@@ -47,7 +47,7 @@ class ExpiryWarningsTest {
 
   @Test
   void extendedBanIsAnnouncedAgainBeforeItsNewExpiry() {
-    Stage stage = drawnToA();
+    TestCluster stage = drawnToA();
     stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
     assertEquals(1, told(stage, 6).size());
 
@@ -58,7 +58,7 @@ class ExpiryWarningsTest {
 
   @Test
   void shortBanGetsNoExpiryWarning() {
-    Stage stage = drawnToA();
+    TestCluster stage = drawnToA();
     Lifetime minutes = Lifetime.of(Duration.ofMinutes(4));
 
     stage.operate(new OperatorCommand.Ban("web", "node-a", minutes));
@@ -68,7 +68,7 @@ class ExpiryWarningsTest {
 
   @Test
   void moveExpiryIsAnnouncedIfTheGroupWouldMoveBack() {
-    Stage stage = drawnToA();
+    TestCluster stage = drawnToA();
     stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
     stage.play(4);
 
@@ -80,7 +80,7 @@ class ExpiryWarningsTest {
 
   @Test
   void moveExpiryWithoutEffectIsNotAnnounced() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
     stage.play(4);
 

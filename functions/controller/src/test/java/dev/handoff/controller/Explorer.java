@@ -69,7 +69,7 @@ final class Explorer {
 
   private boolean isNew(List<Trouble> path) {
     steps++;
-    Stage stage = Stage.serving(spec);
+    TestCluster stage = TestCluster.serving(spec);
     Promises promises = new Promises(stage);
     try {
       for (Trouble trouble : path) {
@@ -87,7 +87,7 @@ final class Explorer {
     }
   }
 
-  private static String fingerprint(Stage stage) {
+  private static String fingerprint(TestCluster stage) {
     var record = stage.record();
     StringBuilder state = new StringBuilder();
     state.append(record.groups()).append(record.nodes()).append(record.constraints());

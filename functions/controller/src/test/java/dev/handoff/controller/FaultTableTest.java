@@ -72,7 +72,7 @@ class FaultTableTest {
   }
 
   private static List<String> cells(Moment moment, Mishap mishap) {
-    Stage stage = moment.set();
+    TestCluster stage = moment.set();
     int before = stage.notifier.delivered().size();
     Promises promises = new Promises(stage);
     mishap.happen(stage);
@@ -100,7 +100,7 @@ class FaultTableTest {
         mishap.words(), mails.isEmpty() ? "none" : String.join("<br>", mails), end(stage));
   }
 
-  private static String end(Stage stage) {
+  private static String end(TestCluster stage) {
     List<String> words = new ArrayList<>();
     words.add(
         switch (stage.phase()) {

@@ -12,29 +12,29 @@ import java.util.function.BooleanSupplier;
 /** A cloud that runs another action at the first few locate calls. */
 final class InterferingAddresses implements Addresses {
 
-  private final Stage stage;
+  private final TestCluster stage;
   private final Runnable otherwise;
   private int left;
 
-  private InterferingAddresses(Stage stage, int left, Runnable otherwise) {
+  private InterferingAddresses(TestCluster stage, int left, Runnable otherwise) {
     this.stage = stage;
     this.left = left;
     this.otherwise = otherwise;
   }
 
   /** Another writer commits to the record before each of the first three locate calls. */
-  static InterferingAddresses committing(Stage stage) {
+  static InterferingAddresses committing(TestCluster stage) {
     return new InterferingAddresses(stage, 3, () -> commit(stage));
   }
 
-  private static void commit(Stage stage) {
+  private static void commit(TestCluster stage) {
     if (stage.store.read(stage.spec.cluster()) instanceof Reading.Found found) {
       stage.store.commit(stage.spec.cluster(), found.version(), found.record());
     }
   }
 
   /** Moves an address to a node after the first locate call. */
-  static InterferingAddresses leading(Stage stage, Address address, String node) {
+  static InterferingAddresses leading(TestCluster stage, Address address, String node) {
     int[] looks = {0};
     return new InterferingAddresses(
         stage,
@@ -47,7 +47,8 @@ final class InterferingAddresses implements Addresses {
   }
 
   /** Shows an address alternately at two nodes. */
-  static InterferingAddresses wavering(Stage stage, Address address, String one, String other) {
+  static InterferingAddresses wavering(
+      TestCluster stage, Address address, String one, String other) {
     int[] looks = {0};
     return new InterferingAddresses(
         stage, 8, () -> stage.addresses.lead(address, ++looks[0] % 2 == 1 ? one : other));

@@ -55,9 +55,9 @@ class KillPointTest {
           stage.spec.cluster(), found.version(), found.record().withMaintenance(false, null));
     });
 
-    private final Consumer<Stage> trouble;
+    private final Consumer<TestCluster> trouble;
 
-    Scene(Consumer<Stage> trouble) {
+    Scene(Consumer<TestCluster> trouble) {
       this.trouble = trouble;
     }
   }
@@ -78,22 +78,22 @@ class KillPointTest {
   }
 
   private static List<String> callsOf(Scene scene) {
-    Stage stage = set(scene);
+    TestCluster stage = set(scene);
     Killing counting = Killing.nobody(stage.ports);
     new Evaluation(counting.ports()).run(stage.spec.cluster(), Trigger.BEAT);
     return counting.calls();
   }
 
-  private static Stage set(Scene scene) {
+  private static TestCluster set(Scene scene) {
     ClusterSpec spec = Specs.twoNodes().spec();
-    Stage stage = Stage.serving(spec);
+    TestCluster stage = TestCluster.serving(spec);
     stage.evaluate(Trigger.SCHEDULE);
     scene.trouble.accept(stage);
     return stage;
   }
 
   private static void killedAt(Scene scene, KillPoint point) {
-    Stage stage = set(scene);
+    TestCluster stage = set(scene);
     Killing killing = new Killing(stage.ports, point.call(), point.moment());
     try {
       new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);

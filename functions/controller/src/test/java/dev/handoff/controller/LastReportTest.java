@@ -31,7 +31,7 @@ class LastReportTest {
 
   @Test
   void nodeThatShutsDownWithServicesRunningDoesNotCountAsStopped() {
-    Stage stage = Stage.serving(Specs.twoNodes().isolation(STOPS).spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().isolation(STOPS).spec());
 
     stage.node("node-a").leaveEverythingRunning();
     stage.evaluate();
@@ -43,7 +43,7 @@ class LastReportTest {
 
   @Test
   void aGroupThatANodeHasLeftRunningStartsOnceTheNodeIsOutOfTheSpec() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().isolation(STOPS).spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().isolation(STOPS).spec());
     stage.node("node-a").leaveEverythingRunning();
     stage.evaluate();
     stage.play(3);
@@ -57,19 +57,20 @@ class LastReportTest {
 
   @Test
   void aNodeThatIsStillStoppingCannotBeTakenOutOfTheSpec() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     stage.node("node-a").ignoresOrders(true);
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
 
     Operator.Reply reply = stage.apply(Specs.twoNodes().nodes("node-b", "node-c").spec());
 
     assertEquals(
-        new Operator.Reply.Refused("node-a has still to stop web; apply again when it has"), reply);
+        new Operator.Reply.Refused("node-a has not stopped web yet; apply again when it has"),
+        reply);
   }
 
   @Test
   void aServiceThatTheSpecDropsWhileItsGroupMovesIsWaitedFor() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").ignoresOrders(true);
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
@@ -81,7 +82,7 @@ class LastReportTest {
 
   @Test
   void aNodeThatIsStillStoppingHasNotStopped() {
-    Stage stage = movingAway();
+    TestCluster stage = movingAway();
 
     says(stage, 2, Progress.STOPPING, State.STOPPED);
 
@@ -90,7 +91,7 @@ class LastReportTest {
 
   @Test
   void releaseDeadlineCoversTheWholeStopTime() {
-    Stage stage = movingAway();
+    TestCluster stage = movingAway();
     Phase.Releasing releasing = (Phase.Releasing) stage.phase();
     GroupSpec web = stage.spec.groups().getFirst();
 
@@ -103,7 +104,7 @@ class LastReportTest {
 
   @Test
   void aGroupThatHasFailedWithAServiceRunningHasNotStopped() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     says(stage, 1, Progress.FAILED, State.RUNNING);
 
@@ -113,8 +114,8 @@ class LastReportTest {
   @Test
   void moveWaitsForAllAddresses() {
     Address second = new Address.ElasticIp("second", "eipalloc-2", "10.0.0.9");
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, second, Specs.service("httpd", Service.Runs.ACTIVE))
                 .spec());
@@ -128,7 +129,7 @@ class LastReportTest {
 
   @Test
   void machineOfALiveOwnerCannotBeReplaced() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     NodeSpec before = stage.spec.nodes().getFirst();
     NodeSpec after =
         new NodeSpec("node-a", "i-0ffffffffffffffff", before.networkInterface(), Map.of());
@@ -141,8 +142,8 @@ class LastReportTest {
     assertTrue(why.contains("run 'handoff standby node-a' first"), why);
   }
 
-  private static Stage movingAway() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private static TestCluster movingAway() {
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").ignoresOrders(true);
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
@@ -150,7 +151,7 @@ class LastReportTest {
   }
 
   /** Publishes this report for node-a. */
-  private static void says(Stage stage, long epoch, Progress progress, State state) {
+  private static void says(TestCluster stage, long epoch, Progress progress, State state) {
     stage.channel.beat(
         new Beat(
             stage.spec.cluster(),

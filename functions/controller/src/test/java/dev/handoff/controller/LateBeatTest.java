@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A beat that node-a sent before a reboot is stored after the first beat of the new boot. */
 class LateBeatTest {
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void staleBeatDoesNotCountAsAReboot() {

@@ -144,7 +144,7 @@ enum Mailed {
       Specs.twoNodes().isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP)),
       stage -> failTwice(stage, "node-a"),
       stage -> {
-        stage.actors.values().forEach(Actor::die);
+        stage.actors.values().forEach(TestNode::die);
         stage.schedule();
         stage.schedule();
       }),
@@ -293,15 +293,15 @@ enum Mailed {
 
   private final String words;
   private final Specs specs;
-  private final Consumer<Stage> setting;
-  private final Consumer<Stage> scene;
+  private final Consumer<TestCluster> setting;
+  private final Consumer<TestCluster> scene;
 
-  Mailed(String words, Specs specs, Consumer<Stage> scene) {
+  Mailed(String words, Specs specs, Consumer<TestCluster> scene) {
     this(words, specs, stage -> {}, scene);
   }
 
   /** A scenario with a setup, whose alerts are ignored. */
-  Mailed(String words, Specs specs, Consumer<Stage> setting, Consumer<Stage> scene) {
+  Mailed(String words, Specs specs, Consumer<TestCluster> setting, Consumer<TestCluster> scene) {
     this.words = words;
     this.specs = specs;
     this.setting = setting;
@@ -317,8 +317,8 @@ enum Mailed {
   }
 
   /** Plays the scene, and returns the cluster as it is afterwards. */
-  Stage stage() {
-    Stage stage = Stage.serving(specs.spec());
+  TestCluster stage() {
+    TestCluster stage = TestCluster.serving(specs.spec());
     setting.accept(stage);
     scene.accept(stage);
     return stage;
@@ -326,7 +326,7 @@ enum Mailed {
 
   /** Plays the scene. */
   List<Alert> play() {
-    Stage stage = Stage.serving(specs.spec());
+    TestCluster stage = TestCluster.serving(specs.spec());
     setting.accept(stage);
     stage.evaluate(Trigger.SCHEDULE);
     int before = this == FIRST_START ? 0 : stage.notifier.delivered().size();
@@ -334,14 +334,14 @@ enum Mailed {
     return stage.notifier.delivered().stream().skip(before).map(Message::alert).toList();
   }
 
-  private static void failTwice(Stage stage, String node) {
+  private static void failTwice(TestCluster stage, String node) {
     stage.node(node).fail("web", "httpd", false);
     stage.play(2);
     stage.node(node).fail("web", "httpd", true);
     stage.play(4);
   }
 
-  private static void lost(Stage stage, String name) {
+  private static void lost(TestCluster stage, String name) {
     stage.node(name).die();
     stage.play(5);
     for (String peer : List.of("node-a", "node-b")) {

@@ -17,7 +17,7 @@ class MaintenanceTest {
 
   @Test
   void explainsInMaintenanceWhatWillHappenWhenItIsOff() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.operate(new OperatorCommand.Maintenance(true));
     stage.node("node-a").leave();
     stage.evaluate();
@@ -38,7 +38,7 @@ class MaintenanceTest {
 
   @Test
   void inMaintenanceNodesLeaveEveryGroupAlone() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.operate(new OperatorCommand.Maintenance(true));
 
@@ -53,7 +53,7 @@ class MaintenanceTest {
 
   @Test
   void maintenancePlanKeepsTheStartFailureOption() {
-    Stage stage = Stage.serving(Specs.twoNodes().lenient());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
 
     stage.operate(new OperatorCommand.Maintenance(true));
 
@@ -64,7 +64,7 @@ class MaintenanceTest {
 
   @Test
   void failuresInMaintenanceDoNotCountAfterwards() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(2);
     stage.operate(new OperatorCommand.Maintenance(true));

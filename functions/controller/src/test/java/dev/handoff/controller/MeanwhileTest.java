@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Concurrent changes while an evaluation waits for the cloud. */
 class MeanwhileTest {
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
   private final long began = stage.clock.nanos();
 
   @Test

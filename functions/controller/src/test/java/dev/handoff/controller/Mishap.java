@@ -85,7 +85,7 @@ enum Mishap {
       "the next function is killed when it has written down what it is about to do",
       stage -> {
         stage.clock.advance(stage.spec.beat().interval());
-        stage.actors.values().forEach(Actor::beat);
+        stage.actors.values().forEach(TestNode::beat);
         Killing killing = Killing.atFirst(stage.ports, "ClusterStore.commit", Killing.Moment.AFTER);
         try {
           new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.SCHEDULE);
@@ -104,9 +104,9 @@ enum Mishap {
       stage -> stage.operate(new OperatorCommand.Maintenance(true)));
 
   private final String words;
-  private final Consumer<Stage> happening;
+  private final Consumer<TestCluster> happening;
 
-  Mishap(String words, Consumer<Stage> happening) {
+  Mishap(String words, Consumer<TestCluster> happening) {
     this.words = words;
     this.happening = happening;
   }
@@ -115,11 +115,11 @@ enum Mishap {
     return words;
   }
 
-  void happen(Stage stage) {
+  void happen(TestCluster stage) {
     happening.accept(stage);
   }
 
-  private static void lost(Stage stage, String name) {
+  private static void lost(TestCluster stage, String name) {
     stage.node(name).die();
     stage.play(5);
     for (String peer : List.of("node-a", "node-b")) {
@@ -129,7 +129,7 @@ enum Mishap {
     }
   }
 
-  private static void passes(Stage stage, Duration time) {
+  private static void passes(TestCluster stage, Duration time) {
     Instant end = stage.clock.now().plus(time);
     while (stage.clock.now().isBefore(end)) {
       stage.play(1);
@@ -137,7 +137,7 @@ enum Mishap {
     }
   }
 
-  private static void leaves(Stage stage, String name) {
+  private static void leaves(TestCluster stage, String name) {
     stage.node(name).leave();
     stage.evaluate();
   }

@@ -22,7 +22,7 @@ enum Moment {
       stage -> {
         moveToB(stage);
         stage.clock.advance(stage.spec.beat().interval());
-        stage.actors.values().forEach(Actor::beat);
+        stage.actors.values().forEach(TestNode::beat);
         Killing killing = Killing.atFirst(stage.ports, "Addresses.move", Killing.Moment.BEFORE);
         try {
           new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
@@ -50,9 +50,9 @@ enum Moment {
 
   private final String words;
   private final Class<? extends Phase> phase;
-  private final Consumer<Stage> setting;
+  private final Consumer<TestCluster> setting;
 
-  Moment(String words, Class<? extends Phase> phase, Consumer<Stage> setting) {
+  Moment(String words, Class<? extends Phase> phase, Consumer<TestCluster> setting) {
     this.words = words;
     this.phase = phase;
     this.setting = setting;
@@ -63,8 +63,8 @@ enum Moment {
   }
 
   /** Returns a cluster in this phase, with all earlier alerts delivered. */
-  Stage set() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+  TestCluster set() {
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     setting.accept(stage);
     if (!phase.isInstance(stage.phase())) {
@@ -73,7 +73,7 @@ enum Moment {
     return stage;
   }
 
-  private static void moveToB(Stage stage) {
+  private static void moveToB(TestCluster stage) {
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
   }
 }

@@ -27,7 +27,7 @@ class MoveCauseTest {
 
   @Test
   void aFailbackNamesTheNodeThatReturned() {
-    Stage stage = preferringA();
+    TestCluster stage = preferringA();
     stage.node("node-a").leave();
     stage.evaluate();
     stage.play(4);
@@ -38,7 +38,7 @@ class MoveCauseTest {
 
   @Test
   void aFailbackNamesTheBanThatExpired() {
-    Stage stage = preferringA();
+    TestCluster stage = preferringA();
     stage.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
     stage.schedule();
     assertEquals("the ban from node-a expired; location node-a +5000", cause(stage));
@@ -46,18 +46,18 @@ class MoveCauseTest {
 
   @Test
   void aFailbackNamesTheCommand() {
-    Stage stage = preferringA();
+    TestCluster stage = preferringA();
     stage.operate(new OperatorCommand.Standby("node-a"));
     stage.play(4);
     stage.operate(new OperatorCommand.Online("node-a"));
     assertEquals("operator: online node-a; location node-a +5000", cause(stage));
   }
 
-  private static Stage preferringA() {
-    return Stage.serving(Specs.twoNodes().preferring("node-a", 5000).spec());
+  private static TestCluster preferringA() {
+    return TestCluster.serving(Specs.twoNodes().preferring("node-a", 5000).spec());
   }
 
-  private static String cause(Stage stage) {
+  private static String cause(TestCluster stage) {
     return stage.happenings(ClusterEvent.HandoverBegun.class).getLast().cause().describe();
   }
 }

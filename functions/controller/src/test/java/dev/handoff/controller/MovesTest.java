@@ -31,7 +31,7 @@ class MovesTest {
 
   @Test
   void aMoveIsFulfilledAgainstInfiniteStickiness() {
-    Stage stage = vip();
+    TestCluster stage = vip();
 
     Reply.Done reply = done(stage, new OperatorCommand.Move("web", "node-b", null));
     Instant asked = stage.clock.now();
@@ -43,13 +43,13 @@ class MovesTest {
             new OperatorConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
         stage.record().constraints());
     assertTrue(
-        reply.message().contains("1h; 'handoff clear web node-b' lifts it before"),
+        reply.message().contains("1h; 'handoff clear web node-b' lifts it earlier"),
         reply.message());
   }
 
   @Test
   void threeFailuresAfterAMoveGoToTheOtherHealthyNode() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
 
@@ -62,7 +62,7 @@ class MovesTest {
 
   @Test
   void repeatedMoveReturnsAGroupThatFailedOver() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     done(stage, new OperatorCommand.Move("web", "node-b", null));
     stage.play(3);
     failThrice(stage, "node-b");
@@ -77,7 +77,7 @@ class MovesTest {
 
   @Test
   void threeFailuresAfterAMoveAwayGoToTheOtherHealthyNode() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     done(stage, new OperatorCommand.Move("web", null, null));
     stage.play(3);
     assertEquals("node-b", stage.owner());
@@ -91,7 +91,7 @@ class MovesTest {
 
   @Test
   void banThatBlocksAFailoverIsShownEverywhere() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Ban("web", "node-a", null));
     stage.play(3);
     assertEquals("node-b", stage.owner());
@@ -111,7 +111,7 @@ class MovesTest {
     assertNull(answer.belongs());
     assertTrue(
         answer.why().toString().contains("An operator banned it from node-a"), answer.toString());
-    assertTrue(answer.elsewhere().toString().contains("ended by: " + lift), answer.toString());
+    assertTrue(answer.elsewhere().toString().contains("fix: " + lift), answer.toString());
     assertTrue(answer.movers().contains(lift), answer.toString());
 
     stage.operate(new OperatorCommand.Clear("web", "node-a"));
@@ -122,7 +122,7 @@ class MovesTest {
 
   @Test
   void banThatBlocksAFailoverExpiresAfterAnHour() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Ban("web", "node-a", null));
     stage.play(3);
     failThrice(stage, "node-b");
@@ -137,7 +137,7 @@ class MovesTest {
 
   @Test
   void permanentBanDoesNotExpire() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
     stage.play(3);
 
@@ -149,7 +149,7 @@ class MovesTest {
 
   @Test
   void moveAlertNamesTheExpiryAndTheClearCommand() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
     stage.play(3);
 
@@ -162,7 +162,7 @@ class MovesTest {
 
   @Test
   void aBanThatLeavesNoNodeIsDoneAndSaysSo() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Standby("node-b"));
 
     Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", null));
@@ -173,7 +173,7 @@ class MovesTest {
 
   @Test
   void refusesAMoveToANodeThatCannotRunTheGroupAndNamesTheCommandThatHelps() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     failThrice(stage, "node-a");
     assertEquals("node-b", stage.owner());
     var before = stage.record();
@@ -188,13 +188,13 @@ class MovesTest {
 
   @Test
   void refusesAMoveToANodeThatIsGoneOrOnStandby() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Standby("node-b"));
     assertEquals(
         "node-b cannot run web now: standby; run 'handoff online node-b' first",
         refused(stage, new OperatorCommand.Move("web", "node-b", null)));
     assertEquals(
-        "no other node can run web now: node-b: standby (ended by: handoff online node-b)",
+        "no other node can run web now: node-b: standby (fix: handoff online node-b)",
         refused(stage, new OperatorCommand.Move("web", null, null)));
 
     stage.operate(new OperatorCommand.Online("node-b"));
@@ -207,18 +207,18 @@ class MovesTest {
 
   @Test
   void refusesAMoveAgainstAnInfinitePreferenceOfTheSpec() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes().meta(VIP_APACHE_PING).preferring("node-a", 1_000_000).spec());
 
     String why = refused(stage, new OperatorCommand.Move("web", "node-b", null));
 
-    assertEquals("node-b cannot run web now: as good, but it runs on node-a", why);
+    assertEquals("node-b cannot run web now: equal score, but it runs on node-a", why);
   }
 
   @Test
   void refusesUnknownNamesWithASuggestion() {
-    Stage stage = vip();
+    TestCluster stage = vip();
 
     assertEquals(
         "there is no node 'node-v': did you mean 'node-a'? (allowed: node-a, node-b)",
@@ -232,7 +232,7 @@ class MovesTest {
 
   @Test
   void immediateRepeatChangesAndExtendsNothing() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
     OperatorCommand ban = new OperatorCommand.Ban("web", "node-a", null);
     stage.operate(move);
@@ -250,7 +250,7 @@ class MovesTest {
 
   @Test
   void laterRepeatExtendsTheMove() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.operate(new OperatorCommand.Move("web", "node-b", null));
     stage.play(600);
 
@@ -264,16 +264,17 @@ class MovesTest {
   @Test
   void saysWhereTheGroupGoesWhenTheMoveExpires() {
     Meta loose = new Meta(0, Score.ZERO, new Score(3), Duration.ZERO);
-    Stage stage = Stage.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
+    TestCluster stage =
+        TestCluster.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
 
     Reply.Done reply = done(stage, new OperatorCommand.Move("web", "node-b", null));
 
-    assertTrue(reply.message().contains("when that is over it goes to node-a"), reply.message());
+    assertTrue(reply.message().contains("after that it moves to node-a"), reply.message());
   }
 
   @Test
   void groupReturnsIfItCannotStartOnTheMoveTarget() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.node("node-b").startsFail(true);
 
     done(stage, new OperatorCommand.Move("web", "node-b", null));
@@ -287,7 +288,7 @@ class MovesTest {
 
   @Test
   void aMoveAwayNeverStopsAServiceThatHasNowhereElseToGo() {
-    Stage stage = vip();
+    TestCluster stage = vip();
     stage.node("node-b").startsFail(true);
 
     done(stage, new OperatorCommand.Move("web", null, null));
@@ -300,8 +301,8 @@ class MovesTest {
 
   @Test
   void movesAlsoWhereOnlyTheAddressMoves() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .meta(VIP_APACHE_PING)
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
@@ -316,7 +317,7 @@ class MovesTest {
 
   @Test
   void theJournalSaysWhoAsked() {
-    Stage stage = vip();
+    TestCluster stage = vip();
 
     new Operator(stage.ports)
         .run(
@@ -333,7 +334,7 @@ class MovesTest {
 
   @Test
   void explainsWhatWouldMoveIt() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").fail("web", "httpd", false);
     stage.play(2);
 
@@ -354,11 +355,11 @@ class MovesTest {
             .contains("nothing but a ban or the loss of node-a: stickiness is INFINITY"));
   }
 
-  private static Stage vip() {
-    return Stage.serving(Specs.twoNodes().meta(VIP_APACHE_PING).spec());
+  private static TestCluster vip() {
+    return TestCluster.serving(Specs.twoNodes().meta(VIP_APACHE_PING).spec());
   }
 
-  private static void failThrice(Stage stage, String node) {
+  private static void failThrice(TestCluster stage, String node) {
     for (int i = 1; i <= 3; i++) {
       stage.node(node).fail("web", "httpd", i == 3);
       stage.play(2);
@@ -366,11 +367,11 @@ class MovesTest {
     stage.play(2);
   }
 
-  private static Reply.Done done(Stage stage, OperatorCommand command) {
+  private static Reply.Done done(TestCluster stage, OperatorCommand command) {
     return assertInstanceOf(Reply.Done.class, stage.operate(command));
   }
 
-  private static String refused(Stage stage, OperatorCommand command) {
+  private static String refused(TestCluster stage, OperatorCommand command) {
     return assertInstanceOf(Reply.Refused.class, stage.operate(command)).why();
   }
 }

@@ -44,7 +44,7 @@ class OnFailTest {
         httpd.port());
   }
 
-  private static Optional<Cause> lastCause(Stage stage) {
+  private static Optional<Cause> lastCause(TestCluster stage) {
     return stage.happenings(ClusterEvent.HandoverBegun.class).stream()
         .reduce((a, b) -> b)
         .map(ClusterEvent.HandoverBegun::cause);
@@ -54,7 +54,7 @@ class OnFailTest {
   void standbyEmptiesTheNodeOfEveryGroup() {
     GroupSpec db = Specs.twoNodes().group("db", "postgres");
     ClusterSpec spec = Specs.twoNodes().meta(Specs.failing(5, Duration.ZERO)).beside(db);
-    Stage stage = Stage.serving(spec);
+    TestCluster stage = TestCluster.serving(spec);
     assertEquals("node-a", stage.record().group("db").owner());
 
     stage.node("node-a").fail("db", "postgres", OnFail.STANDBY);
@@ -69,7 +69,7 @@ class OnFailTest {
 
   @Test
   void standbyLastsUntilACleanupOfTheServiceThatFailed() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.STANDBY);
     stage.play(4);
     stage.node("node-b").die();
@@ -85,7 +85,8 @@ class OnFailTest {
 
   @Test
   void ignoredFailureKeepsNoGroupOffTheNode() {
-    Stage stage = new Stage(Specs.twoNodes().resources(Specs.EIP, everywhereAndIgnored()).spec());
+    TestCluster stage =
+        new TestCluster(Specs.twoNodes().resources(Specs.EIP, everywhereAndIgnored()).spec());
     stage.node("node-b").die();
     stage.node("node-a").fail("web", "httpd", OnFail.IGNORE);
     stage.apply(stage.spec);
@@ -97,7 +98,7 @@ class OnFailTest {
 
   @Test
   void stopStopsTheServiceOnEveryNode() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
 
     stage.node("node-a").fail("web", "httpd", OnFail.STOP);
     stage.play(4);
@@ -113,7 +114,7 @@ class OnFailTest {
 
   @Test
   void stopEndsWithTheFailureTimeout() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ofSeconds(30)).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.STOP);
     stage.play(4);
     assertNull(stage.owner());
@@ -126,7 +127,7 @@ class OnFailTest {
 
   @Test
   void stopEndsWhenTheNodeIsLost() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.STOP);
     stage.play(4);
     assertNull(stage.owner());
@@ -141,7 +142,7 @@ class OnFailTest {
 
   @Test
   void blockFreezesTheServiceWhereItIs() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ofSeconds(30)).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
 
     stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     stage.play(2);
@@ -155,7 +156,7 @@ class OnFailTest {
 
   @Test
   void blockedServiceMovesAfterACleanup() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     stage.play(2);
     stage.operate(new OperatorCommand.Standby("node-a"));
@@ -169,7 +170,7 @@ class OnFailTest {
 
   @Test
   void failureThatNeedsAPersonIsAlertedWithTheCommandToRun() {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
 
     stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
     stage.play(2);
@@ -181,13 +182,13 @@ class OnFailTest {
 
   @Test
   void onlyTheBlockAlertSaysThatTheServiceMayKeepRunning() {
-    assertTrue(mailAfter(OnFail.BLOCK).contains("It may run on there"));
-    assertFalse(mailAfter(OnFail.STOP).contains("It may run on there"));
+    assertTrue(mailAfter(OnFail.BLOCK).contains("It may keep running there"));
+    assertFalse(mailAfter(OnFail.STOP).contains("It may keep running there"));
   }
 
   @Test
   void failuresBeyondTheThresholdAreNotJournaled() {
-    Stage played = Stage.serving(Specs.twoNodes().spec());
+    TestCluster played = TestCluster.serving(Specs.twoNodes().spec());
 
     for (int i = 0; i < 5; i++) {
       played.node("node-b").fail("web", "httpd", false);
@@ -198,12 +199,12 @@ class OnFailTest {
   }
 
   private static String mailAfter(OnFail onFail) {
-    Stage stage = Stage.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
     stage.node("node-a").fail("web", "httpd", onFail);
     stage.play(2);
     return stage.notifier.delivered().stream()
         .map(delivery -> delivery.alert().text())
-        .filter(text -> text.contains("It waits for you."))
+        .filter(text -> text.contains("Manual action is required."))
         .findFirst()
         .orElseThrow();
   }

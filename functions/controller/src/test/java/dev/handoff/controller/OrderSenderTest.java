@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The sequence in which nodes get their orders. */
 class OrderSenderTest {
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
@@ -88,7 +88,7 @@ class OrderSenderTest {
 
   @Test
   void ownerWithAMalformedBeatStaysAHolderUntilItIsFenced() {
-    Stage fencing = Stage.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
     fencing.fence.refuse("node-a", "not allowed");
     fencing.node("node-a").die();
     fencing.channel.poisonBeat(fencing.spec, fencing.spec.node("node-a").orElseThrow(), "{");

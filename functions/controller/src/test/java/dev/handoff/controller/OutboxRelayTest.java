@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Entries reach the journal before the notifier, and leave the outbox only after both. */
 class OutboxRelayTest {
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void noAlertIsSentBeforeItIsJournaled() {

@@ -18,7 +18,7 @@ class ParkingTest {
 
   @Test
   void groupAtItsLimitDoesNotMoveToABetterNode() {
-    Stage stage = parkedOnNodeB();
+    TestCluster stage = parkedOnNodeB();
 
     assertEquals("node-b", stage.owner());
     assertInstanceOf(Hold.MoveLimitReached.class, stage.group().hold());
@@ -27,7 +27,7 @@ class ParkingTest {
 
   @Test
   void parkedGroupLeavesANodeWhoseServiceFails() {
-    Stage stage = parkedOnNodeB();
+    TestCluster stage = parkedOnNodeB();
 
     failTwice(stage, "node-b");
     stage.play(4);
@@ -38,7 +38,7 @@ class ParkingTest {
 
   @Test
   void parkedGroupLeavesANodeThatShutsDown() {
-    Stage stage = parkedOnNodeB();
+    TestCluster stage = parkedOnNodeB();
 
     stage.node("node-b").leave();
     stage.evaluate();
@@ -50,7 +50,7 @@ class ParkingTest {
 
   @Test
   void parkingEndsWithTheWindow() {
-    Stage stage = parkedOnNodeB();
+    TestCluster stage = parkedOnNodeB();
 
     stage.after(Duration.ofHours(1));
     stage.play(4);
@@ -61,7 +61,7 @@ class ParkingTest {
 
   @Test
   void manualMoveEndsParking() {
-    Stage stage = parkedOnNodeB();
+    TestCluster stage = parkedOnNodeB();
 
     stage.operate(new OperatorCommand.Move("web", "node-a", null));
     stage.play(4);
@@ -72,7 +72,8 @@ class ParkingTest {
 
   @Test
   void aParkedGroupStartsAgainWhereItsNodeHasRebooted() {
-    Stage stage = Stage.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
+    TestCluster stage =
+        TestCluster.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
     failTwice(stage, "node-a");
     stage.node("node-a").reboot();
     stage.play(2);
@@ -86,16 +87,16 @@ class ParkingTest {
     assertInstanceOf(Phase.Settled.class, stage.phase());
   }
 
-  private static void failTwice(Stage stage, String node) {
+  private static void failTwice(TestCluster stage, String node) {
     stage.node(node).fail("web", "httpd", false);
     stage.play(1);
     stage.node(node).fail("web", "httpd", true);
     stage.play(4);
   }
 
-  private static Stage parkedOnNodeB() {
-    Stage stage =
-        Stage.serving(
+  private static TestCluster parkedOnNodeB() {
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .preferring("node-a", 5000)
                 .limits(new Limits(1, Duration.ofHours(1)))

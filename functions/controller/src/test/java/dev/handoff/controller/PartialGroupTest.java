@@ -24,15 +24,15 @@ class PartialGroupTest {
   private static final OperatorCommand CLEAN_B = new OperatorCommand.Cleanup("httpd", "node-b");
 
   /** Both nodes at their threshold: first node-a, then node-b. */
-  private static Stage failedEverywhere() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private static TestCluster failedEverywhere() {
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     failTwice(stage, "node-a");
     assertEquals("node-b", stage.owner());
     failTwice(stage, "node-b");
     return stage;
   }
 
-  private static void failTwice(Stage stage, String node) {
+  private static void failTwice(TestCluster stage, String node) {
     stage.node(node).fail("web", "httpd", false);
     stage.play(2);
     stage.node(node).fail("web", "httpd", true);
@@ -46,7 +46,7 @@ class PartialGroupTest {
 
   @Test
   void theAddressStaysWhereItIsAndTheServiceThatNoNodeMayRunStops() {
-    Stage stage = failedEverywhere();
+    TestCluster stage = failedEverywhere();
 
     assertEquals("node-b", stage.owner());
     assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
@@ -58,7 +58,7 @@ class PartialGroupTest {
 
   @Test
   void alertNamesTheRunningAndTheStoppedResources() {
-    Stage stage = failedEverywhere();
+    TestCluster stage = failedEverywhere();
 
     Alert alert = stage.notifier.delivered().getLast().alert();
     assertEquals("cluster-1/web: eip on node-b, httpd stopped (no eligible node)", alert.subject());
@@ -69,7 +69,7 @@ class PartialGroupTest {
 
   @Test
   void aCleanupWhereTheAddressIsStartsTheServiceThere() {
-    Stage stage = failedEverywhere();
+    TestCluster stage = failedEverywhere();
 
     stage.operate(CLEAN_B);
     stage.play(3);
@@ -81,7 +81,7 @@ class PartialGroupTest {
 
   @Test
   void aCleanupElsewhereTakesTheAddressThere() {
-    Stage stage = failedEverywhere();
+    TestCluster stage = failedEverywhere();
 
     stage.operate(new OperatorCommand.Cleanup("httpd", "node-a"));
     stage.play(4);
@@ -92,7 +92,7 @@ class PartialGroupTest {
 
   @Test
   void addressOfAPartialGroupMovesOffALostNode() {
-    Stage stage = failedEverywhere();
+    TestCluster stage = failedEverywhere();
 
     stage.node("node-b").die();
     stage.schedule();
@@ -107,7 +107,7 @@ class PartialGroupTest {
 
   @Test
   void memberWithTargetRoleStoppedDoesNotRun() {
-    Stage stage = new Stage(httpd(GroupSpec.TargetRole.STOPPED));
+    TestCluster stage = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
     stage.apply(stage.spec);
     stage.play(6);
 
@@ -121,7 +121,7 @@ class PartialGroupTest {
 
   @Test
   void memberStartsWhenItsTargetRoleIsStartedAgain() {
-    Stage stage = new Stage(httpd(GroupSpec.TargetRole.STOPPED));
+    TestCluster stage = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
     stage.apply(stage.spec);
     stage.play(6);
 
@@ -134,8 +134,8 @@ class PartialGroupTest {
 
   @Test
   void membersAfterTheOneThatFailsStopWithIt() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .resources(
                     Specs.EIP,
@@ -152,8 +152,8 @@ class PartialGroupTest {
 
   @Test
   void inactiveAddressIsNotMoved() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes()
                 .resources(
                     Specs.service("db", Service.Runs.ACTIVE),

@@ -40,7 +40,7 @@ class PoisonBeatTest {
   private static final int LARGEST_ENTRY = 8_000;
   private static final int BEATS_BEFORE_HEALING = 20;
 
-  private Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
   private int beats;
   private long epoch;
 
@@ -66,7 +66,7 @@ class PoisonBeatTest {
   @Test
   void beatWithTheEarliestTimestampMovesItsGroupNormally() {
     String failed = beat("node-a", State.FAILED).replace("\"active\"", "\"failed\"");
-    poison("node-a", failed.replace(Stage.NOON.toString(), "-1000000000-01-01T00:00:00Z"));
+    poison("node-a", failed.replace(TestCluster.NOON.toString(), "-1000000000-01-01T00:00:00Z"));
     evaluated(Trigger.BEAT);
     stage.play(6);
 
@@ -94,7 +94,7 @@ class PoisonBeatTest {
     ClusterEvent.ResourceFailed failed =
         stage.happenings(ClusterEvent.ResourceFailed.class).getFirst();
     String detail = String.valueOf(failed.detail());
-    assertTrue(detail.length() <= ResourceReport.LONGEST_DETAIL, detail);
+    assertTrue(detail.length() <= ResourceReport.MAX_DETAIL_LENGTH, detail);
     assertTrue(detail.startsWith("\\u001b[31mx"), detail);
     checkOutput();
   }
@@ -162,7 +162,7 @@ class PoisonBeatTest {
         IntStream.range(0, 400)
             .mapToObj(i -> Specs.service("s" + i, Service.Runs.EVERYWHERE))
             .toArray(Service[]::new);
-    stage = new Stage(Specs.twoNodes().resources(services).spec());
+    stage = new TestCluster(Specs.twoNodes().resources(services).spec());
     stage.apply(stage.spec);
     stage.play(6);
     String reports =
@@ -194,7 +194,7 @@ class PoisonBeatTest {
             "boot-1",
             7,
             Duration.ofSeconds(7),
-            Stage.NOON,
+            TestCluster.NOON,
             true,
             false,
             "",
@@ -214,7 +214,7 @@ class PoisonBeatTest {
     checkOutput();
     if (++beats % BEATS_BEFORE_HEALING == 0) {
       heal();
-      stage = Stage.serving(Specs.twoNodes().spec());
+      stage = TestCluster.serving(Specs.twoNodes().spec());
       epoch = 0;
     }
   }
@@ -243,7 +243,7 @@ class PoisonBeatTest {
 
   /** The nodes return to normal. */
   private void heal() {
-    stage.actors.values().forEach(Actor::heal);
+    stage.actors.values().forEach(TestNode::heal);
     stage.play(3);
     stage.operate(new OperatorCommand.Cleanup("web", null));
     for (int minute = 0; minute < 4; minute++) {

@@ -22,12 +22,12 @@ import java.util.stream.IntStream;
 /** The invariants of a test cluster: those for every moment, and those after all faults end. */
 final class Promises {
 
-  private final Stage stage;
+  private final TestCluster stage;
   private final Map<Long, String> ownerOf = new HashMap<>();
   private long epoch;
   private int callsSeen;
 
-  Promises(Stage stage) {
+  Promises(TestCluster stage) {
     this.stage = stage;
   }
 
@@ -59,7 +59,7 @@ final class Promises {
 
   /** Ends every fault, as an operator would, and lets enough time pass. */
   void heal() {
-    stage.actors.values().forEach(Actor::heal);
+    stage.actors.values().forEach(TestNode::heal);
     stage.addresses.heal();
     stage.store.heal();
     stage.notifier.heal();

@@ -21,7 +21,7 @@ class RaceTest {
 
   @RepeatedTest(20)
   void onlyOneOfTwoConcurrentEvaluationsCallsTheCloud() throws Exception {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").leave();
     int before = stage.addresses.calls().size();
     CyclicBarrier together = new CyclicBarrier(2);
@@ -44,7 +44,7 @@ class RaceTest {
   }
 
   /** Both have read the same version before either commits. */
-  private static Outcome evaluate(Stage stage, CyclicBarrier together) {
+  private static Outcome evaluate(TestCluster stage, CyclicBarrier together) {
     Ports real = stage.ports;
     ClusterStore store = new MeetingStore(real.store(), together);
     return new Evaluation(

@@ -38,7 +38,7 @@ class RandomScenesTest {
 
   private static final class Run {
     private final Random random;
-    private final Stage stage;
+    private final TestCluster stage;
     private final List<String> script = new ArrayList<>();
     private final Promises promises;
 
@@ -51,7 +51,7 @@ class RandomScenesTest {
       if (random.nextInt(3) == 0) {
         specs = specs.isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
       }
-      stage = Stage.serving(specs.spec());
+      stage = TestCluster.serving(specs.spec());
       promises = new Promises(stage);
     }
 
@@ -76,7 +76,7 @@ class RandomScenesTest {
     private void trouble() {
       List<String> names = List.copyOf(stage.actors.keySet());
       String name = names.get(random.nextInt(names.size()));
-      Actor node = stage.node(name);
+      TestNode node = stage.node(name);
       int kind = random.nextInt(17);
       script.add(stage.clock.now() + " trouble " + kind + " at " + name + ", " + stage.group());
       switch (kind) {

@@ -23,7 +23,7 @@ class RecordTooLargeTest {
   /** Characters that are enough for the hold, and not for a handover. */
   static final int ROOM = 700;
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
   private void fill() {
     stage.store.limit(Json.write(stage.record()).length() + ROOM);
@@ -45,7 +45,7 @@ class RecordTooLargeTest {
             .map(alert -> alert.subject())
             .filter(subject -> subject.contains("on hold"))
             .toList();
-    assertEquals(List.of("cluster-1: on hold, nothing can be written down"), subjects);
+    assertEquals(List.of("cluster-1: on hold, the cluster record is too large"), subjects);
     assertEquals(List.of(), stage.record().outbox());
     assertEquals("node-a", stage.owner());
   }
@@ -127,7 +127,7 @@ class RecordTooLargeTest {
     for (int i = 0; i < alerts; i++) {
       record =
           record.withEvent(
-              Stage.NOON, new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "no"));
+              TestCluster.NOON, new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "no"));
     }
     long version = ((Reading.Found) stage.store.read("cluster-1")).version();
     stage.store.commit("cluster-1", version, record);

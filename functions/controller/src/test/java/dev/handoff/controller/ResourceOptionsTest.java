@@ -15,8 +15,9 @@ class ResourceOptionsTest {
 
   @Test
   void aServiceLeavesAtItsOwnThreshold() {
-    Stage stage =
-        Stage.serving(Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(3, Duration.ZERO))));
+    TestCluster stage =
+        TestCluster.serving(
+            Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(3, Duration.ZERO))));
 
     stage.node("node-a").fail("web", "httpd", false);
     stage.node("node-a").fail("web", "httpd", false);
@@ -34,8 +35,8 @@ class ResourceOptionsTest {
 
   @Test
   void aServicesFailuresAreForgivenAfterItsOwnTimeout() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(2, Duration.ofSeconds(30)))));
 
     stage.node("node-a").fail("web", "httpd", false);
@@ -51,7 +52,7 @@ class ResourceOptionsTest {
     ClusterSpec spec =
         Specs.twoNodes()
             .with("httpd", o -> new ResourceOptions(o.meta(), o.targetRole(), false, true));
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.apply(spec);
 
     stage.operate(new OperatorCommand.Ban("web", "node-a", null));

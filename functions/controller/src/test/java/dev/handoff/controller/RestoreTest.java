@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** The record is restored from a backup that is older than the nodes' orders. */
 class RestoreTest {
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
   private final ClusterRecord backup = stage.record();
 
   @Test
@@ -127,7 +127,7 @@ class RestoreTest {
 
   @Test
   void nodeWithAStartOrderAndAMalformedBeatIsFencedBeforeTheOwnerRestarts() {
-    Stage fencing = Stage.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
     orderToStart(fencing, fencing.orders("node-b").boot());
     fencing.node("node-b").die();
     fencing.channel.poisonBeat(fencing.spec, fencing.spec.node("node-b").orElseThrow(), "{");
@@ -146,7 +146,7 @@ class RestoreTest {
     orderToStart(stage, boot);
   }
 
-  private static void orderToStart(Stage stage, String boot) {
+  private static void orderToStart(TestCluster stage, String boot) {
     Orders now = stage.orders("node-b");
     Order start = new Order("web", 9, Role.ACTIVE, Map.of());
     Orders forgotten = new Orders(boot, now.revision() + 1, now.planVersion(), List.of(start));

@@ -27,7 +27,7 @@ class ServingTest {
 
   @Test
   void anOldBeatDoesNotShowThatAGroupIsServed() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     assertEquals(State.SERVED, after(stage, 3).state());
     assertEquals(State.UNKNOWN, after(stage, 4).state());
     assertEquals(
@@ -36,7 +36,7 @@ class ServingTest {
 
   @Test
   void anIsolatedOwnerHasStoppedOnceItsTimeIsOver() {
-    Stage stage = Stage.serving(ISOLATING.spec());
+    TestCluster stage = TestCluster.serving(ISOLATING.spec());
     assertEquals(State.UNKNOWN, after(stage, 3).state());
     assertTrue(after(stage, 70).isDown());
     assertEquals(stage.time.now().plusMillis(3300), after(stage, 70).since());
@@ -44,15 +44,15 @@ class ServingTest {
 
   @Test
   void isolationStopsNothingInMaintenance() {
-    Stage stage = Stage.serving(ISOLATING.spec());
+    TestCluster stage = TestCluster.serving(ISOLATING.spec());
     stage.operate(new OperatorCommand.Maintenance(true));
     assertEquals(State.UNKNOWN, after(stage, 70).state());
   }
 
   @Test
   void isolationDoesNotStopAServiceThatRunsEverywhere() {
-    Stage stage =
-        Stage.serving(
+    TestCluster stage =
+        TestCluster.serving(
             ISOLATING.resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE)).spec());
     assertEquals(State.UNKNOWN, after(stage, 70).state());
   }
@@ -60,7 +60,7 @@ class ServingTest {
   @ParameterizedTest
   @ValueSource(ints = {-600, 600})
   void aWrongClockOnTheOwnerIsNoOutage(int seconds) {
-    Stage stage = Stage.serving(ISOLATING.spec());
+    TestCluster stage = TestCluster.serving(ISOLATING.spec());
     stage.clock.jump(stage.time.now().plusSeconds(seconds));
     stage.node("node-a").beat();
     ServiceStatus status = after(stage, -seconds);
@@ -70,7 +70,7 @@ class ServingTest {
 
   @Test
   void anAddressWhoseOnlyServiceTheSpecStopsIsNotServed() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.apply(
         Specs.twoNodes()
             .with(
@@ -97,7 +97,7 @@ class ServingTest {
     assertEquals(List.of("false"), resolves);
   }
 
-  private static ServiceStatus after(Stage stage, int seconds) {
+  private static ServiceStatus after(TestCluster stage, int seconds) {
     ClusterRecord record = stage.record();
     return new Serving(
             record, stage.channel.read(stage.spec), Map.of(), stage.time.now().plusSeconds(seconds))

@@ -23,7 +23,7 @@ class SilenceTest {
 
   @Test
   void movesTheGroupsOfASilentNode() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").die();
     stage.play(5);
@@ -39,7 +39,7 @@ class SilenceTest {
 
   @Test
   void scheduleFindsASilentNodeWithoutWatchers() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.schedule();
     stage.node("node-a").die();
@@ -54,7 +54,7 @@ class SilenceTest {
   @Test
   void findsASilentNodeAlsoWhileANewGroupWaitsForItsAnswer() {
     ClusterSpec spec = rare(Specs.twoNodes().spec());
-    Stage stage = Stage.serving(spec);
+    TestCluster stage = TestCluster.serving(spec);
     stage.schedule();
     stage.node("node-a").die();
     List<GroupSpec> both =
@@ -86,7 +86,7 @@ class SilenceTest {
 
   @Test
   void ignoresAPeerReportAfterANewerBeat() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
     stage.play(3);
@@ -97,7 +97,7 @@ class SilenceTest {
 
   @Test
   void holdsWhenEveryNodeIsSilent() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     long calls = stage.addresses.calls().size();
 
@@ -115,7 +115,7 @@ class SilenceTest {
 
   @Test
   void givesEveryNodeAGracePeriodAfterAHold() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.evaluate(Trigger.SCHEDULE);
     stage.node("node-a").die();
     stage.node("node-b").die();
@@ -134,7 +134,7 @@ class SilenceTest {
 
   @Test
   void holdsWhenTooManyClustersLoseANodeAtOnce() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     for (String other : List.of("c2", "c3", "c4")) {
       stage.fleet.noteLoss(other, stage.clock.now(), Duration.ofMinutes(5));
     }
@@ -151,7 +151,7 @@ class SilenceTest {
 
   @Test
   void failsOverOnceSelfPreservationEnds() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     for (String other : List.of("c2", "c3", "c4")) {
       stage.fleet.noteLoss(other, stage.clock.now(), Duration.ofMinutes(5));
     }
@@ -167,7 +167,7 @@ class SilenceTest {
 
   @Test
   void doesNothingWhileBeatsCannotBeRead() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     long commits = stage.store.commits();
 
     stage.channel.outage("the table is gone");
@@ -179,7 +179,7 @@ class SilenceTest {
 
   @Test
   void failsOverAtOnceFromANodeThatShutDown() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage.node("node-a").leave();
     stage.evaluate();
@@ -191,7 +191,7 @@ class SilenceTest {
 
   @Test
   void powersASilentNodeOffBeforeItTakesItsGroup() {
-    Stage stage = Stage.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
     stage.node("node-a").die();
     stage.play(5);
 

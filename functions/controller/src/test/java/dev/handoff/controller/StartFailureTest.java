@@ -24,7 +24,7 @@ class StartFailureTest {
 
   @Test
   void aFailedStartThatIsNotFatalDoesNotBanTheNode() {
-    Stage stage = Stage.serving(Specs.twoNodes().lenient());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
     stage.node("node-b").startsFail(true);
 
     stage.operate(TO_B);
@@ -41,7 +41,7 @@ class StartFailureTest {
 
   @Test
   void thresholdLimitsRepeatedStartFailures() {
-    Stage stage = Stage.serving(Specs.twoNodes().lenient());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
     stage.node("node-b").startsFail(true);
 
     stage.operate(TO_B);
@@ -58,8 +58,9 @@ class StartFailureTest {
 
   @Test
   void retryingNodeDoesNotCountAsUnresponsive() {
-    Stage stage =
-        Stage.serving(Specs.twoNodes().meta(Specs.failing(1_000_000, Duration.ZERO)).lenient());
+    TestCluster stage =
+        TestCluster.serving(
+            Specs.twoNodes().meta(Specs.failing(1_000_000, Duration.ZERO)).lenient());
     stage.node("node-b").startsForeverFail();
 
     stage.operate(TO_B);
@@ -71,7 +72,7 @@ class StartFailureTest {
 
   @Test
   void aFatalFailedStartSendsTheGroupBackAtOnce() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-b").startsFail(true);
 
     stage.operate(TO_B);
@@ -83,7 +84,7 @@ class StartFailureTest {
 
   @Test
   void lateOrdersStartNothingBesideTheNextOwner() {
-    Stage stage = Stage.serving(Specs.twoNodes().threeNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     stage.node("node-b").ignoresOrders(true);
     stage.node("node-a").leave();
     stage.evaluate();
@@ -102,7 +103,7 @@ class StartFailureTest {
 
   @Test
   void banAfterAFailedStartEndsWithTheFailureTimeout() {
-    Stage stage = bannedFromItsLastNode(Duration.ofMinutes(5));
+    TestCluster stage = bannedFromItsLastNode(Duration.ofMinutes(5));
 
     stage.after(Duration.ofMinutes(5));
     stage.play(3);
@@ -112,7 +113,7 @@ class StartFailureTest {
 
   @Test
   void banAfterAFailedStartEndsWithAReboot() {
-    Stage stage = bannedFromItsLastNode(Duration.ZERO);
+    TestCluster stage = bannedFromItsLastNode(Duration.ZERO);
 
     stage.node("node-b").reboot();
     stage.play(4);
@@ -122,7 +123,7 @@ class StartFailureTest {
 
   @Test
   void equalFailuresOnAllNodesAreNamedAsOneCause() {
-    Stage stage = Stage.serving(Specs.twoNodes().spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
     stage
         .actors
@@ -138,15 +139,16 @@ class StartFailureTest {
 
   @Test
   void explainSaysThatWithoutAThresholdOnlyAFailedStartMovesTheGroup() {
-    Stage stage = Stage.serving(Specs.twoNodes().meta(Meta.DEFAULT).spec());
+    TestCluster stage = TestCluster.serving(Specs.twoNodes().meta(Meta.DEFAULT).spec());
 
     assertEquals(
         "a failed start of httpd, but no other failure: its migration-threshold is INFINITY",
         stage.explain("web").movers().getLast());
   }
 
-  private static Stage bannedFromItsLastNode(Duration failureTimeout) {
-    Stage stage = Stage.serving(Specs.twoNodes().meta(Specs.failing(2, failureTimeout)).spec());
+  private static TestCluster bannedFromItsLastNode(Duration failureTimeout) {
+    TestCluster stage =
+        TestCluster.serving(Specs.twoNodes().meta(Specs.failing(2, failureTimeout)).spec());
     stage.node("node-b").ignoresOrders(true);
     stage.node("node-a").leave();
     stage.evaluate();

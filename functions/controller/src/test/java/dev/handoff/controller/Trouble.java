@@ -43,18 +43,18 @@ enum Trouble {
   OPERATOR_ENDS_MAINTENANCE(stage -> stage.operate(new OperatorCommand.Maintenance(false))),
   OPERATOR_CLEANS_UP(stage -> stage.operate(new OperatorCommand.Cleanup("web", null)));
 
-  private final Consumer<Stage> happening;
+  private final Consumer<TestCluster> happening;
 
-  Trouble(Consumer<Stage> happening) {
+  Trouble(Consumer<TestCluster> happening) {
     this.happening = happening;
   }
 
-  void happen(Stage stage) {
+  void happen(TestCluster stage) {
     happening.accept(stage);
   }
 
   /** Waits until the peers of each silent node report it. */
-  private static void noticed(Stage stage) {
+  private static void noticed(TestCluster stage) {
     stage.play(5);
     for (String name : stage.actors.keySet()) {
       String peer = name.equals("node-a") ? "node-b" : "node-a";
@@ -66,7 +66,7 @@ enum Trouble {
   }
 
   /** The next evaluation dies at the first call of that name, if it makes one. */
-  private static void kill(Stage stage, String call, Killing.Moment moment) {
+  private static void kill(TestCluster stage, String call, Killing.Moment moment) {
     Killing killing = Killing.atFirst(stage.ports, call, moment);
     try {
       new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);

@@ -17,11 +17,11 @@ class UnreadableNodeTest {
   private static final Rule GATEWAY =
       new Rule.Compare("ping", Rule.Operator.EQ, "1000", Rule.Type.NUMBER);
 
-  private Stage stage;
+  private TestCluster stage;
 
   @BeforeEach
   void servesOnNodeA() {
-    stage = Stage.serving(Specs.twoNodes().spec());
+    stage = TestCluster.serving(Specs.twoNodes().spec());
     stage.node("node-a").measures("ping", "1000");
     stage.node("node-b").measures("ping", "1000");
     stage.play(2);
@@ -74,7 +74,7 @@ class UnreadableNodeTest {
     unreadable("node-a");
 
     assertEquals(
-        "nothing but a ban or the loss of node-a: nothing can be learned of it at present",
+        "nothing but a ban or the loss of node-a: its state cannot be read at present",
         stage.explain("web").movers().getFirst());
   }
 

@@ -23,7 +23,7 @@ class WarningsTest {
   private static final ResourceReport NO_UNIT =
       new ResourceReport("httpd", State.STOPPED, 0, null, null, "unit httpd is not installed");
 
-  private final Stage stage = Stage.serving(Specs.twoNodes().spec());
+  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void checkThatStaysUnavailableIsAlertedOnce() {

@@ -33,20 +33,20 @@ import java.util.function.Function;
 public final class Dispatcher {
 
   /** Evaluations at the same time; each holds a few connections and a record. */
-  private static final int AT_ONCE = 32;
+  private static final int MAX_CONCURRENCY = 32;
 
   private final Ports ports;
   private final Function<ClusterSpec, List<Permission>> dryRuns;
   private final Metrics metrics;
   private final PlanCache plans = new PlanCache();
 
-  /** A dispatcher that keeps no metrics. */
+  /** Creates a dispatcher without metrics. */
   public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> dryRuns) {
     this(ports, dryRuns, Metrics.NONE);
   }
 
   /**
-   * Makes a dispatcher.
+   * Creates a dispatcher.
    *
    * @param dryRuns asks the cloud what it would permit for a spec, without doing it
    * @param metrics receives the metrics at the end of each invocation
@@ -57,9 +57,9 @@ public final class Dispatcher {
     this.metrics = metrics;
   }
 
-  /** The ports of one invocation. */
-  private Ports watched(EventLog log, MetricsCollector tally) {
-    return tally.watching(ports.with(new LoggedJournal(ports.journal(), log)));
+  /** Returns the ports with logging and metrics for one invocation. */
+  private Ports instrumented(EventLog log, MetricsCollector collector) {
+    return collector.instrument(ports.with(new LoggedJournal(ports.journal(), log)));
   }
 
   /**
@@ -71,16 +71,16 @@ public final class Dispatcher {
    */
   public String schedule(EventLog log) {
     List<String> clusters = ports.store().clusters();
-    EvaluationSummary survey = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
+    EvaluationSummary summary = evaluate(Set.copyOf(clusters), Trigger.SCHEDULE, log);
     log.info(
         "schedule",
         Map.of(
             "clusters", clusters.size(),
-            "failed", survey.failures().size(),
-            "down", survey.groupsDown(),
-            "held", survey.clustersHeld()));
-    if (!survey.failures().isEmpty()) {
-      throw new EvaluationsFailed(survey.failures(), clusters.size());
+            "failed", summary.failures().size(),
+            "down", summary.groupsDown(),
+            "held", summary.clustersHeld()));
+    if (!summary.failures().isEmpty()) {
+      throw new EvaluationsFailed(summary.failures(), clusters.size());
     }
     JsonObject reply = new JsonObject();
     reply.addProperty("evaluated", clusters.size());
@@ -103,11 +103,11 @@ public final class Dispatcher {
   }
 
   private String operate(Operation operation, EventLog log) {
-    MetricsCollector tally = new MetricsCollector();
+    MetricsCollector collector = new MetricsCollector();
     Reply reply;
     try {
       reply =
-          new Operator(watched(log, tally))
+          new Operator(instrumented(log, collector))
               .run(operation.cluster(), operation.command(), operation.by());
     } catch (CloudUnavailable e) {
       reply = new Reply.Unavailable(String.valueOf(e.getMessage()));
@@ -120,7 +120,7 @@ public final class Dispatcher {
             "by", operation.by(),
             "command", operation.command().getClass().getSimpleName(),
             "reply", json));
-    tally.tell(metrics);
+    collector.publishTo(metrics);
     return json;
   }
 
@@ -149,9 +149,9 @@ public final class Dispatcher {
 
   /** Evaluates clusters in parallel. */
   public EvaluationSummary evaluate(Set<String> clusters, Trigger trigger, EventLog log) {
-    MetricsCollector tally = new MetricsCollector();
-    Evaluation evaluation = new Evaluation(watched(log, tally), plans);
-    Semaphore places = new Semaphore(AT_ONCE);
+    MetricsCollector collector = new MetricsCollector();
+    Evaluation evaluation = new Evaluation(instrumented(log, collector), plans);
+    Semaphore permits = new Semaphore(MAX_CONCURRENCY);
     Map<String, Future<Outcome>> running = new LinkedHashMap<>();
     Map<String, Outcome> outcomes = new TreeMap<>();
     Map<String, String> failures = new TreeMap<>();
@@ -160,11 +160,11 @@ public final class Dispatcher {
         running.put(
             cluster,
             threads.submit(() -> {
-              places.acquire();
+              permits.acquire();
               try {
                 return evaluation.run(cluster, trigger);
               } finally {
-                places.release();
+                permits.release();
               }
             }));
       }
@@ -173,7 +173,7 @@ public final class Dispatcher {
         try {
           Outcome outcome = each.getValue().get();
           EvaluationLine.write(log, cluster, trigger, outcome);
-          tally.note(cluster, outcome);
+          collector.note(cluster, outcome);
           outcomes.put(cluster, outcome);
           if (outcome instanceof Outcome.Unavailable unavailable) {
             failures.put(cluster, unavailable.detail());
@@ -190,7 +190,7 @@ public final class Dispatcher {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while clusters were evaluated", e);
     }
-    tally.tell(metrics);
+    collector.publishTo(metrics);
     return new EvaluationSummary(outcomes, failures);
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class EvaluationLine {
 
   /** Maximum number of stack frames in a line. */
-  private static final int FRAMES = 12;
+  private static final int MAX_FRAMES = 12;
 
   private EvaluationLine() {}
 
@@ -27,7 +27,7 @@ final class EvaluationLine {
     Map<String, Object> members = members(cluster, trigger);
     switch (outcome) {
       case Outcome.Evaluated evaluated -> {
-        if (trigger != Trigger.SCHEDULE || isWorthALine(evaluated)) {
+        if (trigger != Trigger.SCHEDULE || shouldLog(evaluated)) {
           members.put("groups", groups(evaluated));
           members.put("troubles", evaluated.troubles());
           log.info("evaluated", members);
@@ -56,7 +56,8 @@ final class EvaluationLine {
     Throwable cause = e.getCause() == null ? e : e.getCause();
     members.put("detail", cause.toString());
     members.put(
-        "stack", Arrays.stream(cause.getStackTrace()).limit(FRAMES).map(Object::toString).toList());
+        "stack",
+        Arrays.stream(cause.getStackTrace()).limit(MAX_FRAMES).map(Object::toString).toList());
     log.error("evaluation-failed", members);
   }
 
@@ -67,7 +68,7 @@ final class EvaluationLine {
     return members;
   }
 
-  private static boolean isWorthALine(Outcome.Evaluated evaluated) {
+  private static boolean shouldLog(Outcome.Evaluated evaluated) {
     Decision decision = evaluated.decision();
     return !evaluated.troubles().isEmpty()
         || (decision != null

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a look at several clusters came to.
+ * The results of evaluating several clusters.
  *
  * @param outcomes of those that could be evaluated, by cluster
  * @param failures why the others could not be
  */
 public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, String> failures) {
 
-  /** Groups that should be served, and are not. An alarm of the templates watches this number. */
+  /** Counts groups that should be served but are not. An alarm in the templates watches this. */
   public long groupsDown() {
     return evaluated()
         .filter(each -> !each.record().maintenance() && each.record().deletion() == null)
@@ -34,7 +34,7 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
     return status != null && (status.isDown() || (stopped && status.outage() != Outage.INTENDED));
   }
 
-  /** Clusters in which something is not touched until a person, or better evidence, has come. */
+  /** Counts clusters that are on hold or have a group on hold. */
   public long clustersHeld() {
     return evaluated()
         .map(Outcome.Evaluated::record)

@@ -21,18 +21,18 @@ public final class EventJson {
     try {
       return JsonParser.parseString(json).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new MalformedEvent("the event is no JSON object: " + e.getMessage(), e);
+      throw new MalformedEvent("the event is not a JSON object: " + e.getMessage(), e);
     }
   }
 
-  /** A member that is an object; an empty one if it is anything else, or not there. */
+  /** Returns an object member; an empty object if it is missing or has another type. */
   public static JsonObject object(@Nullable JsonElement parent, String member) {
     return parent instanceof JsonObject object && object.get(member) instanceof JsonObject child
         ? child
         : new JsonObject();
   }
 
-  /** A member that is a string or a number; empty if it is anything else, or not there. */
+  /** Returns a string or number member; empty if it is missing or has another type. */
   public static String text(JsonObject parent, String member) {
     JsonElement value = parent.get(member);
     return value != null && value.isJsonPrimitive() ? value.getAsString() : "";

@@ -19,7 +19,7 @@ public final class EventLog {
   private final String request;
 
   /**
-   * Makes a log.
+   * Creates a log.
    *
    * @param lines receives each line without its terminator; must be thread-safe
    * @param request id of the invocation
@@ -34,7 +34,7 @@ public final class EventLog {
     write("info", event, members);
   }
 
-  /** Writes what an operator should look at. */
+  /** Logs an event that needs an operator's attention. */
   public void error(String event, Map<String, ?> members) {
     write("error", event, members);
   }

@@ -17,7 +17,7 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
 
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
-    List<JournalEntry> news = journal.append(entries);
+    List<JournalEntry> added = journal.append(entries);
     for (JournalEntry entry : entries) {
       JsonElement happening =
           JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class));
@@ -25,7 +25,7 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
           "journal",
           Map.of("cluster", entry.cluster(), "entry", entry.id(), "happening", happening));
     }
-    return news;
+    return added;
   }
 
   @Override

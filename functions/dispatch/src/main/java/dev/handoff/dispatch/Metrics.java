@@ -8,5 +8,5 @@ public interface Metrics {
   Metrics NONE = _ -> {};
 
   /** Accepts a cluster's metrics, of which at least one is not zero. Never blocks or throws. */
-  void tell(ClusterMetrics figures);
+  void publish(ClusterMetrics metrics);
 }

@@ -14,10 +14,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** Collects metrics from the ports during one invocation, by cluster. Thread-safe. */
 final class MetricsCollector {
 
-  private final Map<String, ClusterMetrics> figures = new ConcurrentSkipListMap<>();
+  private final Map<String, ClusterMetrics> byCluster = new ConcurrentSkipListMap<>();
 
   /** Returns the ports, wrapped to collect metrics. */
-  Ports watching(Ports ports) {
+  Ports instrument(Ports ports) {
     return new Ports(
         new WatchedStore(ports.store()),
         ports.channel(),
@@ -35,12 +35,12 @@ final class MetricsCollector {
   }
 
   /** Publishes the metrics that are not empty. */
-  void tell(Metrics metrics) {
-    figures.values().stream().filter(each -> !each.isEmpty()).forEach(metrics::tell);
+  void publishTo(Metrics metrics) {
+    byCluster.values().stream().filter(each -> !each.isEmpty()).forEach(metrics::publish);
   }
 
   private void add(ClusterMetrics more) {
-    figures.merge(more.cluster(), more, ClusterMetrics::and);
+    byCluster.merge(more.cluster(), more, ClusterMetrics::and);
   }
 
   /** Counts commit conflicts. */
@@ -92,13 +92,13 @@ final class MetricsCollector {
 
     @Override
     public List<JournalEntry> append(List<JournalEntry> entries) {
-      List<JournalEntry> news = journal.append(entries);
-      for (JournalEntry entry : news) {
+      List<JournalEntry> added = journal.append(entries);
+      for (JournalEntry entry : added) {
         if (entry.happening() instanceof OwnerChanged changed) {
           add(ClusterMetrics.moved(entry.cluster(), changed));
         }
       }
-      return news;
+      return added;
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 
-/** What the command line sends for an operator, as the member {@code operator} of an event. */
+/** An operator's request from the command line: the {@code operator} member of an event. */
 public sealed interface OperatorEvent {
 
   /**

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public final class Parallel {
 
   /** Below the connections that the clouds' transports open to one host. */
-  private static final int AT_ONCE = 16;
+  private static final int MAX_CONCURRENCY = 16;
 
   private Parallel() {}
 
@@ -30,15 +30,15 @@ public final class Parallel {
   }
 
   /** Returns the results in order; if some fail, throws what the first of them threw. */
-  public static <T, R> List<R> map(List<T> things, Function<T, R> function) {
-    if (things.size() <= 1) {
-      return things.stream().map(function).toList();
+  public static <T, R> List<R> map(List<T> items, Function<T, R> function) {
+    if (items.size() <= 1) {
+      return items.stream().map(function).toList();
     }
     try (ExecutorService threads =
         Executors.newFixedThreadPool(
-            Math.min(AT_ONCE, things.size()), Thread.ofVirtual().factory())) {
+            Math.min(MAX_CONCURRENCY, items.size()), Thread.ofVirtual().factory())) {
       List<Future<R>> running = new ArrayList<>();
-      things.forEach(thing -> running.add(threads.submit(() -> function.apply(thing))));
+      items.forEach(item -> running.add(threads.submit(() -> function.apply(item))));
       List<R> results = new ArrayList<>();
       running.forEach(each -> results.add(result(each)));
       return results;

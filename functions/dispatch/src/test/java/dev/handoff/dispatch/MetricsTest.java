@@ -100,12 +100,12 @@ class MetricsTest {
   void aCommitThatCameTooLateIsAConflict() {
     apply("one");
     MetricsCollector tally = new MetricsCollector();
-    ClusterStore watched = tally.watching(ports).store();
+    ClusterStore watched = tally.instrument(ports).store();
     ClusterRecord record = ((Reading.Found) store.read("one")).record();
 
     watched.commit("one", 1, record);
     watched.remove("one", 1);
-    tally.tell(told::add);
+    tally.publishTo(told::add);
 
     assertEquals(new ClusterMetrics("one", 0, 2, 0, List.of()), told.getLast());
   }
@@ -114,8 +114,8 @@ class MetricsTest {
   void failoverIsAMoveWithADetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
-    tally.watching(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
-    tally.tell(told::add);
+    tally.instrument(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
+    tally.publishTo(told::add);
 
     assertEquals(
         List.of(new ClusterMetrics("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), told);
@@ -125,8 +125,8 @@ class MetricsTest {
   void manualMoveHasNoDetectionTime() {
     MetricsCollector tally = new MetricsCollector();
 
-    tally.watching(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
-    tally.tell(told::add);
+    tally.instrument(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
+    tally.publishTo(told::add);
 
     assertEquals(List.of(new Move(null, MOVE)), told.getFirst().moves());
   }
@@ -135,8 +135,8 @@ class MetricsTest {
   void unfinishedHandoverDoesNotCountAsAMove() {
     MetricsCollector tally = new MetricsCollector();
 
-    tally.watching(ports).journal().append(List.of(Samples.entry("one", 3)));
-    tally.tell(told::add);
+    tally.instrument(ports).journal().append(List.of(Samples.entry("one", 3)));
+    tally.publishTo(told::add);
 
     assertEquals(List.of(), told);
   }
@@ -145,11 +145,11 @@ class MetricsTest {
   @Test
   void aMoveThatIsAppendedAgainCountsOnce() {
     JournalEntry moved = moved(1, new Cause.NodeSilent("n1"));
-    new MetricsCollector().watching(ports).journal().append(List.of(moved));
+    new MetricsCollector().instrument(ports).journal().append(List.of(moved));
     MetricsCollector minuteLater = new MetricsCollector();
 
-    minuteLater.watching(ports).journal().append(List.of(moved));
-    minuteLater.tell(told::add);
+    minuteLater.instrument(ports).journal().append(List.of(moved));
+    minuteLater.publishTo(told::add);
 
     assertEquals(List.of(), told);
   }
@@ -159,12 +159,12 @@ class MetricsTest {
   void anEntryThatDidNotReachTheJournalDoesNotCount() {
     MetricsCollector tally = new MetricsCollector();
     journal.outage("scripted");
-    Journal watched = tally.watching(ports).journal();
+    Journal watched = tally.instrument(ports).journal();
 
     assertThrows(
         CloudUnavailable.class,
         () -> watched.append(List.of(moved(1, new Cause.NodeSilent("n1")))));
-    tally.tell(told::add);
+    tally.publishTo(told::add);
 
     assertEquals(List.of(), told);
   }

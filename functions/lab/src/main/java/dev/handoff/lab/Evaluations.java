@@ -21,28 +21,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Evaluations implements AutoCloseable {
 
-  /** An alert that is being sent takes less. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /** Long enough to finish sending an alert. */
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);
 
   private final Evaluation evaluation;
   private final ClusterStore store;
-  private final Consumer<String> trouble;
+  private final Consumer<String> errors;
   private final ExecutorService invocations = Executors.newVirtualThreadPerTaskExecutor();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
   private @Nullable ScheduledFuture<?> schedule;
 
   /**
-   * Invokes nothing yet.
+   * Creates the invoker without starting it.
    *
-   * @param trouble is told what an operator should know, in words
+   * @param errors receives error messages for the operator
    */
-  public Evaluations(Evaluation evaluation, ClusterStore store, Consumer<String> trouble) {
+  public Evaluations(Evaluation evaluation, ClusterStore store, Consumer<String> errors) {
     this.evaluation = evaluation;
     this.store = store;
-    this.trouble = trouble;
+    this.errors = errors;
   }
 
-  /** Starts the schedule, with the first look now. */
+  /** Starts the schedule. The first evaluation runs now. */
   public void start(Duration every) {
     schedule = clock.scheduleAtFixedRate(this::all, 0, every.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -51,11 +51,11 @@ public final class Evaluations implements AutoCloseable {
     try {
       store.clusters().forEach(cluster -> invoke(cluster, Trigger.SCHEDULE));
     } catch (CloudUnavailable e) {
-      trouble.accept(String.valueOf(e.getMessage()));
+      errors.accept(String.valueOf(e.getMessage()));
     }
   }
 
-  /** Looks at a cluster, because one of its nodes has news. */
+  /** Evaluates a cluster after an urgent beat. */
   public void urgent(String cluster) {
     invoke(cluster, Trigger.BEAT);
   }
@@ -64,7 +64,7 @@ public final class Evaluations implements AutoCloseable {
     try {
       invocations.execute(() -> evaluate(cluster, trigger));
     } catch (RejectedExecutionException e) {
-      // The lab is closing: nobody is left to be told.
+      // The lab is closing.
       return;
     }
   }
@@ -72,9 +72,9 @@ public final class Evaluations implements AutoCloseable {
   private void evaluate(String cluster, Trigger trigger) {
     try {
       switch (evaluation.run(cluster, trigger)) {
-        case Outcome.Evaluated evaluated -> evaluated.troubles().forEach(trouble);
-        case Outcome.Unavailable unavailable -> trouble.accept(unavailable.detail());
-        case Outcome.TooLarge tooLarge -> trouble.accept(tooLarge.detail());
+        case Outcome.Evaluated evaluated -> evaluated.troubles().forEach(errors);
+        case Outcome.Unavailable unavailable -> errors.accept(unavailable.detail());
+        case Outcome.TooLarge tooLarge -> errors.accept(tooLarge.detail());
         case Outcome.NoCluster _, Outcome.Overtaken _, Outcome.Destroyed _ -> {}
       }
     } catch (RuntimeException e) {
@@ -82,11 +82,11 @@ public final class Evaluations implements AutoCloseable {
         return;
       }
       // As in the cloud: one invocation fails, the next one finishes its work.
-      trouble.accept("an evaluation of " + cluster + " failed: " + e);
+      errors.accept("an evaluation of " + cluster + " failed: " + e);
     }
   }
 
-  /** Begins nothing any more, and lets what is under way come to its end if that is near. */
+  /** Stops new evaluations and waits briefly for running ones. */
   @Override
   public void close() {
     if (schedule != null) {
@@ -95,7 +95,7 @@ public final class Evaluations implements AutoCloseable {
     clock.shutdownNow();
     invocations.shutdown();
     try {
-      if (!invocations.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!invocations.awaitTermination(SHUTDOWN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         invocations.shutdownNow();
       }
     } catch (InterruptedException e) {

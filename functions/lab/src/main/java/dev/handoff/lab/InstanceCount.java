@@ -1,10 +1,10 @@
 package dev.handoff.lab;
 
 /**
- * On how many nodes a service has run at once.
+ * The number of nodes that ran a service at once.
  *
- * @param most the highest number that any look has found
- * @param now what the last look has found
- * @param looks how often all nodes were looked at
+ * @param most the maximum of all samples
+ * @param now the last sample
+ * @param looks the number of samples
  */
 public record InstanceCount(int most, int now, long looks) {}

@@ -9,12 +9,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Counts again and again on how many machines a service runs: by the processes that really exist,
- * whatever beacons and controller believe.
+ * Samples how many machines run a service. It counts real processes, independently of beacons and
+ * controller.
  */
 public final class InstanceCounter implements AutoCloseable {
 
-  private static final Duration PACE = Duration.ofMillis(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final Supplier<Collection<LabMachine>> machines;
   private final Map<String, InstanceCount> counts = new ConcurrentHashMap<>();
@@ -24,26 +24,26 @@ public final class InstanceCounter implements AutoCloseable {
     this.machines = machines;
   }
 
-  /** Counts a service from now on. */
+  /** Starts counting a service. */
   public void begin(String service) {
     if (counts.putIfAbsent(service, new InstanceCount(0, 0, 0)) == null && counts.size() == 1) {
       Thread.ofVirtual().name("headcount").start(this::run);
     }
   }
 
-  /** What was found so far; nothing of a service that is not counted. */
+  /** Returns the counts so far, or zeros if the service is not counted. */
   public InstanceCount of(String service) {
     return counts.getOrDefault(service, new InstanceCount(0, 0, 0));
   }
 
   private void run() {
     while (!closed) {
-      counts.replaceAll(this::looked);
-      LockSupport.parkNanos(PACE.toNanos());
+      counts.replaceAll(this::sample);
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
-  private InstanceCount looked(String service, InstanceCount before) {
+  private InstanceCount sample(String service, InstanceCount before) {
     int running = 0;
     for (LabMachine machine : machines.get()) {
       running += machine.runs(service) ? 1 : 0;

@@ -64,11 +64,11 @@ public final class Lab implements AutoCloseable {
   private final Beacons beacons;
   private volatile ClusterSpec spec;
 
-  /** Makes a cloud of what it needs of the lab. */
+  /** Creates the lab's cloud. */
   @FunctionalInterface
   public interface CloudFactory {
     /**
-     * Makes it.
+     * Creates the cloud.
      *
      * @param alerts receives what would be mailed
      * @param urgent receives urgent beats
@@ -94,13 +94,13 @@ public final class Lab implements AutoCloseable {
                 cloud.channel(),
                 new LabPlans(ports, Beacons.demoServer(), directory::fault, gateways::port)),
             network,
-            new ObservedJournal(cloud.journal(), listener::happened),
+            new ObservedJournal(cloud.journal(), listener::onEvent),
             cloud.notifier(),
             cloud.fence(),
             cloud.fleet(),
             new SystemTime());
     evaluations =
-        new Evaluations(new Evaluation(controllerPorts), cloud.store(), listener::troubled);
+        new Evaluations(new Evaluation(controllerPorts), cloud.store(), listener::onError);
     operator = new Operator(controllerPorts);
     beacons = new Beacons(spec.cluster(), node -> cloud.transport(spec, node));
   }
@@ -116,11 +116,11 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster: its nodes boot, its spec is stored.
+   * Boots the nodes and stores the spec.
    *
-   * @param off nodes that are not switched on yet
-   * @param schedule how often the controller looks without being asked
-   * @throws IOException if a port, a directory or a process cannot be had
+   * @param off nodes that stay off
+   * @param schedule interval of scheduled evaluations
+   * @throws IOException if a port, directory or process cannot be created
    */
   public static Lab start(
       ClusterSpec spec,
@@ -145,13 +145,12 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Boots the machines that there have not been before, except those that are to stay off. */
+  /** Boots new machines, except those in {@code off}. */
   private void bootNodes(Set<String> off) throws IOException {
     for (NodeSpec node : spec.nodes()) {
       String name = node.name();
       if (!machines.containsKey(name)) {
-        LabMachine machine =
-            new LabMachine(name, directory.node(name), beacons, listener::troubled);
+        LabMachine machine = new LabMachine(name, directory.node(name), beacons, listener::onError);
         machines.put(name, machine);
         if (!off.contains(name)) {
           machine.boot();
@@ -162,7 +161,7 @@ public final class Lab implements AutoCloseable {
 
   private void alerted(Alert alert) {
     alerts.add(alert);
-    listener.alerted(alert);
+    listener.onAlert(alert);
   }
 
   private void urgent(Beat beat) {
@@ -170,9 +169,9 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Carries out an operator's command. A spec that is applied gets what it needs first.
+   * Runs an operator command. For apply, first creates the cloud resources.
    *
-   * @param by who asks
+   * @param by the user
    */
   public Reply operate(OperatorCommand command, String by) {
     if (!(command instanceof OperatorCommand.Apply apply)) {
@@ -190,7 +189,8 @@ public final class Lab implements AutoCloseable {
         network.open(prepared);
         bootNodes(Set.of());
       } catch (IOException e) {
-        return new Reply.Unavailable("stored, but the lab could not follow: " + e.getMessage());
+        return new Reply.Unavailable(
+            "the spec is stored, but the lab could not apply it: " + e.getMessage());
       }
     }
     return reply;
@@ -204,7 +204,7 @@ public final class Lab implements AutoCloseable {
     return Optional.ofNullable(machines.get(node));
   }
 
-  /** Where people reach each address, by name. */
+  /** Returns the URL of each address, by name. */
   public Map<String, String> urls() {
     Map<String, String> urls = new LinkedHashMap<>();
     spec.addresses()
@@ -214,14 +214,14 @@ public final class Lab implements AutoCloseable {
     return urls;
   }
 
-  /** What a person should know about this lab. */
+  /** Returns notes for the user. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(LabPlans.standIns(spec));
     notes.addAll(cloud.notes());
     return notes;
   }
 
-  /** The cluster as it is now; empty when it is not there, or cannot be read. */
+  /** Returns the current state, or empty if the cluster is missing or unreadable. */
   public Optional<ClusterView> view() {
     return record()
         .map(found ->
@@ -233,7 +233,7 @@ public final class Lab implements AutoCloseable {
                 controllerPorts.time().now()));
   }
 
-  /** The newest beat of each node; empty when the cluster is not there, or cannot be read. */
+  /** Returns each node's newest beat, or empty if the cluster is missing or unreadable. */
   public Optional<BeatSnapshot> pulse() {
     return cloud.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(
@@ -244,7 +244,7 @@ public final class Lab implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Why a group, or the group of a resource, is where it is; empty if there is none. */
+  /** Explains the placement of a group or a resource's group. Empty if there is none. */
   public Optional<Answer> explain(String groupOrResource) {
     return record()
         .flatMap(found ->
@@ -263,12 +263,12 @@ public final class Lab implements AutoCloseable {
         controllerPorts.time().now());
   }
 
-  /** The newest entries of the journal, oldest first. */
+  /** Returns the newest journal entries, oldest first. */
   public List<JournalEntry> journal(int limit) {
     return controllerPorts.journal().newest(spec.cluster(), limit);
   }
 
-  /** All that the controller keeps; empty when the cluster is not there, or cannot be read. */
+  /** Returns the cluster record, or empty if it is missing or unreadable. */
   public Optional<ClusterRecord> record() {
     return cloud.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(found.record())
@@ -283,12 +283,12 @@ public final class Lab implements AutoCloseable {
         : cloud.addresses().locate(spec, named).getFirst().place();
   }
 
-  /** What the client of an address has seen. */
+  /** Returns the outages seen by the address's client. */
   public Optional<OutageLog> gaps(String address) {
     return network.gaps(address);
   }
 
-  /** When the cloud has last accepted the calls that move an address; empty: never. */
+  /** Returns when the cloud last accepted a move of the address, if ever. */
   public Optional<Instant> lastMove(String address) {
     return network.lastMove(address);
   }
@@ -297,11 +297,11 @@ public final class Lab implements AutoCloseable {
     return new ArrayList<>(alerts);
   }
 
-  public InstanceCounter headcounts() {
+  public InstanceCounter instanceCounter() {
     return instances;
   }
 
-  /** Cuts a node from something, or joins it again. */
+  /** Cuts or restores a link of a node. */
   public void connected(String node, Link from, boolean connected) throws IOException {
     switch (from) {
       case GATEWAY -> gateways.connected(node, connected);

@@ -8,7 +8,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.node.LabPlans;
 import java.util.Map;
 
-/** Fits plans to the lab on their way to the nodes; the controller does not notice. */
+/** Adapts published plans to the lab, transparently to the controller. */
 final class LabChannel implements NodeChannel {
 
   private final NodeChannel channel;
@@ -31,7 +31,7 @@ final class LabChannel implements NodeChannel {
 
   @Override
   public Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
-    return channel.publish(spec, node, plans.fitted(plan));
+    return channel.publish(spec, node, plans.adapt(plan));
   }
 
   @Override

@@ -26,13 +26,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the cloud's addresses real: each is a forwarder on loopback that leads to the service of
- * the node where the cloud says that the address is. Looks again whenever the controller has moved
- * something.
+ * Implements each address as a loopback forwarder to the service on the node that the cloud has
+ * assigned it to. Refreshes after every move.
  */
 final class Network implements Addresses, AutoCloseable {
 
-  /** Where the first address listens, if that port is free, so that people can remember it. */
+  /** Easy-to-remember port of the first address, used if it is free. */
   private static final int FIRST_PORT = 18_080;
 
   private final Addresses cloud;
@@ -40,7 +39,7 @@ final class Network implements Addresses, AutoCloseable {
   private final Object refreshing = new Object();
   private final Map<String, Line> lines = new LinkedHashMap<>();
 
-  /** Nodes that no client gets through to. */
+  /** Nodes that clients cannot reach. */
   private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
   /** When the cloud accepted the last move of each address. */
@@ -53,7 +52,7 @@ final class Network implements Addresses, AutoCloseable {
     this.ports = ports;
   }
 
-  /** Opens a line for each address of a spec that has none, and leads all to where they are. */
+  /** Opens a forwarder for each new address and refreshes all targets. */
   void open(ClusterSpec spec) throws IOException {
     synchronized (lines) {
       for (Address address : spec.addresses().toList()) {
@@ -75,7 +74,7 @@ final class Network implements Addresses, AutoCloseable {
     }
   }
 
-  /** Cuts a node from whoever asks it for its service, or joins it again. */
+  /** Cuts or restores the link between a node and its clients. */
   void connected(ClusterSpec spec, String node, boolean connected) {
     boolean changed = connected ? cutOff.remove(node) : cutOff.add(node);
     if (changed) {
@@ -83,17 +82,17 @@ final class Network implements Addresses, AutoCloseable {
     }
   }
 
-  /** Where the line of an address leads; empty: nowhere. */
+  /** Returns the forwarder's target, if any. */
   Optional<InetSocketAddress> target(String address) {
     return line(address).map(line -> line.forwarder.target());
   }
 
-  /** Where people reach an address. */
+  /** Returns the address's local port. */
   Optional<Integer> port(String address) {
     return line(address).map(line -> line.forwarder.port());
   }
 
-  /** What the client of an address has seen. */
+  /** Returns the outages seen by the address's client. */
   Optional<OutageLog> gaps(String address) {
     return line(address).map(line -> line.client.gaps());
   }
@@ -112,7 +111,7 @@ final class Network implements Addresses, AutoCloseable {
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    // One by one and at the same time, so that it can be noted when each call was accepted.
+    // Use parallel single calls to record when each one is accepted.
     List<Moved> results = Parallel.map(addresses, address -> move(spec, address, target, current));
     refresh(spec, addresses);
     return results;
@@ -126,7 +125,7 @@ final class Network implements Addresses, AutoCloseable {
     return moved;
   }
 
-  /** When the cloud has last accepted the calls that move an address; empty: never. */
+  /** Returns when the cloud last accepted a move of the address, if ever. */
   Optional<Instant> lastMove(String address) {
     return Optional.ofNullable(lastMoves.get(address));
   }
@@ -144,15 +143,15 @@ final class Network implements Addresses, AutoCloseable {
   }
 
   /**
-   * Leads the lines of addresses to where the cloud has them. One at a time: whoever has looked
-   * before a move must not lead a line after whoever has moved.
+   * Points the forwarders to where the cloud has the addresses. Calls are serialized so that a
+   * stale read cannot undo a move.
    */
   void refresh(ClusterSpec spec, List<Address> addresses) {
     synchronized (refreshing) {
       for (Located located : cloud.locate(spec, addresses)) {
         if (!(located.place() instanceof Place.Unreadable)) {
           line(located.address().name())
-              .ifPresent(line -> line.forwarder.lead(target(spec, located)));
+              .ifPresent(line -> line.forwarder.pointTo(target(spec, located)));
         }
       }
     }

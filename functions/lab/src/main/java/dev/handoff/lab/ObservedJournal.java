@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Tells of every entry once, as soon as the journal has it. */
+/** Passes each entry to a listener once, after it is appended. */
 final class ObservedJournal implements Journal {
 
   private final Journal journal;
   private final Consumer<JournalEntry> listener;
-  private final Set<String> told = new HashSet<>();
+  private final Set<String> reported = new HashSet<>();
 
   ObservedJournal(Journal journal, Consumer<JournalEntry> listener) {
     this.journal = journal;
@@ -21,11 +21,11 @@ final class ObservedJournal implements Journal {
 
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
-    List<JournalEntry> news = journal.append(entries);
-    synchronized (told) {
-      entries.stream().filter(entry -> told.add(entry.id())).forEach(listener);
+    List<JournalEntry> added = journal.append(entries);
+    synchronized (reported) {
+      entries.stream().filter(entry -> reported.add(entry.id())).forEach(listener);
     }
-    return news;
+    return added;
   }
 
   @Override

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where one run of the lab keeps the state and the logs of its nodes; gone when it is closed. What
- * a lab that was killed has left there is removed by the next one.
+ * Holds node state and logs for one lab run, and is deleted on close. The next run removes the
+ * leftovers of a killed lab.
  */
 public final class RunDirectory implements AutoCloseable {
 
@@ -27,7 +27,7 @@ public final class RunDirectory implements AutoCloseable {
     this.root = root;
   }
 
-  /** Creates one among the temporary files of this machine. */
+  /** Creates one in the system's temporary directory. */
   static RunDirectory create() throws IOException {
     return create(Path.of(System.getProperty("java.io.tmpdir")));
   }
@@ -57,7 +57,7 @@ public final class RunDirectory implements AutoCloseable {
     return root.resolve(name);
   }
 
-  /** The file that holds what a service answers wrongly with, while it does. */
+  /** Returns the file that holds a service's injected HTTP status. */
   public Path fault(String node, String service) {
     return root.resolve(node).resolve("faults").resolve(service);
   }

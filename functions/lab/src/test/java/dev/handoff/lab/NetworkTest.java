@@ -38,7 +38,7 @@ final class NetworkTest {
                   """))
           .spec();
 
-  /** A cloud with one address, in which somebody can be held up who has looked where it is. */
+  /** A cloud with one address that can block a caller after a lookup. */
   private static final class SlowCloud implements Addresses {
 
     private final CountDownLatch looked = new CountDownLatch(1);
@@ -84,7 +84,7 @@ final class NetworkTest {
   }
 
   @Test
-  void whoHasLookedBeforeAMoveDoesNotLeadTheLineBack() throws IOException, InterruptedException {
+  void staleLookupDoesNotUndoAMove() throws IOException, InterruptedException {
     SlowCloud cloud = new SlowCloud();
     NodePorts ports = new NodePorts();
     try (Network network = new Network(cloud, ports)) {

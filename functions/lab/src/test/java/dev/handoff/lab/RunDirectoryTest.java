@@ -12,12 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class RunDirectoryTest {
 
   /** No system gives out process ids as high as this. */
-  private static final String NOBODY = "999999999999";
+  private static final String UNUSED_PID = "999999999999";
 
   @TempDir private Path parent = Path.of("");
 
   @Test
-  void isGoneWithAllThatIsInItWhenItIsClosed() throws IOException {
+  void closeDeletesAllContents() throws IOException {
     RunDirectory directory = RunDirectory.create(parent);
     Path node = Files.createDirectories(directory.node("node-a"));
     Files.writeString(node.resolve("beacon.log"), "hello");
@@ -28,8 +28,8 @@ final class RunDirectoryTest {
   }
 
   @Test
-  void removesWhatALabThatWasKilledHasLeft() throws IOException {
-    Path left = Files.createDirectories(parent.resolve("handoff-lab-" + NOBODY + "-x/node-a"));
+  void removesLeftoversOfAKilledLab() throws IOException {
+    Path left = Files.createDirectories(parent.resolve("handoff-lab-" + UNUSED_PID + "-x/node-a"));
 
     RunDirectory.create(parent).close();
 

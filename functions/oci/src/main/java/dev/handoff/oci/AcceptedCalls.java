@@ -3,15 +3,15 @@ package dev.handoff.oci;
 import java.util.Map;
 
 /**
- * Which calls a function accepts. An installation has two functions of the same image, because a
- * function does not learn who invokes it, while a policy names the function that its group may
- * invoke: nodes may invoke the one that takes no commands.
+ * The calls that a function accepts. A function cannot identify its caller, but a policy can
+ * restrict a group to one function. So an installation runs the same image as two functions, and
+ * nodes may invoke only the one that accepts no commands.
  */
 enum AcceptedCalls {
-  /** What happened, or that it is time to look: beacons, schedules, alarms, connectors. */
+  /** Calls from beacons, schedules, alarms and connectors. */
   EVENTS("events", "beats, schedules, alarms and messages of streams"),
 
-  /** What the command line sends for a person. */
+  /** Operator commands from the CLI. */
   COMMANDS("commands", "operators' commands and 'handoff doctor'");
 
   private static final String VARIABLE = "HANDOFF_ACCEPTS";
@@ -25,8 +25,8 @@ enum AcceptedCalls {
   }
 
   /**
-   * Reads {@code HANDOFF_ACCEPTS}: {@code events} or {@code commands}. There is no default: one
-   * that is wrong would let nodes give commands.
+   * Reads {@code HANDOFF_ACCEPTS}: {@code events} or {@code commands}. There is no default, because
+   * a wrong one would let nodes send commands.
    *
    * @throws IllegalArgumentException if it is missing or has another value
    */
@@ -50,7 +50,7 @@ enum AcceptedCalls {
     };
   }
 
-  /** What is accepted, for people. */
+  /** Describes the accepted calls. */
   String description() {
     return description;
   }

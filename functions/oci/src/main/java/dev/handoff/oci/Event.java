@@ -21,20 +21,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What invokes the function. */
+/** An invocation payload. */
 sealed interface Event {
 
-  /** Resource Scheduler, which says nothing, or an alarm: look at every cluster. */
+  /** An alarm, or an empty call from Resource Scheduler. Evaluates all clusters. */
   record Schedule() implements Event {}
 
   /**
-   * Beacons call, by themselves or by Connector Hub: because they have urgent news, or because it
-   * is time to look again. The function reads the news itself from the streams: this call can make
-   * it look, and nothing else.
+   * An urgent or periodic call from beacons, direct or through Connector Hub. It only triggers an
+   * evaluation. The function reads the beats from the streams itself.
    *
-   * @param clusters to be looked at
-   * @param trigger whether for news, or because it is time
-   * @param unreadable what is wrong with each message that is no beat
+   * @param clusters the clusters to evaluate
+   * @param trigger urgent beat or periodic call
+   * @param unreadable the error for each message that is not a beat
    */
   record Look(Set<String> clusters, Trigger trigger, List<String> unreadable) implements Event {
     public Look {
@@ -43,16 +42,16 @@ sealed interface Event {
     }
   }
 
-  /** The command line, for an operator. */
+  /** An operator command from the CLI. */
   record Operator(OperatorEvent asked) implements Event {}
 
-  /** {@code handoff doctor}: what is this function permitted? */
+  /** A permission check from {@code handoff doctor}. */
   record Doctor() implements Event {}
 
   /**
-   * Tells events apart.
+   * Parses an event.
    *
-   * @throws MalformedEvent if it is none of them; the message says what was expected
+   * @throws MalformedEvent if its type is unknown; the message lists the expected types
    */
   static Event parse(String json) throws MalformedEvent {
     if (json.stripLeading().startsWith("[")) {
@@ -93,7 +92,7 @@ sealed interface Event {
   }
 
   /**
-   * A batch of Connector Hub: an array of objects with the message's {@code value} in base64.
+   * Parses a Connector Hub batch: an array of objects, each with a base64 {@code value}.
    *
    * @see <a href="https://docs.oracle.com/en-us/iaas/Content/connector-hub/overview.htm">Connector
    *     Hub</a>
@@ -103,7 +102,7 @@ sealed interface Event {
     try {
       array = JsonParser.parseString(json).getAsJsonArray();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new MalformedEvent("the event is no JSON array: " + e.getMessage(), e);
+      throw new MalformedEvent("the event is not a JSON array: " + e.getMessage(), e);
     }
     Set<String> clusters = new TreeSet<>();
     List<String> unreadable = new ArrayList<>();

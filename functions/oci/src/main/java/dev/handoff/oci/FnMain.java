@@ -12,9 +12,9 @@ public final class FnMain {
   private FnMain() {}
 
   /**
-   * Serves calls for as long as the platform keeps the container.
+   * Serves calls until the platform stops the container.
    *
-   * @throws IllegalArgumentException if the platform does not say where, or speaks another format
+   * @throws IllegalArgumentException if the listener is not set or the format is unsupported
    */
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) {

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class HandoffFunction {
 
-  /** What Oracle passes on at most. */
+  /** Oracle's payload size limit. */
   private static final int MAX_EVENT_BYTES = 6 << 20;
 
   private static final String JSON = "application/json";
@@ -45,12 +45,12 @@ public final class HandoffFunction {
   }
 
   /**
-   * Answers one call. What is thrown from here the FDK reports as the function's failure, which the
-   * caller sees as status 502.
+   * Handles one call. The FDK reports an exception as a function failure, and the caller sees
+   * status 502.
    */
   @SuppressWarnings("SystemOut")
   public OutputEvent handle(InputEvent input) {
-    // The FDK has led System.out to where the platform keeps the function's log.
+    // The FDK redirects System.out to the function's log.
     EventLog log = new EventLog(System.out::println, input.getCallID());
     String json = input.consumeBody(HandoffFunction::read);
     Event event;
@@ -67,7 +67,7 @@ public final class HandoffFunction {
     try {
       return new String(body.readNBytes(MAX_EVENT_BYTES), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new UncheckedIOException("the event could not be read to its end", e);
+      throw new UncheckedIOException("cannot read the event", e);
     }
   }
 }

@@ -11,19 +11,19 @@ import dev.handoff.events.json.Json;
 import java.util.Map;
 
 /**
- * Answers the events of Oracle Cloud.
+ * Handles Oracle Cloud events.
  *
- * @param accepted all other calls are refused, and change nothing
+ * @param accepted the calls to handle; all others are refused without effect
  */
 record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
 
   /**
-   * Answers one event.
+   * Handles one event.
    *
    * @return JSON for the caller
    * @throws CloudUnavailable if the clusters cannot be listed
-   * @throws EvaluationsFailed if clusters could not be evaluated; all others were. A beacon that
-   *     hears of it calls again
+   * @throws EvaluationsFailed if some evaluations failed. The others have run. A beacon retries on
+   *     this error
    */
   String answer(Event event, EventLog log) {
     if (!accepted.include(event)) {
@@ -31,15 +31,15 @@ record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
     }
     return switch (event) {
       case Event.Schedule _ -> dispatcher.schedule(log);
-      case Event.Look look -> look(look, log);
+      case Event.Look request -> evaluate(request, log);
       case Event.Operator(var asked) -> dispatcher.operate(asked, log);
       case Event.Doctor _ -> dispatcher.checkup(log);
     };
   }
 
   /**
-   * An answer, not a failure: a person who has an old description of the installation gets to know
-   * what to do, and a node that tries commands does not set off the alarm on failures.
+   * Returns a refusal instead of throwing. An operator with outdated installation settings sees the
+   * fix, and a node that sends commands does not trigger the failure alarm.
    */
   private String refused(Event event, EventLog log) {
     String call = event.getClass().getSimpleName();
@@ -51,17 +51,17 @@ record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
     return Json.write(refused, Reply.class);
   }
 
-  /** Messages that are no beats are nobody's, and come no better a second time. */
-  private String look(Event.Look look, EventLog log) {
-    for (String detail : look.unreadable()) {
+  /** Malformed messages belong to no cluster, and a retry would not help. */
+  private String evaluate(Event.Look request, EventLog log) {
+    for (String detail : request.unreadable()) {
       log.error("bad-record", Map.of("detail", detail));
     }
-    EvaluationSummary survey = dispatcher.evaluate(look.clusters(), look.trigger(), log);
-    if (!survey.failures().isEmpty()) {
-      throw new EvaluationsFailed(survey.failures(), look.clusters().size());
+    EvaluationSummary summary = dispatcher.evaluate(request.clusters(), request.trigger(), log);
+    if (!summary.failures().isEmpty()) {
+      throw new EvaluationsFailed(summary.failures(), request.clusters().size());
     }
     JsonObject reply = new JsonObject();
-    reply.addProperty("evaluated", survey.outcomes().size());
+    reply.addProperty("evaluated", summary.outcomes().size());
     return reply.toString();
   }
 }

@@ -32,8 +32,8 @@ import io.micronaut.context.annotation.Factory;
 import jakarta.inject.Singleton;
 
 /**
- * Puts the function together from its configuration. Clients are made when they are first asked
- * for: an evaluation that moves nothing needs neither the network nor people.
+ * Builds the function from its configuration. Clients are created lazily: an evaluation that moves
+ * nothing needs no network or notification client.
  */
 @Factory
 final class Wiring {

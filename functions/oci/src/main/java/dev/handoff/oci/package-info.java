@@ -1,4 +1,4 @@
-/** The controller on Oracle Cloud: settings, clients, and what wires the adapters together. */
+/** The controller on Oracle Cloud: settings, clients and wiring. */
 @NullMarked
 package dev.handoff.oci;
 

@@ -30,20 +30,20 @@ class EventTest {
   }
 
   @Test
-  void aBeaconAsksForALookNowAndThen() throws MalformedEvent {
+  void parsesPeriodicBeaconCall() throws MalformedEvent {
     assertEquals(
         new Event.Look(Set.of("web"), Trigger.SCHEDULE, List.of()),
         Event.parse("{\"tick\": {\"cluster\": \"web\"}}"));
   }
 
   @Test
-  void aDoctorAsksForNothingElse() throws MalformedEvent {
+  void parsesDoctorCall() throws MalformedEvent {
     assertEquals(new Event.Doctor(), Event.parse("{\"doctor\": {}}"));
   }
 
-  /** As Notifications passes on a message of Monitoring. */
+  /** A Monitoring message as Notifications delivers it. */
   @Test
-  void anAlarmIsAReasonToLookAtEverything() throws MalformedEvent {
+  void alarmEvaluatesAllClusters() throws MalformedEvent {
     String alarm =
         """
         {"dedupeKey": "a1b2", "title": "handoff: no beats", "body": "", "type": "OK_TO_FIRING",
@@ -59,7 +59,7 @@ class EventTest {
   /** Resource Scheduler calls without a body. */
   @ParameterizedTest
   @ValueSource(strings = {"{\"schedule\": {}}", "", "\n", "{}"})
-  void aScheduleIsAReasonToLookAtEverything(String body) throws MalformedEvent {
+  void scheduleEvaluatesAllClusters(String body) throws MalformedEvent {
     assertEquals(new Event.Schedule(), Event.parse(body));
   }
 
@@ -91,7 +91,7 @@ class EventTest {
   }
 
   @Test
-  void whatIsNoBeatInABatchDoesNotHideTheOthers() throws MalformedEvent {
+  void malformedMessageDoesNotHideRestOfBatch() throws MalformedEvent {
     JsonArray batch = new JsonArray();
     batch.add("no message");
     batch.add(message("no beat"));
@@ -116,7 +116,7 @@ class EventTest {
         "{\"tick\":{}}",
         "{\"alarmMetaData\":{}}"
       })
-  void whatIsNoneOfTheseIsRefused(String json) {
+  void rejectsUnknownEvent(String json) {
     assertThrows(MalformedEvent.class, () -> Event.parse(json));
   }
 

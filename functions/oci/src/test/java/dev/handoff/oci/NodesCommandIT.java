@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Any process on a node has the node's credentials. What it can reach with them is the function's
- * own image here, called as Oracle Cloud calls it.
+ * Any process on a node has the node's credentials. Tests them against the function's real image,
+ * called as Oracle Cloud calls it.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
 class NodesCommandIT {

@@ -11,10 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The system of infra/examples/oci-private-ip, whole: a secondary private IP that goes from VNIC to
- * VNIC.
- */
+/** End-to-end test of infra/examples/oci-private-ip: a secondary private IP moves between VNICs. */
 @SuppressWarnings("NullAway.Init") // set before the test
 class OciPrivateIpIT {
 

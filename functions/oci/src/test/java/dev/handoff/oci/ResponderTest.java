@@ -54,7 +54,7 @@ class ResponderTest {
   private final EventLog log = new EventLog(lines::add, "call-1");
 
   @Test
-  void theScheduleLooksAtEveryCluster() {
+  void scheduleEvaluatesAllClusters() {
     apply("one");
     apply("two");
 
@@ -62,7 +62,7 @@ class ResponderTest {
   }
 
   @Test
-  void aBeaconsCallLooksAtItsClusterAlone() {
+  void beaconCallEvaluatesOnlyItsCluster() {
     apply("one");
     apply("two");
     lines.clear();
@@ -72,7 +72,7 @@ class ResponderTest {
   }
 
   @Test
-  void aBeaconWhoseClusterCouldNotBeEvaluatedHearsOfIt() {
+  void failedEvaluationIsReportedToBeacon() {
     apply("good");
     store.poison("bad", "no record");
 
@@ -80,14 +80,14 @@ class ResponderTest {
   }
 
   @Test
-  void whatIsNoBeatLeavesALineInTheLog() {
+  void logsMalformedBeat() {
     responder.answer(new Event.Look(Set.of(), Trigger.BEAT, List.of("no beat")), log);
 
     assertTrue(lines.getFirst().contains("\"bad-record\""), lines::toString);
   }
 
   @Test
-  void aDoctorHearsOfEveryCluster() throws Exception {
+  void doctorReportsEveryCluster() throws Exception {
     apply("one");
 
     DoctorReport checkup = Json.read(operators.answer(DOCTOR, log), DoctorReport.class);

@@ -1,4 +1,4 @@
-/** Tests of what wires the OCI adapters together. */
+/** Tests of the OCI wiring. */
 @NullMarked
 package dev.handoff.oci;
 

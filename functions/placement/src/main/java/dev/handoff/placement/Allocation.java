@@ -45,7 +45,7 @@ final class Allocation {
     Arrays.fill(node, -1);
   }
 
-  /** The chosen node of each member, or -1. */
+  /** Returns the chosen node of each member, or -1. */
   static int[] of(ScoreTable table, Links links) {
     Allocation allocation = new Allocation(table, links);
     for (int unit : allocation.inOrder()) {
@@ -155,7 +155,7 @@ final class Allocation {
     underWay[member] = false;
   }
 
-  /** Lets a dependent feel where its primary has gone. */
+  /** Applies the primary's placement to a dependent's scores. */
   private void follow(int dependent, Link link) {
     if (open[link.primary()]) {
       return;

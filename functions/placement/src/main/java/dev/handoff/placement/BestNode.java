@@ -8,7 +8,7 @@ final class BestNode {
 
   private BestNode() {}
 
-  /** The chosen node, or -1 when none is allowed. */
+  /** Returns the chosen node, or -1 if none is allowed. */
   static int of(ScoreTable table, int[] load, int member) {
     int best = -1;
     for (int node = 0; node < table.nodeCount; node++) {
@@ -26,7 +26,7 @@ final class BestNode {
         && current >= 0
         && table.available[current]
         && table.worth(member, current) == table.worth(member, best)) {
-      // Load moves nothing that is wanted where it is; at score 0 it does.
+      // Load balancing moves a resource at score 0, but not at a positive score.
       return current;
     }
     return best;

@@ -15,8 +15,8 @@ final class Clones {
 
   Clones(ScoreTable table) {
     this.table = table;
-    for (PlacementConstraint wish : table.problem.constraints()) {
-      if (wish instanceof PlacementConstraint.Clone clone) {
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Clone clone) {
         int head = table.ends.indexOf(clone.id());
         byHead.put(head, clone);
         for (int i = 1; i <= clone.instances(); i++) {

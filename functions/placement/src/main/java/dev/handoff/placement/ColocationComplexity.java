@@ -11,10 +11,10 @@ import java.util.Optional;
 final class ColocationComplexity {
 
   /** Far above any hand-written cluster. Placement then takes tens of milliseconds. */
-  static final int MOST_STEPS = 200_000;
+  static final int MAX_STEPS = 200_000;
 
   /** Limits the recursion: each link of a path is a nested call. */
-  static final int LONGEST_PATH = 400;
+  static final int MAX_PATH_LENGTH = 400;
 
   private final ScoreTable table;
   private final Links links;
@@ -28,7 +28,7 @@ final class ColocationComplexity {
     this.onPath = new boolean[table.memberCount + table.unitCount()];
   }
 
-  /** Why the problem cannot be placed in bounded time; nothing if it can. */
+  /** Returns why the problem cannot be placed in bounded time; empty if it can. */
   static Optional<String> of(PlacementProblem problem) {
     ScoreTable table = new ScoreTable(problem, Recorder.NONE);
     ColocationComplexity walk = new ColocationComplexity(table);
@@ -37,17 +37,17 @@ final class ColocationComplexity {
     }
     if (walk.tooLong) {
       return Optional.of(
-          "colocations form a chain of more than %d resources".formatted(LONGEST_PATH));
+          "colocations form a chain of more than %d resources".formatted(MAX_PATH_LENGTH));
     }
-    return walk.steps > MOST_STEPS
+    return walk.steps > MAX_STEPS
         ? Optional.of(
             "colocations fan out and meet again so often that they form more than %d paths"
-                .formatted(MOST_STEPS))
+                .formatted(MAX_STEPS))
         : Optional.empty();
   }
 
   private boolean over() {
-    return tooLong || steps > MOST_STEPS;
+    return tooLong || steps > MAX_STEPS;
   }
 
   /** Visits every dependent of the end, as {@link DependentScores} will. */
@@ -68,7 +68,7 @@ final class ColocationComplexity {
 
   private void visit(int end, int depth) {
     steps++;
-    tooLong |= depth > LONGEST_PATH;
+    tooLong |= depth > MAX_PATH_LENGTH;
     if (onPath[end] || over()) {
       return;
     }

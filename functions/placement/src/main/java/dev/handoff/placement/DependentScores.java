@@ -91,7 +91,7 @@ final class DependentScores {
 
   private void merge(Branch branch, int from, int[] row) {
     float factor = branch.factor();
-    boolean beside = table.unitOf[from] == table.unitOf[branch.member()];
+    boolean sameUnit = table.unitOf[from] == table.unitOf[branch.member()];
     for (int node = 0; node < table.nodeCount; node++) {
       if (row[node] == Sum.ABSENT) {
         continue;
@@ -102,10 +102,10 @@ final class DependentScores {
         row[node] = Sum.of(worth, row[node]);
       }
       // All members of a group stay for the same reason, and each records it separately.
-      boolean silent = beside && table.holds(from, node);
-      int told = silent ? pulled(table.score(from, node), node, factor) : worth;
-      if (told != 0) {
-        table.recorder.pulled(branch.member(), node, told, from, factor);
+      boolean recordedSeparately = sameUnit && table.holds(from, node);
+      int recorded = recordedSeparately ? pulled(table.score(from, node), node, factor) : worth;
+      if (recorded != 0) {
+        table.recorder.pulled(branch.member(), node, recorded, from, factor);
       }
     }
   }

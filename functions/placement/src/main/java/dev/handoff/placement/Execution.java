@@ -20,12 +20,12 @@ final class Execution {
     this.chosen = chosen;
   }
 
-  /** Which steps happen. */
+  /** Returns which steps happen. */
   static boolean[] of(ScoreTable table, Steps steps, List<Ordering> orderings, int[] chosen) {
-    return new Execution(table, steps, chosen).play(orderings);
+    return new Execution(table, steps, chosen).simulate(orderings);
   }
 
-  private boolean[] play(List<Ordering> orderings) {
+  private boolean[] simulate(List<Ordering> orderings) {
     int count = steps.count();
     int[] waiting = new int[count];
     List<List<Ordering>> after = new ArrayList<>(count);

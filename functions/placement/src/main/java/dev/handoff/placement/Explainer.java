@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 final class Explainer {
 
   private final ScoreTable table;
-  private final ScoreTrace ledger;
+  private final ScoreTrace trace;
   private final int[] chosen;
   private final int[] settled;
   private final @Nullable Transition transition;
 
   Explainer(
       ScoreTable table,
-      ScoreTrace ledger,
+      ScoreTrace trace,
       int[] chosen,
       int[] settled,
       @Nullable Transition transition) {
     this.table = table;
-    this.ledger = ledger;
+    this.trace = trace;
     this.chosen = chosen;
     this.settled = settled;
     this.transition = transition;
@@ -64,7 +64,7 @@ final class Explainer {
     for (int node = 0; node < table.nodeCount; node++) {
       List<Line> lines = new ArrayList<>();
       for (int member = table.firstOf[unit]; member < table.firstOf[unit + 1]; member++) {
-        for (Line line : ledger.lines(member, node)) {
+        for (Line line : trace.lines(member, node)) {
           if (line.member() == member && !isWithin(unit, line)) {
             lines.add(line);
           }
@@ -95,9 +95,9 @@ final class Explainer {
 
   private MemberExplanation explain(int member) {
     List<NodeScore> nodes = new ArrayList<>();
-    Judge judge = new Judge(table, ledger, chosen[member], member);
+    Judge judge = new Judge(table, trace, chosen[member], member);
     for (int node = 0; node < table.nodeCount; node++) {
-      List<Term> terms = terms(member, node, ledger.lines(member, node));
+      List<Term> terms = terms(member, node, trace.lines(member, node));
       int score = table.worth(member, node);
       boolean eligible = table.available[node] && score != Sum.ABSENT;
       nodes.add(

@@ -44,12 +44,12 @@ public record Explanation(String unit, MemberExplanation whole, List<MemberExpla
       terms = List.copyOf(terms);
     }
 
-    /** The sum in words, as in {@code 450 = location srv-lb01 +50, stickiness 2 × 200}. */
-    public String words() {
+    /** Describes the sum, as in {@code 450 = location srv-lb01 +50, stickiness 2 × 200}. */
+    public String describe() {
       if (terms.isEmpty()) {
         return total.toString();
       }
-      return total + " = " + String.join(", ", terms.stream().map(Term::words).toList());
+      return total + " = " + String.join(", ", terms.stream().map(Term::describe).toList());
     }
   }
 }

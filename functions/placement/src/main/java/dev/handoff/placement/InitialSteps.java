@@ -12,19 +12,20 @@ record InitialSteps(ScoreTable table, Steps steps) {
     boolean active = current >= 0;
     boolean managed = table.managed[member];
     boolean runs = managed ? chosen[member] >= 0 : active;
-    boolean anew = active && runs && (chosen[member] != current || isToRecover(member));
+    boolean restarts = active && runs && (chosen[member] != current || needsRecovery(member));
     if (active) {
-      steps.create(Steps.stop(member), managed && (!runs || anew), managed);
+      steps.create(Steps.stop(member), managed && (!runs || restarts), managed);
     }
     if (runs && !(active && table.blocked[member])) {
       Quorum quorum = table.problem.policy().quorum();
       boolean runnable =
-          quorum == Quorum.HELD || (quorum == Quorum.LOST_FREEZE && active && !isToRestart(member));
-      steps.create(Steps.start(member), runnable && (!active || anew), runnable);
+          quorum == Quorum.HELD
+              || (quorum == Quorum.LOST_FREEZE && active && !needsRestart(member));
+      steps.create(Steps.start(member), runnable && (!active || restarts), runnable);
     }
   }
 
-  private boolean isToRecover(int member) {
+  private boolean needsRecovery(int member) {
     for (Failure failure : table.members[member].observed().failures()) {
       if (table.nodes.indexOf(failure.node()) == table.current[member]
           && isRecovered(failure.reaction(), member)) {
@@ -34,8 +35,8 @@ record InitialSteps(ScoreTable table, Steps steps) {
     return false;
   }
 
-  /** Its configuration has changed, and its node is one where that is looked at. */
-  private boolean isToRestart(int member) {
+  /** Whether its configuration has changed, on a node that is online or in maintenance. */
+  private boolean needsRestart(int member) {
     Availability there = table.availability[table.current[member]];
     if (there != Availability.ONLINE && there != Availability.MAINTENANCE) {
       return false;
@@ -51,7 +52,7 @@ record InitialSteps(ScoreTable table, Steps steps) {
   private boolean isRecovered(Reaction reaction, int member) {
     return switch (reaction) {
       case RECOVER -> true;
-      case RESTART -> table.managed[member] && isToRestart(member);
+      case RESTART -> table.managed[member] && needsRestart(member);
       case STOP, STANDBY, BAN -> table.managed[member];
       case IGNORE, BLOCK, STUCK -> false;
     };

@@ -3,20 +3,20 @@ package dev.handoff.placement;
 import dev.handoff.events.spec.Score;
 import java.util.List;
 
-/** Says of each node why it was chosen, or why not. */
+/** Determines why each node was chosen or not. */
 final class Judge {
 
   private final ScoreTable table;
-  private final ScoreTrace ledger;
+  private final ScoreTrace trace;
   private final int winner;
   private final int member;
 
   /**
    * @param winner -1 when no node was chosen
    */
-  Judge(ScoreTable table, ScoreTrace ledger, int winner, int member) {
+  Judge(ScoreTable table, ScoreTrace trace, int winner, int member) {
     this.table = table;
-    this.ledger = ledger;
+    this.trace = trace;
     this.winner = winner;
     this.member = member;
   }
@@ -35,7 +35,7 @@ final class Judge {
     return table.available[node] && table.worth(member, node) >= 0;
   }
 
-  /** The reason that alone would do; else the one that weighs most. */
+  /** Returns the term with the lowest score. */
   static Term decisive(List<Term> terms) {
     Term decisive = null;
     for (Term term : terms) {
@@ -58,7 +58,7 @@ final class Judge {
         alone = false;
         if (table.worth(member, node) == table.worth(member, winner)) {
           tie = true;
-          lessLoaded &= ledger.load(member, winner) < ledger.load(member, node);
+          lessLoaded &= trace.load(member, winner) < trace.load(member, node);
         }
       }
     }
@@ -84,8 +84,8 @@ final class Judge {
     if (current && table.worth(member, winner) > 0) {
       return new Verdict.NotWhereItRuns(name);
     }
-    int load = ledger.load(member, node);
-    int winners = ledger.load(member, winner);
+    int load = trace.load(member, node);
+    int winners = trace.load(member, winner);
     if (load > winners) {
       return new Verdict.MoreLoaded(name, load, winners);
     }

@@ -18,12 +18,12 @@ record Link(String id, int dependent, int primary, int score, boolean influence)
     return score >= Sum.INFINITY;
   }
 
-  /** Mandatory, or as strictly apart. */
+  /** Whether the score is plus or minus infinity. */
   boolean absolute() {
     return Math.abs(score) >= Sum.INFINITY;
   }
 
-  /** The same colocation with one instance of its primary. */
+  /** Returns a copy whose primary is one clone instance. */
   Link to(int instance) {
     return new Link(id, dependent, instance, score, influence);
   }

@@ -24,8 +24,8 @@ final class Links {
     int ends = table.memberCount + table.unitCount();
     thisWith = new List[ends];
     withThis = new List[ends];
-    for (PlacementConstraint wish : table.problem.constraints()) {
-      if (wish instanceof PlacementConstraint.Colocation colocation) {
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Colocation colocation) {
         add(colocation);
       }
     }
@@ -37,12 +37,12 @@ final class Links {
     }
   }
 
-  private void add(PlacementConstraint.Colocation wish) {
-    int dependent = table.ends.indexOf(wish.dependent());
-    int primary = table.ends.indexOf(wish.primary());
-    int score = wish.score().value();
+  private void add(PlacementConstraint.Colocation constraint) {
+    int dependent = table.ends.indexOf(constraint.dependent());
+    int primary = table.ends.indexOf(constraint.primary());
+    int score = constraint.score().value();
     if (dependent >= 0 && primary >= 0 && score != 0) {
-      add(new Link(wish.id(), dependent, primary, score, wish.influence()));
+      add(new Link(constraint.id(), dependent, primary, score, constraint.influence()));
     }
   }
 

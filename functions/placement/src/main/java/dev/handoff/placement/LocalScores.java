@@ -52,9 +52,9 @@ final class LocalScores {
   }
 
   private void locations() {
-    List<PlacementConstraint> wishes = table.problem.constraints();
-    for (int i = wishes.size() - 1; i >= 0; i--) {
-      switch (wishes.get(i)) {
+    List<PlacementConstraint> all = table.problem.constraints();
+    for (int i = all.size() - 1; i >= 0; i--) {
+      switch (all.get(i)) {
         case PlacementConstraint.OnNode wish -> onNode(wish);
         case PlacementConstraint.ByRule wish -> byRule(wish);
         case PlacementConstraint.Colocation wish -> {}
@@ -85,7 +85,9 @@ final class LocalScores {
     }
   }
 
-  /** A group's location counts once, through its first member; the others only get to know it. */
+  /**
+   * A group's location counts once, on its first member. For the others it only allows the node.
+   */
   private void locate(int end, int node, int score, Source source, PlacementConstraint wish) {
     if (table.clones.isHead(end)) {
       table.clones.instances(end).forEach(instance -> locate(instance, node, score, source, wish));

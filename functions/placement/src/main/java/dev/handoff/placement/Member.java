@@ -84,14 +84,14 @@ public record Member(String name, Settings settings, Observed observed) {
 
   /** The reaction to a failed operation. */
   public enum Reaction {
-    /** Nothing failed, but its configuration has changed: it is started anew where it runs. */
+    /** Nothing failed, but its configuration has changed: it is restarted in place. */
     RESTART,
     /**
      * It is stopped and started again, where placement says. One that is not managed is left as it
      * is, but what is ordered after it waits.
      */
     RECOVER,
-    /** Nothing, and its fail-count bans nothing either. */
+    /** The failure is ignored, and its fail-count causes no ban. */
     IGNORE,
     /** It stays as it is, and its failures never expire. */
     BLOCK,
@@ -99,7 +99,7 @@ public record Member(String name, Settings settings, Observed observed) {
     STOP,
     /** The node counts as standby, for everything. */
     STANDBY,
-    /** The stop itself failed and nobody can fence: it stays where it is, and cannot be moved. */
+    /** The stop failed and there is no fencing: it cannot be moved. */
     STUCK,
     /** It can never run on that node (not installed, not configured, not allowed). */
     BAN

@@ -22,7 +22,7 @@ final class Orderings {
 
   static List<Ordering> of(ScoreTable table, Links links, Steps steps, int[] chosen) {
     Orderings orderings = new Orderings(table, links, steps);
-    orderings.wishes(chosen);
+    orderings.fromConstraints(chosen);
     for (int unit = 0; unit < table.unitCount(); unit++) {
       if (table.unit(unit).group()) {
         orderings.withinGroup(unit);
@@ -33,9 +33,9 @@ final class Orderings {
     return orderings.all;
   }
 
-  private void wishes(int[] chosen) {
-    for (PlacementConstraint wish : table.problem.constraints()) {
-      if (wish instanceof PlacementConstraint.Order order) {
+  private void fromConstraints(int[] chosen) {
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Order order) {
         int first = table.ends.indexOf(order.first());
         int then = table.ends.indexOf(order.then());
         if (first >= 0 && then >= 0) {

@@ -41,15 +41,15 @@ public final class Placement {
    * @return in the order of the problem's units
    */
   public static List<Explanation> explain(PlacementProblem problem) {
-    ScoreTrace ledger = new ScoreTrace(problem);
-    ScoreTable table = new ScoreTable(problem, ledger);
+    ScoreTrace trace = new ScoreTrace(problem);
+    ScoreTable table = new ScoreTable(problem, trace);
     LocalScores.fill(table);
     Links links = new Links(table);
     int[] chosen = Allocation.of(table, links);
     Transition transition =
         Transition.matters(table, chosen) ? new Transition(table, links, chosen) : null;
     int[] settled = transition == null ? chosen : transition.outcome();
-    return new Explainer(table, ledger, chosen, settled, transition).explanations();
+    return new Explainer(table, trace, chosen, settled, transition).explanations();
   }
 
   /** Explains the unit of that name, or the one that has a member of that name. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A constraint as placement sees it. A subject is the name of a unit or of a member of a group.
  *
- * <p>{@link #id()} is how people find it again; it is unique.
+ * <p>{@link #id()} is unique and identifies it to users.
  */
 public sealed interface PlacementConstraint {
 
@@ -87,7 +87,7 @@ public sealed interface PlacementConstraint {
       Set<String> anyInstanceOrders)
       implements PlacementConstraint {}
 
-  /** Who wished. */
+  /** The source of a constraint. */
   enum Origin {
     /** The cluster's configuration. */
     CONFIGURED,

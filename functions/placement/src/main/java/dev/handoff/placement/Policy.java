@@ -19,7 +19,7 @@ public record Policy(boolean symmetric, boolean maintenance, boolean stopAll, Qu
     HELD,
     /** Lost, and everything stops. */
     LOST_STOP,
-    /** Lost; what runs goes on, nothing starts. */
+    /** Lost; running resources continue, and nothing starts. */
     LOST_FREEZE
   }
 }

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /** One part of a score, by name. */
 public sealed interface Term {
 
-  /** What it adds; terms of one score are added by {@link Score#plus}. */
+  /** Returns the term's value. Terms are summed with {@link Score#plus}. */
   Score score();
 
   /** Describes the term, as in {@code stickiness 2 × 200}. */
-  String words();
+  String describe();
 
   /** A location constraint that names the node: configured, a move, or a ban. */
   record Location(PlacementConstraint.OnNode wish) implements Term {
@@ -27,7 +27,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       String until = wish.until() == null ? "" : " until " + TimeText.moment(wish.until());
       return switch (wish.origin()) {
         case CONFIGURED -> "location %s %s".formatted(wish.node(), signed(wish.score()));
@@ -49,7 +49,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return "%s %s".formatted(text(wish.rule()), signed(wish.score()));
     }
 
@@ -76,7 +76,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return members == 1 ? "stickiness " + each : "stickiness %d × %s".formatted(members, each);
     }
   }
@@ -89,12 +89,12 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return switch (why) {
         case HANDED_OVER -> "a handover to it is under way";
-        case UNREADABLE -> "nothing can be learned of it at present";
+        case UNREADABLE -> "its state cannot be read at present";
         case PARKED -> "parked there";
-        case FREE -> "free to go";
+        case FREE -> "free to move";
       };
     }
   }
@@ -123,10 +123,10 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       String end = forgiven == null ? "" : ", forgiven after " + TimeText.moment(forgiven);
       return count.isInfinity()
-          ? "%s failed for good%s".formatted(member, end)
+          ? "%s failed permanently%s".formatted(member, end)
           : "%s failed %s of %s%s".formatted(member, count, threshold, end);
     }
   }
@@ -139,9 +139,9 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return switch (reaction) {
-        case STOP -> "%s failed on %s and is to stay stopped".formatted(member, node);
+        case STOP -> "%s failed on %s and stays stopped".formatted(member, node);
         case STUCK -> "the stop of %s failed".formatted(member);
         case BAN -> "%s cannot run there".formatted(member);
         case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> "%s failed".formatted(member);
@@ -157,7 +157,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return member + " is not managed and stays";
     }
   }
@@ -170,7 +170,7 @@ public sealed interface Term {
   record Follows(String wish, String primary, @Nullable String primaryNode, Score score)
       implements Term {
     @Override
-    public String words() {
+    public String describe() {
       String where = primaryNode == null ? primary + " is stopped" : primary + " on " + primaryNode;
       return "%s %s".formatted(where, signed(score));
     }
@@ -179,7 +179,7 @@ public sealed interface Term {
   /** A dependent's score on the node, times the factor of its colocation. */
   record Pulled(String dependent, Score score) implements Term {
     @Override
-    public String words() {
+    public String describe() {
       return "pulled by %s %s".formatted(dependent, signed(score));
     }
   }
@@ -192,7 +192,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return "target-role Stopped";
     }
   }
@@ -205,7 +205,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return switch (availability) {
         case ONLINE -> "online";
         case STANDBY -> "standby";
@@ -224,7 +224,7 @@ public sealed interface Term {
     }
 
     @Override
-    public String words() {
+    public String describe() {
       return "no location names it, and the cluster is opt-in";
     }
   }

@@ -63,8 +63,8 @@ final class Transition {
         return true;
       }
     }
-    for (PlacementConstraint wish : table.problem.constraints()) {
-      if (wish instanceof PlacementConstraint.Order) {
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Order) {
         return true;
       }
     }
@@ -155,8 +155,8 @@ final class Transition {
   }
 
   /**
-   * Stop before start of one resource, or stop of a later member before that of an earlier one. A
-   * resource that should start but cannot, stops all the same.
+   * Orders a resource's stop before its start, or a later member's stop before an earlier one's. A
+   * resource that should start but cannot is still stopped.
    */
   private void restart(int stop, int then) {
     boolean sameResource = steps.member(stop) == steps.member(then);
@@ -230,7 +230,7 @@ final class Transition {
     }
   }
 
-  /** What must run with a lone resource that cannot start, cannot start either. */
+  /** Blocks the mandatory dependents of a lone resource that cannot start. */
   private void blockFollowers(int member) {
     if (table.unit(table.unitOf[member]).group() || table.clones.headOf(member) >= 0) {
       return;

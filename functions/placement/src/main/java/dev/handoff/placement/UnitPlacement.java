@@ -4,12 +4,12 @@ package dev.handoff.placement;
 public sealed interface UnitPlacement {
 
   /** Describes the outcome. */
-  String words();
+  String describe();
 
   /** It runs on the best node. */
   record Runs() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "runs on the best node";
     }
   }
@@ -17,7 +17,7 @@ public sealed interface UnitPlacement {
   /** No node is eligible. */
   record NoEligibleNode() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "no eligible node";
     }
   }
@@ -25,7 +25,7 @@ public sealed interface UnitPlacement {
   /** The operator wants it stopped. */
   record WantedStopped() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "is to be stopped";
     }
   }
@@ -33,7 +33,7 @@ public sealed interface UnitPlacement {
   /** It is not managed: it stays as it is. */
   record NotManaged() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "is not managed and stays as it is";
     }
   }
@@ -41,7 +41,7 @@ public sealed interface UnitPlacement {
   /** A failure keeps it from being touched, until cleanup. */
   record Blocked() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "is blocked by a failure until cleanup";
     }
   }
@@ -49,7 +49,7 @@ public sealed interface UnitPlacement {
   /** The cluster has no quorum. */
   record NoQuorum() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "the cluster has no quorum";
     }
   }
@@ -57,7 +57,7 @@ public sealed interface UnitPlacement {
   /** A resource that it must start after, or run with, does not run. */
   record Waits(String first) implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "needs %s, which does not run".formatted(first);
     }
   }
@@ -65,7 +65,7 @@ public sealed interface UnitPlacement {
   /** An earlier stop or start is impossible, or the orderings form a cycle. */
   record Stalled() implements UnitPlacement {
     @Override
-    public String words() {
+    public String describe() {
       return "waits for a step that cannot be taken";
     }
   }

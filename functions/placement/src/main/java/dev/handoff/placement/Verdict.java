@@ -6,12 +6,12 @@ import dev.handoff.events.spec.Score;
 public sealed interface Verdict {
 
   /** Describes the verdict. */
-  String words();
+  String describe();
 
   /** It was chosen for its score. */
   record HighestScore() implements Verdict {
     @Override
-    public String words() {
+    public String describe() {
       return "chosen: highest score";
     }
   }
@@ -19,31 +19,31 @@ public sealed interface Verdict {
   /** It was chosen among equals because the resource already runs there. */
   record StaysPut() implements Verdict {
     @Override
-    public String words() {
-      return "chosen: as good as any, and it runs there";
+    public String describe() {
+      return "chosen: equal score, and it already runs there";
     }
   }
 
   /** It was chosen among equals because it had got fewer resources so far. */
   record LeastLoaded() implements Verdict {
     @Override
-    public String words() {
-      return "chosen: as good as any, and has the fewest resources";
+    public String describe() {
+      return "chosen: equal score, and has the fewest resources";
     }
   }
 
   /** It was chosen among equals by its name. */
   record FirstByName() implements Verdict {
     @Override
-    public String words() {
-      return "chosen: as good as any, and first by name";
+    public String describe() {
+      return "chosen: equal score, and first by name";
     }
   }
 
   /** Nothing else could take the resource. */
   record OnlyOneLeft() implements Verdict {
     @Override
-    public String words() {
+    public String describe() {
       return "chosen: no other node is eligible";
     }
   }
@@ -51,8 +51,8 @@ public sealed interface Verdict {
   /** It is not eligible; the term is the reason, or the strongest of them. */
   record NotEligible(Term reason) implements Verdict {
     @Override
-    public String words() {
-      return reason.words();
+    public String describe() {
+      return reason.describe();
     }
   }
 
@@ -63,39 +63,40 @@ public sealed interface Verdict {
    */
   record LowerScore(String winner, Score by) implements Verdict {
     @Override
-    public String words() {
-      return "%s is worth %s more".formatted(winner, by);
+    public String describe() {
+      return "%s scores %s higher".formatted(winner, by);
     }
   }
 
-  /** As good as the winner, where the resource runs. */
+  /** It ties with the winner, where the resource already runs. */
   record NotWhereItRuns(String winner) implements Verdict {
     @Override
-    public String words() {
-      return "as good, but it runs on " + winner;
+    public String describe() {
+      return "equal score, but it runs on " + winner;
     }
   }
 
-  /** As good as the winner, but it has got more resources. */
+  /** It ties with the winner, but has more resources. */
   record MoreLoaded(String winner, int resources, int winners) implements Verdict {
     @Override
-    public String words() {
-      return "as good, but has %d resources and %s %d".formatted(resources, winner, winners);
+    public String describe() {
+      return "equal score, but has %d resources and %s has %d"
+          .formatted(resources, winner, winners);
     }
   }
 
-  /** As good as the winner in everything but the name. */
+  /** It ties with the winner, whose name sorts first. */
   record LaterByName(String winner) implements Verdict {
     @Override
-    public String words() {
-      return "as good, but %s comes first by name".formatted(winner);
+    public String describe() {
+      return "equal score, but %s comes first by name".formatted(winner);
     }
   }
 
   /** Nothing was chosen: the resource stays as it is. */
   record NotAsked() implements Verdict {
     @Override
-    public String words() {
+    public String describe() {
       return "not considered: the resource is not managed";
     }
   }

@@ -19,9 +19,10 @@ class ExplanationTest {
   private static String explained(Scene scene, String unit) {
     MemberExplanation whole =
         Placement.explain(scene.problem(), unit).map(Explanation::whole).orElseThrow();
-    StringBuilder text = new StringBuilder(whole.outcome().words());
+    StringBuilder text = new StringBuilder(whole.outcome().describe());
     for (NodeScore node : whole.nodes()) {
-      text.append("\n%s: %s: %s".formatted(node.node(), node.words(), node.verdict().words()));
+      text.append(
+          "\n%s: %s: %s".formatted(node.node(), node.describe(), node.verdict().describe()));
     }
     return text.toString();
   }
@@ -39,7 +40,7 @@ class ExplanationTest {
         """
         runs on the best node
         n1: 450 = location n1 +50, stickiness 2 × 200: chosen: highest score
-        n2: 0: n1 is worth 450 more\
+        n2: 0: n1 scores 450 higher\
         """,
         explained(scene, "front"));
   }
@@ -65,7 +66,7 @@ class ExplanationTest {
     assertEquals(
         """
         runs on the best node
-        n1: 50 = location n1 +50: n2 is worth 999950 more
+        n1: 50 = location n1 +50: n2 scores 999950 higher
         n2: INFINITY = pulled by eip +INFINITY, pulled by httpd +INFINITY: chosen: highest score\
         """,
         explained(scene, "back"));
@@ -167,9 +168,9 @@ class ExplanationTest {
     assertEquals(
         """
         runs on the best node
-        n1: 0: as good, but has 1 resources and n2 0
-        n2: 0: chosen: as good as any, and first by name
-        n3: 0: as good, but n2 comes first by name\
+        n1: 0: equal score, but has 1 resources and n2 has 0
+        n2: 0: chosen: equal score, and first by name
+        n3: 0: equal score, but n2 comes first by name\
         """,
         explained(scene, "b"));
   }
@@ -186,14 +187,14 @@ class ExplanationTest {
     assertEquals(
         """
         runs on the best node
-        n1: 0: n2 is worth 50 more
+        n1: 0: n2 scores 50 higher
         n2: 50 = pulled by web +50: chosen: highest score\
         """,
         explained(scene, "db"));
     assertEquals(
         """
         runs on the best node
-        n1: 0: n2 is worth 500100 more
+        n1: 0: n2 scores 500100 higher
         n2: 500100 = location n2 +100, db on n2 +500000: chosen: highest score\
         """,
         explained(scene, "web"));

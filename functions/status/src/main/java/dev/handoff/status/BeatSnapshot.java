@@ -16,15 +16,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest beat of each node, and whether there is more to read. It costs no call to the cloud
- * that has the addresses, so it can be taken often.
+ * The newest beat of each node, and markers that show other changes. It needs no address lookup in
+ * the cloud, so it is cheap to poll.
  *
  * @param at the controller's clock
- * @param revision another one whenever {@link ClusterView} may tell something else, but for what
- *     only the cloud itself knows: where it leads an address
+ * @param revision changes whenever {@link ClusterView} may have changed, except for address
+ *     locations
  * @param newestEntry number of the newest journal entry; zero before the first
- * @param beat how often nodes speak, and how long they may be quiet
- * @param nodes in the order of the spec
+ * @param beat beat interval and timeout
+ * @param nodes in spec order
  */
 public record BeatSnapshot(
     String cluster,
@@ -56,7 +56,7 @@ public record BeatSnapshot(
       boolean urgent) {}
 
   /**
-   * Takes the pulse.
+   * Takes a snapshot.
    *
    * @param readings of each node, by name
    * @param now the controller's clock
@@ -69,7 +69,8 @@ public record BeatSnapshot(
         now,
         found.version()
             + "-"
-            + Integer.toHexString(31 * said(record, readings) + judged(record, readings, now)),
+            + Integer.toHexString(
+                31 * reportHash(record, readings) + ageHash(record, readings, now)),
         record.nextEntry() - 1,
         record.spec().beat(),
         record.spec().nodes().stream()
@@ -85,16 +86,16 @@ public record BeatSnapshot(
         : new NodePulse(node.name(), presence, null, 0, Duration.ZERO, false);
   }
 
-  /** A number for what changes when beats only grow old. */
-  private static int judged(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
+  /** Hashes the state that changes as beats age. */
+  private static int ageHash(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
     Serving serving = new Serving(record, readings, Map.of(), now);
     return Objects.hash(
         serving.all().values().stream().map(status -> status.state().name()).toList(),
         record.spec().nodes().stream().map(node -> serving.isOverdue(node.name())).toList());
   }
 
-  /** A number for all that nodes say of themselves, but that they are alive. */
-  private static int said(ClusterRecord record, Map<String, NodeReading> readings) {
+  /** Hashes the nodes' reports, except for liveness. */
+  private static int reportHash(ClusterRecord record, Map<String, NodeReading> readings) {
     int all = 1;
     for (NodeSpec node : record.spec().nodes()) {
       int one =

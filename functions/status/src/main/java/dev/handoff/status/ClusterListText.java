@@ -5,7 +5,7 @@ import dev.handoff.cli.text.Row;
 import dev.handoff.cli.text.Row.Mark;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.Health.Level;
-import dev.handoff.status.Health.Trouble;
+import dev.handoff.status.Health.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Many clusters on one screen: a line each, the worst first. */
+/** Lists clusters one per line, worst first. */
 public final class ClusterListText {
 
   private record Line(ClusterView view, Health health) {}
@@ -21,7 +21,7 @@ public final class ClusterListText {
   private ClusterListText() {}
 
   /**
-   * The lines, without line ends.
+   * Returns the lines, without newlines.
    *
    * @param columns of the screen; longer lines are wrapped
    */
@@ -60,7 +60,7 @@ public final class ClusterListText {
     String where =
         line.view().groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
     String troubles =
-        line.health().troubles().stream().map(Trouble::words).collect(Collectors.joining("; "));
+        line.health().troubles().stream().map(Problem::words).collect(Collectors.joining("; "));
     return troubles.isEmpty() ? where : troubles + " [" + where + "]";
   }
 

@@ -17,17 +17,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster at one moment: what the controller has recorded, what the nodes say, and where the
- * cloud has the addresses.
+ * A snapshot of a cluster: the controller's record, the nodes' reports and the address locations.
  *
  * @param at the controller's clock
- * @param hold why nothing is moved in the whole cluster; null: it is not held
- * @param closing what becomes of the cluster that is being destroyed; null: it is not
- * @param constraints those of the spec, a line each
- * @param biases those of operators, and nodes that did not start a group
- * @param incidents what people have been told of, and is not over
- * @param warnings conditions that need a person, except those that other members show
- * @param maintenanceUntil when maintenance turns itself off; null: never, or it is off
+ * @param hold why the whole cluster is on hold; null if it is not
+ * @param closing the deletion policy; null unless the cluster is being destroyed
+ * @param constraints the spec's constraints, one per line
+ * @param biases manual moves and bans, and failed starts
+ * @param incidents open incidents
+ * @param warnings conditions that need an operator, except those that other members show
+ * @param maintenanceUntil when maintenance expires; null if never, or if it is off
  */
 public record ClusterView(
     String cluster,
@@ -81,14 +80,14 @@ public record ClusterView(
    * A group.
    *
    * @param state active, partial, stopped, moving or held
-   * @param owner null: nobody
-   * @param detail in words: what it waits for, or why it is stopped or held; null: nothing to tell
-   * @param reasons a line each: why a node may not run it, while it is stopped for that, or why a
-   *     service that the spec has added is not started yet
-   * @param members names of its addresses and services, in the order in which they start
+   * @param owner null if there is none
+   * @param detail what it waits for, or why it is stopped or held; may be null
+   * @param reasons why each node may not run the stopped group, or why a newly added service has
+   *     not started
+   * @param members names of its addresses and services, in start order
    * @param managed whether the controller moves it
-   * @param reserve the other nodes that could take the whole of it at once
-   * @param barred the other nodes that could not, and why
+   * @param reserve the other nodes that can take over the whole group now
+   * @param barred the other nodes that cannot, and why
    * @param service whether it is served
    */
   public record GroupView(
@@ -131,10 +130,10 @@ public record ClusterView(
   }
 
   /**
-   * A node that could not take a group.
+   * A node that cannot take over a group.
    *
-   * @param why in words
-   * @param remedies commands that would end that, as far as commands can
+   * @param why the reason
+   * @param remedies commands that fix it, if any
    */
   public record BarView(String node, String why, List<String> remedies) {
     public BarView {
@@ -143,23 +142,23 @@ public record ClusterView(
   }
 
   /**
-   * A trouble that people have been told of.
+   * An incident that was alerted.
    *
    * @param about for example {@code group web}
-   * @param id of the alert that it began with
-   * @param times how often in a row; zero: somebody wanted what is going on
+   * @param id of its first alert
+   * @param times consecutive occurrences; zero if it was planned
    */
   public record IncidentView(String about, String id, Instant since, int times) {}
 
   /**
    * A service on one node.
    *
-   * @param kind what it is, for example {@code systemd httpd}
-   * @param threshold at which its group leaves the node
-   * @param lastFailure null: none counts
-   * @param lastDetail what was wrong then; null: none counts, or it is not known
-   * @param expires when its failures are forgiven by themselves; null: at cleanup only
-   * @param detail why it is in its state now, as the node tells; null: nothing to tell
+   * @param kind for example {@code systemd httpd}
+   * @param threshold fail-count at which its group leaves the node
+   * @param lastFailure null if no failure counts
+   * @param lastDetail cause of that failure; null if there is none or it is unknown
+   * @param expires when its failures expire; null if only cleanup resets them
+   * @param detail the node's reason for the current state; may be null
    */
   public record ServiceView(
       String name,
@@ -176,26 +175,26 @@ public record ClusterView(
   /**
    * An address.
    *
-   * @param kind what it is, for example {@code elastic-ip eipalloc-1}
-   * @param node where the cloud leads it; null: to no node of this cluster
-   * @param place where it is, in words
-   * @param url where the lab serves it; null outside of the lab
+   * @param kind for example {@code elastic-ip eipalloc-1}
+   * @param node the node it points to; null if none of this cluster
+   * @param place its location, for display
+   * @param url where the lab serves it; null outside the lab
    */
   public record AddressView(
       String name, String kind, @Nullable String node, String place, @Nullable String url) {}
 
   /**
-   * An operator's wish that is not in the spec, or a node that did not start a group.
+   * A manual move or ban, or a failed start on a node.
    *
    * @param kind prefer, move, away, ban or start-failed
-   * @param until when it is over; null: when it is taken back
-   * @param lift the command that takes it back
+   * @param until when it expires; null if never
+   * @param lift the command that removes it
    */
   public record ManualPreference(
       String group, String node, String kind, @Nullable Instant until, String lift) {}
 
   /**
-   * Puts the view together.
+   * Builds the view.
    *
    * @param readings of each node, by name
    * @param located the addresses; empty: the cloud was not asked
@@ -212,7 +211,7 @@ public record ClusterView(
         .view(located, urls);
   }
 
-  /** The same, as if there were no clock: two of them are equal if nothing has changed. */
+  /** Returns a copy without clock-dependent values, to detect changes. */
   public ClusterView timeless() {
     return new ClusterView(
         cluster,
@@ -235,7 +234,7 @@ public record ClusterView(
     return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
   }
 
-  /** What a group is: active, partial, stopped, moving or held. */
+  /** Returns active, partial, stopped, moving or held. */
   public static String state(Assignment assignment) {
     if (assignment.hold() != null) {
       return "held";
@@ -248,8 +247,8 @@ public record ClusterView(
     };
   }
 
-  /** Where an address is, in words. */
-  public static String words(Place place) {
+  /** Describes an address location. */
+  public static String describe(Place place) {
     return switch (place) {
       case Place.AtNode at -> "at " + at.node();
       case Place.Elsewhere elsewhere -> "elsewhere: " + elsewhere.detail();

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a view together, of what the controller has recorded and what the nodes say. */
+/** Builds a view from the controller's record and the nodes' reports. */
 final class ClusterViewBuilder {
 
   private final ClusterRecord record;
@@ -51,7 +51,7 @@ final class ClusterViewBuilder {
   private final Serving serving;
 
   /**
-   * Looks at a cluster.
+   * Creates a builder.
    *
    * @param readings of each node, by name
    * @param now the controller's clock
@@ -70,7 +70,7 @@ final class ClusterViewBuilder {
   }
 
   /**
-   * The view.
+   * Builds the view.
    *
    * @param urls where addresses are served, by name; empty outside of the lab
    */
@@ -86,7 +86,7 @@ final class ClusterViewBuilder {
         record.spec().nodes().stream().map(this::node).toList(),
         record.spec().groups().stream().map(this::group).toList(),
         located.stream().map(each -> address(each, urls)).toList(),
-        record.spec().constraints().stream().map(SpecSummary::words).toList(),
+        record.spec().constraints().stream().map(SpecSummary::describe).toList(),
         record.constraints().stream()
             .filter(constraint -> !constraint.isOver(now))
             .map(constraint ->
@@ -155,7 +155,7 @@ final class ClusterViewBuilder {
         assignment.owner(),
         assignment.epoch(),
         detail(group, assignment),
-        Stream.concat(reasons(assignment), unasked(assignment)).toList(),
+        Stream.concat(reasons(assignment), awaitedProbes(assignment)).toList(),
         group.resources().stream().map(Resource::name).toList(),
         services,
         group.managed(),
@@ -198,15 +198,15 @@ final class ClusterViewBuilder {
       case Phase.Releasing releasing ->
           "waits for "
               + String.join(", ", assignment.otherHolders())
-              + " to let go: "
+              + " to release it: "
               + releasing.handover().cause().describe();
-      case Phase.Moving moving -> "its addresses move: " + moving.handover().cause().describe();
+      case Phase.Moving moving -> "moving addresses: " + moving.handover().cause().describe();
       case Phase.Starting starting ->
-          "its services start: " + starting.handover().cause().describe();
+          "starting services: " + starting.handover().cause().describe();
     };
   }
 
-  /** What of a group runs, and what does not. */
+  /** Describes which resources run and which do not. */
   private static String running(GroupSpec group, Assignment assignment) {
     List<String> stopped = assignment.inactive();
     String rest =
@@ -228,21 +228,21 @@ final class ClusterViewBuilder {
     };
   }
 
-  /** Why a service that the spec has added is not started yet. */
-  private Stream<String> unasked(Assignment assignment) {
+  /** Explains why a newly added service has not started. */
+  private Stream<String> awaitedProbes(Assignment assignment) {
     return assignment.awaitingProbes().stream()
-        .flatMap(service -> others(assignment).flatMap(node -> unasked(service, node)));
+        .flatMap(service -> others(assignment).flatMap(node -> awaitedProbes(service, node)));
   }
 
-  private Stream<String> unasked(String service, String node) {
-    Optional<ResourceReport.State> told =
+  private Stream<String> awaitedProbes(String service, String node) {
+    Optional<ResourceReport.State> reported =
         beat(node).flatMap(beat -> beat.resource(service)).map(ResourceReport::state);
-    boolean tells = told.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();
-    if (!tells && isPresent(node)) {
+    boolean isKnown = reported.filter(state -> state != ResourceReport.State.UNKNOWN).isPresent();
+    if (!isKnown && isPresent(node)) {
       return Stream.of(
           "%s waits: %s has not reported yet whether it runs there".formatted(service, node));
     }
-    return told.filter(state -> tells && state != ResourceReport.State.STOPPED).stream()
+    return reported.filter(state -> isKnown && state != ResourceReport.State.STOPPED).stream()
         .map(state -> "%s waits: it is %s on %s".formatted(service, Kebab.of(state), node));
   }
 
@@ -267,7 +267,7 @@ final class ClusterViewBuilder {
             : report.detail());
   }
 
-  /** A node repeats its last failure until it learns that this is forgiven. That is no warning. */
+  /** A node repeats its last failure until it learns of the reset. That is not a warning. */
   private static boolean mayDescribeAPastFailure(ResourceReport report) {
     return report.failures() > 0
         && report.state() != ResourceReport.State.FAILED
@@ -281,7 +281,7 @@ final class ClusterViewBuilder {
         address.name(),
         Kebab.of(address.getClass()) + " " + address.displayName(),
         node,
-        ClusterView.words(located.place()),
+        ClusterView.describe(located.place()),
         urls.get(address.name()));
   }
 }

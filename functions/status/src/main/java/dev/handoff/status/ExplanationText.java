@@ -8,20 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Says why a group is where it is, why not elsewhere, and what would move it; then what each node
- * is worth to it.
+ * Renders a group's placement: why it is there and not elsewhere, what would move it, and the node
+ * scores.
  */
 public final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** The answer as lines for people, as wide as they are; the first is the whole of it. */
+  /** Returns unwrapped lines. The first is the summary. */
   public static List<String> lines(Answer answer) {
     return lines(answer, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
-   * The answer as lines for people; the first is the whole of it.
+   * Returns the lines. The first is the summary.
    *
    * @param columns of the screen; longer lines are wrapped
    */

@@ -11,7 +11,7 @@ public final class FailcountText {
 
   private FailcountText() {}
 
-  /** The lines, without line ends. */
+  /** Returns the lines, without newlines. */
   public static List<String> lines(List<ServiceView> services) {
     return services.stream().map(FailcountText::line).toList();
   }

@@ -9,55 +9,52 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Whether a cluster is well, in one word and in as many lines as there are troubles; the worst
- * first.
- */
-public record Health(Level level, List<Trouble> troubles) {
+/** Overall health of a cluster, and its problems, worst first. */
+public record Health(Level level, List<Problem> troubles) {
 
   public Health {
     troubles = List.copyOf(troubles);
   }
 
-  /** From the best to the worst. */
+  /** Ordered from best to worst. */
   public enum Level {
-    /** Everything is served, and every group has a node in reserve. */
+    /** Every group is served and has a standby node. */
     OK,
-    /** Everything is served, but something is not as it should be. */
+    /** Everything is served, but there is a problem. */
     DEGRADED,
-    /** Something is on its way, and will be served by itself. */
+    /** A group is in transition and will be served without intervention. */
     MOVING,
     /** It is not known whether something is served. */
     UNKNOWN,
-    /** Something is not served, and that does not end by itself. */
+    /** A group is not served and will not recover by itself. */
     DOWN
   }
 
-  /** One thing that is not as it should be. */
-  public record Trouble(Level level, String words) {}
+  /** One problem. */
+  public record Problem(Level level, String words) {}
 
-  /** Judges a view. */
+  /** Computes the health. */
   public static Health of(ClusterView view) {
-    List<Trouble> troubles = new ArrayList<>();
+    List<Problem> troubles = new ArrayList<>();
     if (view.hold() != null) {
-      troubles.add(new Trouble(Level.DEGRADED, "on hold: " + view.hold()));
+      troubles.add(new Problem(Level.DEGRADED, "on hold: " + view.hold()));
     }
     if (view.maintenance()) {
       troubles.add(
-          new Trouble(
+          new Problem(
               Level.DEGRADED,
               "maintenance is on: nothing fails over; it "
                   + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
     if (view.closing() != null) {
-      troubles.add(new Trouble(Level.DEGRADED, "being destroyed"));
+      troubles.add(new Problem(Level.DEGRADED, "being destroyed"));
     }
     view.warnings()
-        .forEach(warning -> troubles.add(new Trouble(Level.DEGRADED, warning.describe())));
+        .forEach(warning -> troubles.add(new Problem(Level.DEGRADED, warning.describe())));
     for (GroupView group : view.groups()) {
       of(group).ifPresent(troubles::add);
       if (group.state().equals("held")) {
-        troubles.add(new Trouble(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
+        troubles.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
       }
     }
     for (NodeView node : view.nodes()) {
@@ -68,21 +65,21 @@ public record Health(Level level, List<Trouble> troubles) {
     return new Health(worst, troubles);
   }
 
-  /** How well a group is; empty: it is served, and has a reserve. */
-  private static Optional<Trouble> of(GroupView group) {
+  /** Returns a group's problem, or empty if it is served and has a standby node. */
+  private static Optional<Problem> of(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.service();
     Level level = level(service);
     if (level.compareTo(Level.MOVING) > 0) {
-      return Optional.of(new Trouble(level, service.sentence(name)));
+      return Optional.of(new Problem(level, service.sentence(name)));
     }
     if (group.state().equals("moving")) {
-      return Optional.of(new Trouble(Level.MOVING, name + " moves" + why));
+      return Optional.of(new Problem(Level.MOVING, name + " moves" + why));
     }
     if (level == Level.MOVING) {
       return Optional.of(
-          new Trouble(
+          new Problem(
               level,
               group.epoch() == 0
                   ? name + " has not started yet" + why
@@ -91,7 +88,7 @@ public record Health(Level level, List<Trouble> troubles) {
     return service.isServed() ? served(group) : Optional.empty();
   }
 
-  /** Returns the level that a judgement of service means by itself. */
+  /** Returns the level that a service status alone implies. */
   static Level level(ServiceStatus service) {
     return switch (service.outage()) {
       case null -> Level.OK;
@@ -101,10 +98,10 @@ public record Health(Level level, List<Trouble> troubles) {
     };
   }
 
-  private static Optional<Trouble> served(GroupView group) {
+  private static Optional<Problem> served(GroupView group) {
     if (group.managed() && !Objects.equals(group.owner(), group.service().node())) {
       return Optional.of(
-          new Trouble(
+          new Problem(
               Level.DEGRADED, group.service().sentence(group.name()) + ", which does not own it"));
     }
     if (group.state().equals("partial")) {
@@ -112,30 +109,30 @@ public record Health(Level level, List<Trouble> troubles) {
     }
     if (!group.reasons().isEmpty()) {
       String waits = group.reasons().getFirst();
-      return Optional.of(new Trouble(Level.DEGRADED, group.name() + ": " + waits));
+      return Optional.of(new Problem(Level.DEGRADED, group.name() + ": " + waits));
     }
     boolean alone = group.reserve().isEmpty() && group.managed() && !group.barred().isEmpty();
     return alone
         ? Optional.of(
-            new Trouble(
-                Level.DEGRADED, group.name() + " has no reserve: no other node could take it"))
+            new Problem(
+                Level.DEGRADED, group.name() + " has no standby node: no other node can take over"))
         : Optional.empty();
   }
 
-  private static Optional<Trouble> of(NodeView node) {
+  private static Optional<Problem> of(NodeView node) {
     return switch (node.presence()) {
       case "present" ->
           node.standby()
               ? Optional.of(
-                  new Trouble(
+                  new Problem(
                       Level.DEGRADED,
                       node.name() + " is on standby until 'handoff online " + node.name() + "'"))
               : Optional.empty();
       case "overdue" ->
-          Optional.of(new Trouble(Level.DEGRADED, node.name() + " has no recent beat"));
-      case "silent" -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " is SILENT"));
-      case "left" -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " is shut down"));
-      default -> Optional.of(new Trouble(Level.DEGRADED, node.name() + " was never heard of"));
+          Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent beat"));
+      case "silent" -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
+      case "left" -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
+      default -> Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a beat"));
     };
   }
 }

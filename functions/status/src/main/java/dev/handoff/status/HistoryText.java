@@ -10,7 +10,7 @@ import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.List;
 
-/** The journal for people: number, moment, how long ago, and what happened. */
+/** Renders the journal: number, time, age and event. */
 public final class HistoryText {
 
   private static final int AGO_WIDTH = 11;
@@ -18,7 +18,7 @@ public final class HistoryText {
   private HistoryText() {}
 
   /**
-   * The lines, without line ends.
+   * Returns the lines, without newlines.
    *
    * @param columns of the screen; longer lines are wrapped
    */
@@ -41,8 +41,8 @@ public final class HistoryText {
         mark(entry.happening()), 0, head.length(), head + JournalMessages.of(entry.happening()));
   }
 
-  private static Mark mark(ClusterEvent happening) {
-    return switch (happening) {
+  private static Mark mark(ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.OwnerChanged _,
           ClusterEvent.NodeReturned _,
           ClusterEvent.HoldEnded _,

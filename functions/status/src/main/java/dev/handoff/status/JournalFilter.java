@@ -14,12 +14,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries of a journal somebody wants to see.
+ * Selects journal entries.
  *
- * @param names of a group and its members; empty: of whatever group
- * @param node null: of whatever node
- * @param kinds as {@link #allKinds()} has them; empty: of whatever kind
- * @param since null: from the beginning
+ * @param names a group and its members; empty for any
+ * @param node null for any
+ * @param kinds from {@link #allKinds()}; empty for any
+ * @param since null for no limit
  */
 public record JournalFilter(
     Set<String> names, @Nullable String node, Set<String> kinds, @Nullable Instant since) {
@@ -32,7 +32,7 @@ public record JournalFilter(
     kinds = Set.copyOf(kinds);
   }
 
-  /** What can happen, as JSON and {@code --kind} call it. */
+  /** Returns the event kinds, as named in JSON and {@code --kind}. */
   public static List<String> allKinds() {
     return Arrays.stream(ClusterEvent.class.getPermittedSubclasses())
         .map(Kebab::of)
@@ -40,19 +40,19 @@ public record JournalFilter(
         .toList();
   }
 
-  /** Whether everything is wanted. */
+  /** Returns whether every entry matches. */
   public boolean isEmpty() {
     return names.isEmpty() && node == null && kinds.isEmpty() && since == null;
   }
 
-  /** Whether an entry is wanted. */
-  public boolean admits(JournalEntry entry) {
-    JsonObject happening =
+  /** Returns whether the entry matches. */
+  public boolean matches(JournalEntry entry) {
+    JsonObject event =
         JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
     return (since == null || !entry.at().isBefore(since))
-        && (kinds.isEmpty() || kinds.contains(happening.get("type").getAsString()))
-        && (names.isEmpty() || mentions(happening, GROUPS, names))
-        && (node == null || mentions(happening, NODES, Set.of(node)));
+        && (kinds.isEmpty() || kinds.contains(event.get("type").getAsString()))
+        && (names.isEmpty() || mentions(event, GROUPS, names))
+        && (node == null || mentions(event, NODES, Set.of(node)));
   }
 
   /** Whether a member of one of these names, at any depth, has one of these values. */

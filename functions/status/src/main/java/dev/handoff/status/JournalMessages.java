@@ -7,14 +7,14 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import org.jspecify.annotations.Nullable;
 
-/** Says what happened to somebody who has never seen a cluster. */
+/** Describes events for readers who are new to clusters. */
 public final class JournalMessages {
 
   private JournalMessages() {}
 
-  /** One line, without its end. */
-  public static String of(ClusterEvent happening) {
-    return switch (happening) {
+  /** Returns one line, without a newline. */
+  public static String of(ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.SpecApplied h ->
           "the spec is stored"
               + (h.by() == null ? "" : " by " + h.by())
@@ -23,13 +23,13 @@ public final class JournalMessages {
       case ClusterEvent.OperatorActed h ->
           (h.by() == null ? "the operator" : h.by()) + " asked for: " + h.command().describe();
       case ClusterEvent.ClusterDestroyed h ->
-          "the cluster is forgotten: " + h.disposal().describe() + addresses(h);
-      case ClusterEvent.NodeReturned h -> h.node() + " is heard";
+          "the cluster is deleted: " + h.disposal().describe() + addresses(h);
+      case ClusterEvent.NodeReturned h -> h.node() + " is online";
       case ClusterEvent.NodeSilent h ->
-          h.node() + " is lost: no sign of life for " + DurationFormat.describe(h.silentFor());
+          h.node() + " is unreachable: no beat for " + DurationFormat.describe(h.silentFor());
       case ClusterEvent.ProbeChanged h ->
           h.describe() + (h.before() == null ? "" : " (was " + h.before() + ")");
-      case ClusterEvent.NodeLeft h -> h.node() + " says goodbye: it shuts down on purpose";
+      case ClusterEvent.NodeLeft h -> h.node() + " is shutting down cleanly";
       case ClusterEvent.ResourceFailed h ->
           h.resource() + " failed on " + h.node() + because(h.detail()) + counted(h);
       case ClusterEvent.ResourceRecovered h -> recovered(h);
@@ -52,12 +52,12 @@ public final class JournalMessages {
       case ClusterEvent.StartFailed h ->
           h.group() + " did not start on " + h.node() + ": " + h.detail();
       case ClusterEvent.AddressMoveRefused h ->
-          h.address() + " does not move, and is tried again: " + h.detail();
+          h.address() + " could not be moved, retrying: " + h.detail();
       case ClusterEvent.DriftFound h ->
           h.address()
               + " was found "
               + (h.foundAt() == null ? "nowhere" : h.foundAt())
-              + " and is brought back";
+              + " and is moved back";
       case ClusterEvent.Held h ->
           about(h.group())
               + "on hold: "
@@ -76,10 +76,10 @@ public final class JournalMessages {
   }
 
   private static String expires(ClusterEvent.ConstraintExpiring h) {
-    String wish = h.ban() ? "the ban of " : "the move of ";
+    String kind = h.ban() ? "the ban of " : "the move of ";
     String where = h.ban() ? " from " : " to ";
     String then = h.goesTo() == null ? "it stays" : "it goes to " + h.goesTo() + " then";
-    return wish
+    return kind
         + h.group()
         + where
         + h.node()
@@ -118,21 +118,21 @@ public final class JournalMessages {
   private static String counted(ClusterEvent.ResourceFailed h) {
     if (h.onFail() != null) {
       return switch (h.onFail()) {
-        case STOP -> ": it is to stay stopped until cleanup";
+        case STOP -> ": it stays stopped until cleanup";
         case STANDBY -> ": " + h.node() + " is on standby until cleanup";
         case BLOCK -> ": it is left as it is until cleanup";
         case RESTART, IGNORE -> "";
       };
     }
     if (h.failCount() >= ResourceReport.FATAL) {
-      return ": it may not run there until that is forgiven";
+      return ": it may not run there until the fail-count is reset";
     }
     if (h.threshold() <= 0 || h.threshold() >= ResourceReport.FATAL) {
       return ": failure " + h.failCount();
     }
     return h.failCount() >= h.threshold()
         ? ": failure " + h.failCount() + " of " + h.threshold() + ", so it has to leave"
-        : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is started again there";
+        : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is restarted there";
   }
 
   private static String reasons(ClusterEvent.GroupStopped h) {
@@ -144,9 +144,9 @@ public final class JournalMessages {
   }
 
   private static String addresses(ClusterEvent.ClusterDestroyed h) {
-    StringBuilder words = new StringBuilder();
+    StringBuilder text = new StringBuilder();
     h.addresses()
-        .forEach((shown, where) -> words.append("; ").append(shown).append(" ").append(where));
-    return words.toString();
+        .forEach((shown, where) -> text.append("; ").append(shown).append(" ").append(where));
+    return text.toString();
   }
 }

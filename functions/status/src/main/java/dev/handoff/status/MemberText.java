@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Where the addresses and services of groups are. */
+/** Describes the addresses and services of groups. */
 final class MemberText {
 
-  private static final Set<String> THERE = Set.of("running", "starting", "stopping");
+  private static final Set<String> ACTIVE_STATES = Set.of("running", "starting", "stopping");
 
   private final ClusterView view;
 
@@ -23,8 +23,8 @@ final class MemberText {
     this.view = view;
   }
 
-  /** Where a member is, and what it is. */
-  String words(GroupView group, String name) {
+  /** Describes a member's location and kind. */
+  String describe(GroupView group, String name) {
     Optional<AddressView> address = address(name);
     if (address.isPresent()) {
       AddressView found = address.get();
@@ -33,10 +33,10 @@ final class MemberText {
     }
     List<ServiceView> all = services(group, name);
     String kind = all.stream().map(ServiceView::kind).findFirst().orElse("");
-    return "%s  (%s)".formatted(whereabouts(group, all), kind);
+    return "%s  (%s)".formatted(location(group, all), kind);
   }
 
-  /** How well a member is: an address at the owner, a service that runs there. */
+  /** Returns a member's mark. It is healthy if it points to, or runs on, the owner. */
   Mark mark(GroupView group, String name) {
     String owner = group.owner();
     if (owner == null) {
@@ -71,7 +71,7 @@ final class MemberText {
     return group.services().stream().filter(s -> s.name().equals(name)).toList();
   }
 
-  /** An address that leads to the owner, which has not put it on its interface. */
+  /** Returns a note if the owner has not put the address on its interface. */
   private static String onMachine(GroupView group, String address) {
     return group.services().stream()
         .filter(s -> s.name().equals(address) && s.node().equals(group.owner()))
@@ -81,11 +81,11 @@ final class MemberText {
         .orElse("");
   }
 
-  /** Where a service is; where it is not but should be, what is wrong. */
-  private String whereabouts(GroupView group, List<ServiceView> all) {
+  /** Describes where a service runs, or else whether it has failed. */
+  private String location(GroupView group, List<ServiceView> all) {
     Map<String, List<String>> nodes = new TreeMap<>();
     all.stream()
-        .filter(s -> THERE.contains(s.state()) || isUnknown(s))
+        .filter(s -> ACTIVE_STATES.contains(s.state()) || isUnknown(s))
         .forEach(s -> nodes.computeIfAbsent(s.state(), key -> new ArrayList<>()).add(s.node()));
     String there =
         nodes.entrySet().stream()
@@ -100,7 +100,7 @@ final class MemberText {
             .orElse("stopped");
   }
 
-  /** A node that is gone tells nothing about its services, which is no news. */
+  /** Ignores offline nodes, whose services are expected to be unknown. */
   boolean isUnknown(ServiceView service) {
     return service.state().equals("unknown")
         && view.nodes().stream()

@@ -21,8 +21,8 @@ final class SpecSummary {
     };
   }
 
-  /** A constraint of the spec, as people say it. */
-  static String words(Constraint constraint) {
+  /** Describes a constraint. */
+  static String describe(Constraint constraint) {
     return switch (constraint) {
       case Constraint.OnNode c -> c.group() + " on " + c.node() + ": " + signed(c.score());
       case Constraint.ByRule c ->

@@ -23,10 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A cluster on one screen: whether it is well; where each group and address is, whether it is
- * served, and who could take over; the nodes; then what {@code crm_mon -Af1} tells too: attributes,
- * fail-counts, failed actions, constraints, operators' wishes. A section with nothing in it is left
- * out.
+ * Renders a cluster's health, groups, addresses, standby nodes and nodes. Then, like {@code crm_mon
+ * -Af1}: attributes, fail-counts, failed actions, constraints, and manual moves and bans. Empty
+ * sections are omitted.
  */
 public final class StatusText {
 
@@ -43,16 +42,16 @@ public final class StatusText {
             view.nodes().stream().map(NodeView::name),
             view.groups().stream()
                 .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.members()))));
-    this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  reserve".length()) + 2;
+    this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  standby".length()) + 2;
   }
 
-  /** The lines, without line ends, as wide as they are, without colours. */
+  /** Returns the lines without newlines, wrapping or colors. */
   public static List<String> lines(ClusterView view) {
     return lines(view, Integer.MAX_VALUE / 2, new AnsiColors(false));
   }
 
   /**
-   * The lines, without line ends.
+   * Returns the lines, without newlines.
    *
    * @param columns of the screen; longer lines are wrapped
    */
@@ -73,7 +72,7 @@ public final class StatusText {
     health.troubles().forEach(t -> rows.add(row(mark(t.level()), 0, t.words())));
     if (view.closing() != null) {
       rows.add(
-          Row.heading("BEING DESTROYED: " + view.closing() + "; 'handoff apply' takes it back"));
+          Row.heading("BEING DESTROYED: " + view.closing() + "; 'handoff apply' cancels this"));
     }
     section("Groups", view.groups().stream().flatMap(this::group));
     section("Nodes", view.nodes().stream().map(this::node));
@@ -83,7 +82,7 @@ public final class StatusText {
     section("Failed actions", services().flatMap(service -> failed(service).stream()));
     section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
     section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
-    section("Operators' wishes", view.biases().stream().map(this::wish));
+    section("Manual moves and bans", view.biases().stream().map(this::manualConstraint));
     return rows;
   }
 
@@ -97,7 +96,7 @@ public final class StatusText {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
     boolean reserves = view.groups().stream().noneMatch(group -> group.reserve().isEmpty());
-    return ", everything is served" + (reserves ? " and has a reserve" : "");
+    return ", everything is served" + (reserves ? " and has a standby node" : "");
   }
 
   private void section(String title, Stream<Row> content) {
@@ -117,12 +116,12 @@ public final class StatusText {
     };
   }
 
-  private Row named(Mark mark, String name, String words) {
-    return new Row(mark, 0, width, name + " ".repeat(width - name.length()) + words);
+  private Row named(Mark mark, String name, String text) {
+    return new Row(mark, 0, width, name + " ".repeat(width - name.length()) + text);
   }
 
-  private static Row row(Mark mark, int indent, String words) {
-    return new Row(mark, indent, 2, words);
+  private static Row row(Mark mark, int indent, String text) {
+    return new Row(mark, indent, 2, text);
   }
 
   private Row node(NodeView node) {
@@ -130,9 +129,9 @@ public final class StatusText {
         switch (node.presence()) {
           case "present" -> "online";
           case "overdue" -> "NO RECENT BEAT";
-          case "silent" -> "SILENT: no sign of life";
+          case "silent" -> "UNREACHABLE";
           case "left" -> "offline: it was shut down";
-          default -> "never heard of yet";
+          default -> "never seen";
         };
     Mark mark =
         switch (node.presence()) {
@@ -162,27 +161,30 @@ public final class StatusText {
     }
     group.reasons().forEach(reason -> all.add(row(Mark.NONE, 2, "- " + reason)));
     for (String member : group.members()) {
-      all.add(named(members.mark(group, member), "  " + member, members.words(group, member)));
+      all.add(named(members.mark(group, member), "  " + member, members.describe(group, member)));
     }
     all.addAll(reserve(group));
     return all.stream();
   }
 
-  /** Who could take over, and what keeps the others from it. */
+  /** Lists the nodes that can take over, and why the others cannot. */
   private List<Row> reserve(GroupView group) {
     int others = group.reserve().size() + group.barred().size();
     if (group.owner() == null || !group.managed() || group.state().equals("partial")) {
       return List.of();
     }
     List<Row> all = new ArrayList<>();
-    String nodes = others == 1 ? " other node could take it" : " other nodes could take it";
+    String nodes = others == 1 ? " other node can take over" : " other nodes can take over";
     if (group.reserve().isEmpty()) {
-      String none = others == 0 ? "none: there is no other node" : "NONE of " + others + nodes;
-      all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  reserve", none));
+      String none =
+          others == 0
+              ? "none: there is no other node"
+              : "no other node can take over (" + others + " checked)";
+      all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  standby", none));
     } else {
       String names = String.join(", ", group.reserve());
       String counted = group.reserve().size() + " of " + others + nodes + ": " + names;
-      all.add(named(Mark.WELL, "  reserve", counted));
+      all.add(named(Mark.WELL, "  standby", counted));
     }
     group.barred().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + barred(bar))));
     return all;
@@ -190,7 +192,7 @@ public final class StatusText {
 
   private static String barred(BarView bar) {
     String end =
-        bar.remedies().isEmpty() ? "" : " (ended by: " + String.join(", ", bar.remedies()) + ")";
+        bar.remedies().isEmpty() ? "" : " (fix: " + String.join(", ", bar.remedies()) + ")";
     return bar.node() + ": " + bar.why() + end;
   }
 
@@ -217,18 +219,18 @@ public final class StatusText {
   }
 
   private Row failCount(ServiceView service) {
-    boolean given = service.failCount() >= ResourceReport.FATAL;
-    String count = given ? "INFINITY" : Integer.toString(service.failCount());
+    boolean fatal = service.failCount() >= ResourceReport.FATAL;
+    String count = fatal ? "INFINITY" : Integer.toString(service.failCount());
     String last = service.lastFailure() == null ? "" : ", last " + moment(service.lastFailure());
     Instant expires = service.expires();
-    String end = expires == null ? "" : ", forgiven in " + left(view.at(), expires);
+    String end = expires == null ? "" : ", expires in " + left(view.at(), expires);
     return named(
-        isWornOut(service) ? Mark.BROKEN : Mark.LOOK,
+        reachedThreshold(service) ? Mark.BROKEN : Mark.LOOK,
         service.node(),
         "%s: %s of %s%s%s".formatted(service.name(), count, service.threshold(), last, end));
   }
 
-  private static boolean isWornOut(ServiceView service) {
+  private static boolean reachedThreshold(ServiceView service) {
     if (service.failCount() >= ResourceReport.FATAL) {
       return true;
     }
@@ -236,16 +238,16 @@ public final class StatusText {
         && service.failCount() >= Integer.parseInt(service.threshold());
   }
 
-  /** What is wrong now; where nothing is any more, what was wrong when the fail-count grew. */
+  /** Returns the current failure, or else the last counted one. */
   private Optional<Row> failed(ServiceView service) {
     boolean now = service.state().equals("failed") || members.isUnknown(service);
     String detail = now ? service.detail() : service.failCount() > 0 ? service.lastDetail() : null;
     return Optional.ofNullable(detail)
-        .map(words ->
-            named(now ? Mark.BROKEN : Mark.NONE, service.node(), service.name() + ": " + words));
+        .map(text ->
+            named(now ? Mark.BROKEN : Mark.NONE, service.node(), service.name() + ": " + text));
   }
 
-  /** A node has something to say about a service that has not failed. */
+  /** Returns whether a node reports a detail for a service that has not failed. */
   private static boolean hasWarning(ServiceView service) {
     return service.detail() != null
         && service.failCount() == 0
@@ -256,22 +258,22 @@ public final class StatusText {
     return named(Mark.NONE, service.node(), service.name() + ": " + service.detail());
   }
 
-  /** What an operator has said, how long it is in force, and what takes it back. */
-  private Row wish(ManualPreference bias) {
-    String said =
-        switch (bias.kind()) {
-          case "prefer" -> "prefers " + bias.node() + " since a move";
-          case "move" -> "asked to move to " + bias.node();
-          case "away" -> "asked to leave " + bias.node();
-          case "ban" -> "BANNED from " + bias.node();
-          default -> "did not start on " + bias.node();
+  /** Describes a manual move or ban, its remaining time and how to remove it. */
+  private Row manualConstraint(ManualPreference preference) {
+    String description =
+        switch (preference.kind()) {
+          case "prefer" -> "prefers " + preference.node() + " since a move";
+          case "move" -> "asked to move to " + preference.node();
+          case "away" -> "asked to leave " + preference.node();
+          case "ban" -> "BANNED from " + preference.node();
+          default -> "did not start on " + preference.node();
         };
-    Instant until = bias.until();
+    Instant until = preference.until();
     String end = until == null ? "no end" : left(view.at(), until) + " left";
-    boolean against = bias.kind().equals("ban") || bias.kind().equals("start-failed");
+    boolean against = preference.kind().equals("ban") || preference.kind().equals("start-failed");
     return named(
         against ? Mark.LOOK : Mark.NONE,
-        bias.group(),
-        said + ", " + end + "; lift: " + bias.lift());
+        preference.group(),
+        description + ", " + end + "; undo: " + preference.lift());
   }
 }

@@ -1,4 +1,4 @@
-/** What is where, for people and for scripts. */
+/** Cluster status, for users and scripts. */
 @NullMarked
 package dev.handoff.status;
 

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Why a service that a spec has added is not started yet. */
+/** Tests the reasons shown while a newly added service waits. */
 class ClusterViewBuilderTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T03:00:00Z");
@@ -47,7 +47,7 @@ class ClusterViewBuilderTest {
           .spec();
 
   @Test
-  void aNodeThatHasNotToldOfIt() {
+  void waitsForANodeThatHasNotReported() {
     GroupView front = front(Presence.PRESENT, beat());
 
     assertEquals("active", front.state());
@@ -60,7 +60,7 @@ class ClusterViewBuilderTest {
   }
 
   @Test
-  void whatWaitsIsATrouble() {
+  void waitingServiceIsAProblem() {
     ClusterView view = view(Presence.PRESENT, beat());
 
     assertEquals(Health.Level.DEGRADED, Health.of(view).level());
@@ -70,14 +70,14 @@ class ClusterViewBuilderTest {
   }
 
   @Test
-  void aNodeOnWhichItRuns() {
+  void waitsForANodeThatRunsTheService() {
     assertEquals(
         List.of("worker waits: it is running on node-b"),
         front(Presence.LEFT, beat(State.RUNNING)).reasons());
   }
 
   @Test
-  void neitherANodeThatIsGoneNorOneThatHasItStopped() {
+  void ignoresOfflineNodesAndStoppedInstances() {
     assertEquals(List.of(), front(Presence.SILENT, beat()).reasons());
     assertEquals(List.of(), front(Presence.PRESENT, beat(State.STOPPED)).reasons());
   }
@@ -95,7 +95,7 @@ class ClusterViewBuilderTest {
   }
 
   @Test
-  void forgivenFailureIsNoWarning() {
+  void clearedFailureIsNotAWarning() {
     Beat beat =
         beatWith("node-b", List.of(new ResourceReport("httpd", State.STOPPED, 1, "killed")));
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The journal, as far as somebody wants to see it. */
+/** Tests journal filtering and rendering. */
 final class HistoryTextTest {
 
   private static final Instant NOW = Views.NOW;
@@ -49,11 +49,11 @@ final class HistoryTextTest {
   }
 
   private static List<JournalEntry> admitted(JournalFilter filter) {
-    return ALL.stream().filter(filter::admits).toList();
+    return ALL.stream().filter(filter::matches).toList();
   }
 
   @Test
-  void aGroupIsWhatItsMembersAreToo() {
+  void groupFilterIncludesMembers() {
     JournalFilter ofFront =
         new JournalFilter(Set.of("front", "eip", "httpd"), null, Set.of(), null);
 
@@ -61,7 +61,7 @@ final class HistoryTextTest {
   }
 
   @Test
-  void aNodeIsFoundWhateverPartItPlays() {
+  void nodeFilterMatchesAnyRole() {
     assertEquals(List.of(BEGUN), admitted(new JournalFilter(Set.of(), "srv-lb02", Set.of(), null)));
     assertEquals(
         List.of(FAILED, BEGUN, ASKED),
@@ -69,7 +69,7 @@ final class HistoryTextTest {
   }
 
   @Test
-  void kindsAndMomentsNarrowItDown() {
+  void filtersByKindAndTime() {
     assertEquals(
         List.of(BEGUN),
         admitted(new JournalFilter(Set.of(), null, Set.of("handover-begun"), null)));
@@ -80,7 +80,7 @@ final class HistoryTextTest {
   }
 
   @Test
-  void everyLineSaysHowLongAgoItWas() throws IOException {
+  void everyLineShowsItsAge() throws IOException {
     List<String> lines = HistoryText.lines(ALL, NOW, 80, new AnsiColors(false));
 
     lines.forEach(line -> assertTrue(line.length() <= 80, line));
@@ -99,7 +99,7 @@ final class HistoryTextTest {
     "172799, 47 h ago",
     "172800, 2 d ago"
   })
-  void momentsBecomeCoarserWithTheirAge(long seconds, String words) {
+  void olderAgesUseCoarserUnits(long seconds, String words) {
     assertEquals(words, RelativeTime.ago(NOW.minusSeconds(seconds), NOW));
   }
 }

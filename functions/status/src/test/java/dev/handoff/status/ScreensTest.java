@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Screens of 80 and of 120 columns, without colours, as people see them. */
+/** Tests screens at 80 and 120 columns, without colors. */
 final class ScreensTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/dev/handoff/status");
@@ -57,7 +57,7 @@ final class ScreensTest {
 
   @ParameterizedTest
   @EnumSource
-  void coloursOnlyAdd(Views view) {
+  void colorsDoNotChangeTheText(Views view) {
     String coloured = String.join("\n", StatusText.lines(view.view(), 80, COLOURED));
 
     assertTrue(coloured.contains("\u001b["), coloured);
@@ -67,7 +67,7 @@ final class ScreensTest {
   }
 
   @Test
-  void eachTroubleHasItsOwnMark() {
+  void eachProblemHasItsOwnMark() {
     Map<Views, Health.Level> levels =
         Arrays.stream(Views.values())
             .collect(Collectors.toMap(v -> v, v -> Health.of(v.view()).level()));
@@ -84,7 +84,7 @@ final class ScreensTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"NO_COLOR=1", "TERM=dumb"})
-  void nobodyIsGivenColoursWhoAskedForNone(String variable) {
+  void colorsCanBeDisabled(String variable) {
     List<String> said = List.of(variable.split("=", -1));
     Map<String, String> environment = Map.of(said.getFirst(), said.getLast());
 

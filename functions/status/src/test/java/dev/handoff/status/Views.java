@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Clusters as people may find them at night. */
+/** Sample cluster states. */
 public enum Views {
   WELL {
     @Override
@@ -72,7 +72,7 @@ public enum Views {
               front(
                   "moving",
                   "srv-lb02",
-                  "its services start: srv-lb01 is silent",
+                  "starting services: srv-lb01 is unreachable",
                   List.of(),
                   List.of(new BarView("srv-lb01", "silent", List.of())),
                   "starting")),
@@ -119,7 +119,7 @@ public enum Views {
     @Override
     public ClusterView view() {
       return cluster(
-          "every node is silent, so nothing is moved until one is heard again",
+          "every node is unreachable, so nothing is moved until one reports again",
           List.of(node("srv-lb01", "present", true), node("srv-lb02", "present", false)),
           List.of(front("active", "srv-lb01", null, List.of("srv-lb02"), List.of(), "unknown")),
           "srv-lb01",
@@ -133,7 +133,7 @@ public enum Views {
   /** Three in the morning. */
   public static final Instant NOW = Instant.parse("2026-01-01T03:00:00Z");
 
-  /** The cluster as it is. */
+  /** Returns the view. */
   public abstract ClusterView view();
 
   private static ClusterView cluster(
@@ -261,7 +261,7 @@ public enum Views {
             "httpd", "systemd httpd", "srv-lb02", state, 0, "2", null, null, null, null));
   }
 
-  /** Why the group is where it is, in the words of the controller. */
+  /** Returns the controller's placement explanation. */
   static Answer answer() {
     return new Answer(
         "front",

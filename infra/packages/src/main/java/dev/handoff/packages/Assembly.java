@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Lays out, in one folder, the files that both packages bring:
+ * Lays out, in one folder, the files of both packages:
  *
  * <pre>
  * etc/handoff/beacon.yaml
@@ -28,15 +28,15 @@ import java.util.stream.Stream;
  * usr/share/man/man8/handoff-beacon.8.gz
  * </pre>
  *
- * <p>Every file has the time that the build is told, because the archives of loaded classes note
- * the times of the jars, and the packages install them with the times that they have here.
+ * <p>Every file has the build's timestamp, because the archives of loaded classes note the times of
+ * the jars, and the packages install them with the times that they have here.
  *
- * <p>Arguments: the folder with what is written by hand, the folder to fill, the package version,
- * the time (ISO-8601), the class path of the beacon, and the SBOM to which the runtime is added.
+ * <p>Arguments: the source folder, the output folder, the package version, the time (ISO-8601), the
+ * class path of the beacon, and the SBOM to which the runtime is added.
  */
 public final class Assembly {
 
-  /** Where the beacon lives once it is installed. */
+  /** The beacon's install path. */
   static final String HOME = "/usr/lib/handoff-beacon";
 
   private static final List<String> UNITS =
@@ -77,33 +77,33 @@ public final class Assembly {
   }
 
   private void layOut(List<Path> jars) throws IOException, InterruptedException {
-    removed(root);
+    deleteRecursively(root);
     Path home = root.resolve(HOME.substring(1));
     List<String> installed = new ArrayList<>();
     for (Path jar : jars) {
       String name = jar.getFileName().toString();
-      copied(jar, home.resolve("lib").resolve(name));
+      copy(jar, home.resolve("lib").resolve(name));
       installed.add(HOME + "/lib/" + name);
     }
-    copied(sources.resolve("jvm.options"), home.resolve("jvm.options"));
+    copy(sources.resolve("jvm.options"), home.resolve("jvm.options"));
     Files.writeString(home.resolve("class-path"), "-cp " + String.join(":", installed) + "\n");
-    copied(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
-    copied(sources.resolve("beacon.yaml"), root.resolve("etc/handoff/beacon.yaml"));
-    copied(sources.resolve("block-units"), home.resolve("block-units"));
+    copy(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
+    copy(sources.resolve("beacon.yaml"), root.resolve("etc/handoff/beacon.yaml"));
+    copy(sources.resolve("block-units"), home.resolve("block-units"));
     for (String unit : UNITS) {
       Path target = root.resolve("usr/lib/systemd/system").resolve(unit);
-      copied(sources.resolve(target.getFileName()), target);
+      copy(sources.resolve(target.getFileName()), target);
     }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
     Runtime25.link(home.resolve("runtime"));
-    settle(); // The archives note the times of jars and runtime: they must be final before.
+    setTimestamps(); // Must come first: the archives record these timestamps.
     ClassArchive.make(home, installed);
-    settle();
+    setTimestamps();
   }
 
   private void documents(Path folder) throws IOException {
-    copied(sources.resolve("copyright"), folder.resolve("copyright"));
+    copy(sources.resolve("copyright"), folder.resolve("copyright"));
     OffsetDateTime date = time.atOffset(ZoneOffset.UTC);
     String changelog =
         Files.readString(sources.resolve("changelog"))
@@ -117,7 +117,7 @@ public final class Assembly {
     Gzip.write(manual, root.resolve("usr/share/man/man8/handoff-beacon.8.gz"));
   }
 
-  private void settle() throws IOException {
+  private void setTimestamps() throws IOException {
     FileTime stamp = FileTime.from(time);
     try (Stream<Path> all = Files.walk(root)) {
       for (Path path : all.toList()) {
@@ -126,12 +126,12 @@ public final class Assembly {
     }
   }
 
-  private static void copied(Path from, Path to) throws IOException {
+  private static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     Files.copy(from, to);
   }
 
-  private static void removed(Path folder) throws IOException {
+  private static void deleteRecursively(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
     }

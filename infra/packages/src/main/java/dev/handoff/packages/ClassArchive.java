@@ -11,23 +11,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes the archives of the classes that a beacon loads, parsed and laid out as the virtual machine
- * needs them: it maps the file instead of reading jars.
+ * Builds archives of the beacon's classes. The JVM maps an archive instead of reading jars.
  *
- * <p>It is made here and not on the machine that installs the package, so that nothing runs there
- * that was not tested, and {@code dpkg --verify} covers the file. It is a class archive (AppCDS)
- * and not an AOT cache: the virtual machine itself checks that the jars are those that it was made
- * from, by place, size and time, and works without it where they are not. JDK 25.0.3 runs old
- * classes from an AOT cache when a jar has changed (JDK-8377932); what makes such a cache fast,
- * that its classes are linked already, an archive can have as well.
+ * <p>They are built here rather than at install time, so that only tested code runs and {@code dpkg
+ * --verify} covers them. They are class archives (AppCDS), not AOT caches: the JVM checks the path,
+ * size and time of the jars, and ignores an archive that does not match. JDK 25.0.3 runs stale
+ * classes from an AOT cache after a jar changes (JDK-8377932). An archive can also hold pre-linked
+ * classes, which is what makes that cache fast.
  */
 final class ClassArchive {
 
   private ClassArchive() {}
 
   /**
-   * The archives, and the store that a beacon which is to use one speaks to. There is one for each
-   * cloud, for what an archive holds takes memory, whether it is ever used or not.
+   * Maps each archive to its store. Each cloud has its own, because even unused classes take
+   * memory.
    */
   private static final Map<String, String> STORES =
       Map.of("classes-aws.jsa", "dynamodb", "classes-oci.jsa", "oci");
@@ -64,7 +62,7 @@ final class ClassArchive {
   /**
    * Runs a beacon once.
    *
-   * @return the lines of its list of classes, without the numbers that only that list knows
+   * @return its class list, without the list's internal ids
    */
   private static List<String> train(List<String> java, String store)
       throws IOException, InterruptedException {
@@ -95,7 +93,7 @@ final class ClassArchive {
         Arrays.asList(
             "-Xshare:dump",
             "-Xlog:disable",
-            // All of it is loaded and linked when the virtual machine starts, at once.
+            // The JVM loads and links all classes at startup.
             "-XX:+AOTClassLinking",
             "-XX:SharedClassListFile=" + list,
             "-XX:SharedArchiveFile=" + archive));

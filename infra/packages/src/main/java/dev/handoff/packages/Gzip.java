@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** Texts as packages want them: {@code gzip -9n}. */
+/** Compresses text like {@code gzip -9n}, for packages. */
 final class Gzip {
 
-  /** Where the header tells how hard the packer tried (RFC 1952), which Java leaves open. */
+  /** Offset of the compression level in the header (RFC 1952). Java leaves it unset. */
   private static final int EXTRA_FLAGS = 8;
 
   private static final byte SLOWEST = 2;
@@ -21,7 +21,7 @@ final class Gzip {
 
   static void write(String text, Path file) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    try (OutputStream out = new Smallest(packed)) {
+    try (OutputStream out = new BestCompressionStream(packed)) {
       out.write(text.getBytes(StandardCharsets.UTF_8));
     }
     byte[] bytes = packed.toByteArray();
@@ -30,8 +30,8 @@ final class Gzip {
     Files.write(file, bytes);
   }
 
-  private static final class Smallest extends GZIPOutputStream {
-    Smallest(OutputStream out) throws IOException {
+  private static final class BestCompressionStream extends GZIPOutputStream {
+    BestCompressionStream(OutputStream out) throws IOException {
       super(out);
       def.setLevel(Deflater.BEST_COMPRESSION);
     }

@@ -18,7 +18,7 @@ final class PackagedJava {
   private PackagedJava() {}
 
   /**
-   * Adds it.
+   * Adds the runtime.
    *
    * @param sbom a CycloneDX document in JSON, which is changed in place
    * @param version the runtime's; the CPE is the one by which advisories name OpenJDK

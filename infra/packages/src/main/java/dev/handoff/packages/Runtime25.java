@@ -7,16 +7,15 @@ import java.nio.file.Path;
 import java.util.spi.ToolProvider;
 
 /**
- * A Java runtime of the beacon's own, linked from the JDK that runs this: {@code java.base} is all
- * that it needs. gson and snakeyaml know classes of {@code java.sql} and {@code java.desktop}, and
- * do without where there are none.
+ * Links the beacon's Java runtime from the current JDK. It needs only {@code java.base}. For gson
+ * and snakeyaml, {@code java.sql} and {@code java.desktop} are optional.
  */
 final class Runtime25 {
 
   private Runtime25() {}
 
   /**
-   * Links it.
+   * Links the runtime.
    *
    * @param folder must not exist
    * @throws IOException if the linker fails; the message is the linker's own
@@ -24,8 +23,8 @@ final class Runtime25 {
   static void link(Path folder) throws IOException {
     ToolProvider jlink =
         ToolProvider.findFirst("jlink").orElseThrow(() -> new IOException("this JDK has no jlink"));
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
     int code =
         jlink.run(
             out,
@@ -38,7 +37,7 @@ final class Runtime25 {
             // The package compresses better as a whole, and nothing has to be inflated at a start.
             "--compress",
             "zip-0",
-            // For building runtimes and running jars by a double click.
+            // Only needed to build runtimes and to run jars by double click.
             "--exclude-files",
             "/java.base/lib/classlist,/java.base/lib/jexec,/java.base/lib/jrt-fs.jar",
             "--vm",
@@ -46,7 +45,7 @@ final class Runtime25 {
             "--output",
             folder.toString());
     if (code != 0) {
-      throw new IOException("jlink failed: " + said);
+      throw new IOException("jlink failed: " + output);
     }
   }
 }

@@ -33,7 +33,7 @@ final class BootedDebian implements Machine {
     this.console = console;
   }
 
-  /** Boots one; the test that asks is skipped, with the reason, where there can be none. */
+  /** Boots a machine, or skips the test with a reason if that is impossible. */
   static BootedDebian boot(String name) throws IOException, InterruptedException {
     BootedDebian machine = powerOn(DebianTree.with(SYSTEMD, name), List.of());
     machine.awaitBoot();
@@ -78,7 +78,7 @@ final class BootedDebian implements Machine {
     }
   }
 
-  /** "Degraded" is up, too: some unit of Debian's own may want what a namespace does not have. */
+  /** "Degraded" counts as up, because some Debian units may fail in a namespace. */
   private boolean isUp() throws IOException, InterruptedException {
     return outside.children().findAny().isPresent()
         && List.of("running", "degraded")

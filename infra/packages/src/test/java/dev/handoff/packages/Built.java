@@ -5,11 +5,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the build has made. */
+/** The build artifacts. */
 public final class Built {
 
-  /** The most that a package may have. */
-  static final long MOST_BYTES = 45L << 20;
+  /** Maximum package size. */
+  static final long MAX_BYTES = 45L << 20;
 
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 

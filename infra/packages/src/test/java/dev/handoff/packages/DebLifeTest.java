@@ -18,8 +18,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The life of the .deb in a clean Debian, from its installation to its purge; each test goes on
- * where the one before it ended.
+ * Tests the .deb on a clean Debian, from install to purge. Each test builds on the previous one.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -48,8 +47,8 @@ class DebLifeTest {
 
   @Test
   @Order(1)
-  void installsWithoutSystemdAndSaysWhatIsToBeDone() throws Exception {
-    Result installed = tree.run("dpkg", "-i", tree.offer(Built.only("deb"))).orFail();
+  void installsWithoutSystemdAndPrintsNextSteps() throws Exception {
+    Result installed = tree.run("dpkg", "-i", tree.copyPackage(Built.only("deb"))).orFail();
 
     assertTrue(installed.said().contains("fill in " + CONFIG), installed.said());
     assertEquals("", tree.run("dpkg", "--verify", "handoff-beacon").orFail().said());
@@ -69,15 +68,15 @@ class DebLifeTest {
 
   @Test
   @Order(3)
-  void usesItsArchiveOfClassesOnlyWithTheJarsThatItBelongsTo() throws Exception {
-    Result mapped = withArchiveOrNotAtAll();
+  void usesClassArchiveOnlyWithMatchingJars() throws Exception {
+    Result mapped = runRequiringArchive();
     assertEquals(2, mapped.code(), mapped.said());
     assertTrue(mapped.said().contains("the file is empty"), mapped.said());
 
     String jar =
         tree.run("sh", "-c", "ls /usr/lib/handoff-beacon/lib/node-beacon-*.jar").said().strip();
     tree.run("touch", "--date=2001-01-01", jar).orFail();
-    Result changed = withArchiveOrNotAtAll();
+    Result changed = runRequiringArchive();
     tree.run("touch", "--date=2026-01-01T00:00:00Z", jar).orFail();
 
     assertFalse(changed.said().contains("the file is empty"), changed.said());
@@ -99,8 +98,8 @@ class DebLifeTest {
 
   @Test
   @Order(5)
-  void beatsOnceItIsFilledIn() throws Exception {
-    tree.bringSystemctl();
+  void sendsBeatsOnceConfigured() throws Exception {
+    tree.installFakeSystemctl();
     beacon.start();
 
     assertTrue(beacon.isAlive(beacon.service()), "no process");
@@ -125,18 +124,18 @@ class DebLifeTest {
 
   @Test
   @Order(7)
-  void isUpgradedWhileItsServicesRunOn() throws Exception {
+  void upgradeKeepsServicesRunning() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
-    Result upgraded = tree.run("dpkg", "-i", tree.offer(newer())).orFail();
+    Result upgraded = tree.run("dpkg", "-i", tree.copyPackage(newer())).orFail();
 
-    beacon.isAnotherWithTheSameService(before, upgraded);
+    beacon.assertReplacedWithSameService(before, upgraded);
     assertEquals(NEWER, tree.run("dpkg-query", "-f", "${Version}", "-W", "handoff-beacon").said());
   }
 
   @Test
   @Order(8)
-  void saysFarewellWhenItIsRemoved() throws Exception {
+  void sendsLeavingBeatOnRemoval() throws Exception {
     long service = beacon.service();
 
     tree.run("dpkg", "-r", "handoff-beacon").orFail();
@@ -169,12 +168,12 @@ class DebLifeTest {
     assertEquals("", left);
   }
 
-  /** The virtual machine ends with an error where it cannot map the archive. */
-  private Result withArchiveOrNotAtAll() throws IOException, InterruptedException {
+  /** Makes the JVM fail if it cannot map the archive. */
+  private Result runRequiringArchive() throws IOException, InterruptedException {
     return tree.run("env", "JDK_JAVA_OPTIONS=-Xshare:on", "handoff-beacon", "run");
   }
 
-  /** The same package as a later version. */
+  /** Rebuilds the package with a later version. */
   private Path newer() throws IOException, InterruptedException {
     Path folder = Built.folder().resolve("newer");
     Path deb = Built.folder().resolve("newer.package");

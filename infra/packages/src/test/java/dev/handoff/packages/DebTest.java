@@ -19,11 +19,11 @@ class DebTest {
   void isSmallEnough() throws Exception {
     Path deb = Built.only("deb");
 
-    assertTrue(Files.size(deb) <= Built.MOST_BYTES, () -> deb + " is too large");
+    assertTrue(Files.size(deb) <= Built.MAX_BYTES, () -> deb + " is too large");
   }
 
   @Test
-  void hasOneTimeForAllFilesBecauseTheArchiveOfClassesNotesThoseOfTheJars() throws Exception {
+  void allFilesShareOneTimestampForClassArchive() throws Exception {
     try (Stream<Path> files = Files.walk(Built.staged(""))) {
       List<Long> times = files.map(DebTest::time).distinct().toList();
       assertEquals(1, times.size(), times::toString);
@@ -63,7 +63,7 @@ class DebTest {
   }
 
   @Test
-  void bringsItsManual() throws Exception {
+  void includesManPage() throws Exception {
     Path page = Built.staged("usr/share/man/man8/handoff-beacon.8.gz");
     try (GZIPInputStream in = new GZIPInputStream(Files.newInputStream(page))) {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);

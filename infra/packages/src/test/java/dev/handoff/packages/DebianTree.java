@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Debian of its own in a folder, as debootstrap makes it: nothing that is not essential. Programs
- * run in it by chroot, with a /proc of their own mount namespace, so that nothing stays mounted.
+ * A minimal Debian in a folder, built by debootstrap. Programs run by chroot, with /proc in a
+ * private mount namespace, so that nothing stays mounted.
  */
 final class DebianTree implements Machine {
 
@@ -45,7 +45,7 @@ final class DebianTree implements Machine {
     this.root = root;
   }
 
-  /** A clean one; the test that asks is skipped, with the reason, where there can be none. */
+  /** Creates a clean tree, or skips the test with a reason if that is impossible. */
   static DebianTree clean(String name) throws IOException, InterruptedException {
     return copy(pristine(), name);
   }
@@ -97,7 +97,7 @@ final class DebianTree implements Machine {
     void run() throws IOException, InterruptedException;
   }
 
-  /** Once for all tests, which run in several virtual machines. */
+  /** Builds once across all test JVMs. */
   private static void once(String name, Build build) throws IOException, InterruptedException {
     Path ready = Built.folder().resolve(name + ".ready");
     Path alone = Built.folder().resolve(name + ".lock");
@@ -129,15 +129,15 @@ final class DebianTree implements Machine {
     return Programs.run(all);
   }
 
-  /** Puts a file there that packages are installed from. */
-  String offer(Path built) throws IOException {
+  /** Copies a package file into the tree. */
+  String copyPackage(Path built) throws IOException {
     Path name = Objects.requireNonNull(built.getFileName());
     Files.copy(built, file("/root/" + name), StandardCopyOption.REPLACE_EXISTING);
     return "/root/" + name;
   }
 
-  /** From now on the tree believes that systemd runs; the stand-in is in the test's resources. */
-  void bringSystemctl() throws IOException {
+  /** Installs the fake systemctl from the test resources, so that systemd appears to run. */
+  void installFakeSystemctl() throws IOException {
     try (InputStream in =
         Objects.requireNonNull(DebianTree.class.getResourceAsStream("systemctl"))) {
       Files.copy(in, file("/usr/bin/systemctl"));

@@ -56,7 +56,8 @@ public final class InstalledNode {
     tree = DebianTree.with(packages, name);
     tree.run("sh", "-ec", PREPARE).orFail();
     String deb = System.getProperty("handoff.deb");
-    tree.run("dpkg", "-i", tree.offer(deb == null ? Built.only("deb") : Path.of(deb))).orFail();
+    tree.run("dpkg", "-i", tree.copyPackage(deb == null ? Built.only("deb") : Path.of(deb)))
+        .orFail();
     relay = new StoreRelay(tree.file("/root"));
     machine = BootedDebian.powerOn(tree, network);
     machine.awaitBoot();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command that starts the beacon, with a runtime that only tells what it was given. */
+/** Tests the launcher with a fake runtime that prints its arguments. */
 class LauncherTest {
 
   private static final String TAG = "/sys/class/dmi/id/chassis_asset_tag";
@@ -17,26 +17,26 @@ class LauncherTest {
   @TempDir Path folder;
 
   @Test
-  void takesTheClassesOfOraclesCloudOnItsMachines() throws Exception {
+  void usesOciArchiveOnOci() throws Exception {
     firmwareSays("OracleCloud.com");
 
     assertEquals("classes-oci.jsa", archive());
   }
 
   @Test
-  void takesThoseOfAwsOnItsMachines() throws Exception {
+  void usesAwsArchiveOnAws() throws Exception {
     firmwareSays("Amazon EC2");
 
     assertEquals("classes-aws.jsa", archive());
   }
 
   @Test
-  void takesThoseOfAwsWhereTheFirmwareSaysNothing() throws Exception {
+  void defaultsToAwsArchive() throws Exception {
     assertEquals("classes-aws.jsa", archive());
   }
 
   @Test
-  void namesArchivesThatThereAre() throws Exception {
+  void referencedArchivesExist() throws Exception {
     Path home = Built.staged(Assembly.HOME.substring(1));
     assertTrue(Files.isRegularFile(home.resolve(archive())));
 
@@ -48,7 +48,7 @@ class LauncherTest {
     Files.writeString(folder.resolve("tag"), tag + "\n");
   }
 
-  /** The archive that a beacon is started with; nothing else may be said. */
+  /** Returns the selected archive. Fails on any other output. */
   private String archive() throws Exception {
     Path java = folder.resolve("runtime/bin/java");
     Files.createDirectories(java.getParent());

@@ -72,7 +72,7 @@ final class LiveBeacon {
     cloud.await("active", LiveBeacon::isActive);
   }
 
-  /** What is true before an upgrade. */
+  /** The state before an upgrade. */
   record Before(long beacon, long service, long sequence) {}
 
   Before beforeUpgrade() throws IOException, InterruptedException {
@@ -80,11 +80,12 @@ final class LiveBeacon {
   }
 
   /**
-   * Waits until another beacon has found the service again.
+   * Waits until a new beacon has adopted the service.
    *
-   * @throws AssertionError if it is the same one, if the service was touched, or a farewell said
+   * @throws AssertionError if the beacon is unchanged, the service was touched, or a leaving beat
+   *     was sent
    */
-  void isAnotherWithTheSameService(Before before, Result upgrade)
+  void assertReplacedWithSameService(Before before, Result upgrade)
       throws IOException, InterruptedException {
     cloud.await("active again", beat -> isActive(beat) && isOfAnother(beat, before.sequence));
     check(pid() != before.beacon, "the same beacon runs on: " + upgrade.said());
@@ -109,7 +110,7 @@ final class LiveBeacon {
     return cloud.beats().getLast();
   }
 
-  /** The process id of the beacon, as that machine counts; zero: none runs. */
+  /** Returns the beacon's pid on that machine; zero if none runs. */
   long pid() throws IOException, InterruptedException {
     Result shown = machine.run("systemctl", "show", "--property=MainPID", "--value", UNIT);
     return shown.code() == 0 ? number(shown.said()) : 0;
@@ -122,7 +123,7 @@ final class LiveBeacon {
 
   /** Whether a process of that machine runs. */
   boolean isAlive(long pid) throws IOException, InterruptedException {
-    // One that is dead, and that nobody has waited for, has no program any more.
+    // A zombie has no executable.
     return machine.run("test", "-e", "/proc/" + pid + "/exe").code() == 0;
   }
 
@@ -139,7 +140,7 @@ final class LiveBeacon {
     return beat.group("front").equals(Optional.of(new GroupReport("front", 1, Progress.ACTIVE)));
   }
 
-  /** Ends whatever of it still runs. */
+  /** Ends any remaining processes. */
   void close() throws IOException, InterruptedException {
     for (long pid : new long[] {pid(), Files.exists(machine.file(SERVICE)) ? service() : 0}) {
       if (pid != 0) {

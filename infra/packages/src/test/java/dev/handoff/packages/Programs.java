@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Programs of this machine. */
+/** Runs local programs. */
 public final class Programs {
 
   private static final long PATIENCE_MINUTES = 10;
 
-  /** How one ended, with both of its outputs. */
+  /** The exit code and combined output. */
   public record Result(int code, String said) {
-    /** This one, if it ended well. */
+    /** Returns this result, or fails if the program failed. */
     public Result orFail() {
       if (code != 0) {
         throw new AssertionError("exit code " + code + ": " + said);
@@ -39,7 +39,7 @@ public final class Programs {
     return run(List.of(command));
   }
 
-  /** What a daemon that it leaves behind writes is not waited for. */
+  /** Runs a command without waiting for output of daemons that it starts. */
   public static Result run(List<String> command) throws IOException, InterruptedException {
     Path output = Files.createTempFile("output", ".txt");
     try {

@@ -221,7 +221,7 @@ class RealServersTest extends SingleNodeCase {
   }
 
   @Test
-  void checkFindsWhatWouldSpoilTheFirstFailover() throws Exception {
+  void checkFindsProblemsBeforeFirstFailover() throws Exception {
     Service apache = service("www", new Kind.Ocf("heartbeat:apache", Map.of()));
     Service missing = service("none", new Kind.Ocf("heartbeat:nosuch", Map.of()));
     begin(

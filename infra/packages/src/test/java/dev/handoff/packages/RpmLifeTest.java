@@ -20,9 +20,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The life of the .rpm, by the real rpm in a clean tree, from its installation to its removal; each
- * test goes on where the one before it ended. The tree is a Debian: what the package needs is
- * there, but not by the book of rpm.
+ * Tests the .rpm with the real rpm in a clean tree, from install to removal. Each test builds on
+ * the previous one. The tree is Debian, so the dependencies exist but are not in rpm's database.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,7 +48,7 @@ class RpmLifeTest {
 
   @Test
   @Order(1)
-  void installsAndSaysWhatIsToBeDone() throws Exception {
+  void installsAndPrintsNextSteps() throws Exception {
     Result installed = rpm("-i", "--nodeps", "--ignoresize", Built.only("rpm").toString());
 
     assertTrue(installed.said().contains("fill in " + LiveBeacon.CONFIG), installed.said());
@@ -60,29 +59,29 @@ class RpmLifeTest {
 
   @Test
   @Order(2)
-  void beatsOnceItIsFilledIn() throws Exception {
-    tree.bringSystemctl();
+  void sendsBeatsOnceConfigured() throws Exception {
+    tree.installFakeSystemctl();
 
     beacon.start();
 
     assertTrue(beacon.isAlive(beacon.service()), "no process");
   }
 
-  /** By the same version, for which rpm runs the scripts of an upgrade as well. */
+  /** Reinstalls the same version, which also runs the upgrade scripts. */
   @Test
   @Order(3)
-  void isUpgradedWhileItsServicesRunOn() throws Exception {
+  void upgradeKeepsServicesRunning() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
     Result upgraded =
         rpm("-U", "--replacepkgs", "--nodeps", "--ignoresize", Built.only("rpm").toString());
 
-    beacon.isAnotherWithTheSameService(before, upgraded);
+    beacon.assertReplacedWithSameService(before, upgraded);
   }
 
   @Test
   @Order(4)
-  void saysFarewellWhenItIsRemoved() throws Exception {
+  void sendsLeavingBeatOnRemoval() throws Exception {
     long service = beacon.service();
 
     rpm("-e", "--nodeps", "handoff-beacon");
@@ -96,11 +95,11 @@ class RpmLifeTest {
   }
 
   /** With a /proc in the tree, for the scripts of the package. */
-  private Result rpm(String... words) throws IOException, InterruptedException {
+  private Result rpm(String... args) throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c"));
     all.add("mount -t proc proc \"$0/proc\" && exec rpm --root \"$0\" \"$@\"");
     all.add(tree.root().toString());
-    all.addAll(List.of(words));
+    all.addAll(List.of(args));
     return Programs.run(all).orFail();
   }
 }

@@ -43,7 +43,7 @@ class RpmTest {
   @Test
   void isForThisMachineAndSmallEnough() throws Exception {
     Path rpm = Built.only("rpm");
-    assertTrue(Files.size(rpm) <= Built.MOST_BYTES, () -> rpm + " is too large");
+    assertTrue(Files.size(rpm) <= Built.MAX_BYTES, () -> rpm + " is too large");
     try (RpmInputStream in = open()) {
       InputHeader<RpmTag> header = in.getPayloadHeader();
       assertEquals("handoff-beacon", header.getTag(RpmTag.NAME));
@@ -53,7 +53,7 @@ class RpmTest {
   }
 
   @Test
-  void keepsServicesOnAnUpgradeAndSaysFarewellOnARemoval() throws Exception {
+  void keepsServicesOnUpgradeAndLeavesOnRemoval() throws Exception {
     try (RpmInputStream in = open()) {
       InputHeader<RpmTag> header = in.getPayloadHeader();
       assertEquals(script("post"), header.getTag(RpmTag.POSTINSTALL_SCRIPT));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The beacon while people and other programs use the same systemd; with small units. */
+/** Tests the beacon with small units while operators and other programs use systemd. */
 class SharedMachineTest extends SingleNodeCase {
 
   @BeforeAll
@@ -99,7 +99,7 @@ class SharedMachineTest extends SingleNodeCase {
   }
 
   @Test
-  void aStandbyStopsAndReportsAUnitThatStartsAllTheSame() throws Exception {
+  void standbyStopsAndReportsUnitThatStartsAnyway() throws Exception {
     standBy(define("forced", ""), define("plain", ""));
     dropIn("forced", "zzz", "[Unit]\nConditionPathExists=");
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 
-/** Tests that share one booted machine. Each has a new beacon, and plays the controller itself. */
+/** Tests that share one booted machine. Each has a new beacon and acts as the controller. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
 abstract class SingleNodeCase {
@@ -70,7 +70,7 @@ abstract class SingleNodeCase {
   void standBy(Resource... services) throws Exception {
     begin(Role.STANDBY, services);
     await(Progress.STANDBY);
-    await(Progress.STANDBY); // The drop-ins are written beside the first heartbeat.
+    await(Progress.STANDBY); // The drop-ins are written concurrently with the first heartbeat.
   }
 
   void order(Role role) {
@@ -140,7 +140,7 @@ abstract class SingleNodeCase {
     return service("agent", new Kind.Ocf("heartbeat:" + type, parameters));
   }
 
-  /** With limits that a busy machine keeps. */
+  /** Uses timeouts long enough for a busy machine. */
   static Service service(String name, Kind kind) {
     Duration limit = Duration.ofSeconds(40);
     Monitor own =

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * The installed beacon on a machine that a real systemd has booted, which also runs two services of
- * its group; each test goes on where the one before it ended.
+ * Tests the installed beacon and two of its services under a real systemd. Each test builds on the
+ * previous one.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -29,7 +29,7 @@ class SystemdTest {
 
   private static final String UNIT = "handoff-beacon.service";
 
-  /** Restarted by systemd when it fails, as that of haproxy; writes down when it has stopped. */
+  /** A unit that restarts on failure, like haproxy's. It records when it stops. */
   private static final String SERVICE =
       """
       [Service]
@@ -66,7 +66,7 @@ class SystemdTest {
   @Test
   @Order(1)
   void isEnabledByItsInstallationAndNotYetStarted() throws Exception {
-    machine.run("dpkg", "-i", machine.tree().offer(Built.only("deb"))).orFail();
+    machine.run("dpkg", "-i", machine.tree().copyPackage(Built.only("deb"))).orFail();
 
     assertEquals("enabled", systemctl("is-enabled", UNIT));
     assertEquals("inactive", systemctl("is-active", UNIT));
@@ -74,7 +74,7 @@ class SystemdTest {
 
   @Test
   @Order(2)
-  void isNotRestartedForAConfigurationThatOnlyAnEditorCanMend() throws Exception {
+  void isNotRestartedOnInvalidConfiguration() throws Exception {
     systemctl("start", UNIT);
 
     assertEquals("failed", systemctl("is-active", UNIT));
@@ -92,22 +92,22 @@ class SystemdTest {
 
   @Test
   @Order(4)
-  void isRestartedWhenItIsKilledWhileItsServicesRunOn() throws Exception {
+  void restartsAfterKillAndKeepsServicesRunning() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
     Result killed = machine.run("systemctl", "kill", "--signal=SIGKILL", "--kill-who=main", UNIT);
 
-    beacon.isAnotherWithTheSameService(before, killed);
+    beacon.assertReplacedWithSameService(before, killed);
   }
 
   @Test
   @Order(5)
-  void isRestartedByItsWatchdogWhenItStandsStill() throws Exception {
+  void watchdogRestartsPausedBeacon() throws Exception {
     LiveBeacon.Before before = beacon.beforeUpgrade();
 
     Result frozen = machine.run("systemctl", "kill", "--signal=SIGSTOP", "--kill-who=main", UNIT);
 
-    beacon.isAnotherWithTheSameService(before, frozen);
+    beacon.assertReplacedWithSameService(before, frozen);
   }
 
   @Test
@@ -128,7 +128,7 @@ class SystemdTest {
 
   @Test
   @Order(7)
-  void stopsItsServicesInOrderAndSaysFarewellWhenTheMachineIsShutDown() throws Exception {
+  void stopsServicesInOrderAndLeavesOnShutdown() throws Exception {
     Files.deleteIfExists(machine.file("/root/stopped"));
 
     machine.powerOff();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The SBOMs, notices and checksums of a release say what is really inside its artifacts. */
+/** Checks that a release's SBOMs, notices and checksums match its artifacts. */
 class ReleaseTest {
 
   /** Maven writes no SBOM in offline mode. */

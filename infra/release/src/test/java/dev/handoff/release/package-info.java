@@ -1,4 +1,4 @@
-/** What a release contains, compared with what its documents say. */
+/** Compares a release's contents with its documents. */
 @NullMarked
 package dev.handoff.release;
 

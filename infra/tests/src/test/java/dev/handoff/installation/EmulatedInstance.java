@@ -22,9 +22,8 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * An EC2 instance as far as its processes see it: a metadata service that gives all of them the
- * role's credentials. The service is a fake, written from AWS's page "Instance metadata
- * categories"; there is no real one outside of EC2.
+ * A fake EC2 metadata service that gives the role's credentials to every process. Written from
+ * AWS's page "Instance metadata categories", because the real service exists only on EC2.
  */
 final class EmulatedInstance implements AutoCloseable {
 

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What is in {@code infra}, for tests that need it where they may write. */
+/** Gives tests a writable copy of {@code infra}. */
 public final class Infra {
 
   private Infra() {}
 
-  /** Copies the policies and the Terraform modules, without what somebody has tried there. */
+  /** Copies the policies and Terraform modules, without local working files. */
   public static void copy(Path to) throws IOException {
     Path infra = Policies.root().resolve("infra");
     copy(infra.resolve("policies"), to.resolve("policies"));

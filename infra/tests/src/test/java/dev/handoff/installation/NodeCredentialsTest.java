@@ -49,9 +49,9 @@ import software.amazon.awssdk.services.dynamodb.model.TransactGetItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /**
- * Every process on a machine can get the credentials of its role. With the shipped policy in front
- * of DynamoDB Local, they are enough for all that a beacon does, and not enough to change what it
- * obeys or to read another node's plan.
+ * Every process on a machine can get its role's credentials. Checks the shipped policy against
+ * DynamoDB Local: a beacon works, but cannot change its orders or plan, or read another node's
+ * plan.
  */
 class NodeCredentialsTest {
 
@@ -109,7 +109,7 @@ class NodeCredentialsTest {
   }
 
   @Test
-  void theyAreEnoughForAllThatABeaconDoes() throws Exception {
+  void allowAllBeaconCalls() throws Exception {
     Plan plan = plan(node);
     channel.publish(spec, node, plan);
     channel.send(spec, node, ORDERS);
@@ -133,7 +133,7 @@ class NodeCredentialsTest {
   }
 
   @Test
-  void theyCannotWriteWhatAnyBeaconObeys() {
+  void cannotWriteOrdersOrPlans() {
     for (String victim : List.of(self, other)) {
       for (String kind : List.of("orders", "plan")) {
         var key = key("controller/" + victim, kind);
@@ -151,7 +151,7 @@ class NodeCredentialsTest {
   }
 
   @Test
-  void whateverTheyCanWriteTheBeaconObeysTheControllerOnly() throws Exception {
+  void beaconObeysOnlyTheController() throws Exception {
     Plan plan = plan(node);
     channel.publish(spec, node, plan);
     channel.send(spec, node, ORDERS);
@@ -169,7 +169,7 @@ class NodeCredentialsTest {
   }
 
   @Test
-  void theyCannotReadAnotherNodesPlan() {
+  void cannotReadAnotherNodesPlan() {
     channel.publish(spec, peer, plan(peer));
     var secret = key("controller/" + other, "plan");
 
@@ -187,7 +187,7 @@ class NodeCredentialsTest {
                 .keyConditionExpression("node = :node")
                 .expressionAttributeValues(Map.of(":node", text("controller/" + other)))));
     assertEquals(List.of(), guarded.allowed());
-    // Where the plan of another layout would lie.
+    // The plan's key in another layout.
     var elsewhere = key(other, "plan");
     assertFalse(process.getItem(one -> one.tableName(TABLE).key(elsewhere)).hasItem());
   }

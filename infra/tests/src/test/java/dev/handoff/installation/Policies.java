@@ -16,7 +16,7 @@ import java.util.Objects;
 /** The policies in {@code infra/policies}, filled in for an installation called handoff. */
 public final class Policies {
 
-  /** All of them. */
+  /** All policy names. */
   public static final List<String> NAMES =
       List.of(
           "function",
@@ -72,7 +72,7 @@ public final class Policies {
     return Policy.of(document(name));
   }
 
-  /** The same as JSON. */
+  /** Returns the installed policy as JSON. */
   public static JsonObject document(String name) {
     try (InputStream file = Policies.class.getResourceAsStream("/policies/" + name + ".json")) {
       String text =

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the roles of an installation may do, and what they may not. */
+/** Tests the permissions of an installation's roles. */
 class PolicyTest {
 
   private static final String AWS = "arn:aws:%s:eu-central-1:111122223333:";
@@ -42,10 +42,10 @@ class PolicyTest {
   private static final String SELF = "ec2:SourceInstanceARN";
 
   /**
-   * Some of what a role may do, and what it may not.
+   * Sample allowed and denied requests of a role.
    *
-   * @param allowed what AWS's own services ask for in the role's name; what Handoff asks for is
-   *     recorded, and {@code RecordedRequestsTest} checks it
+   * @param allowed requests that AWS services make as the role. {@code RecordedRequestsTest} checks
+   *     Handoff's own
    */
   private record Expected(List<Request> allowed, List<Request> denied) {}
 
@@ -245,7 +245,7 @@ class PolicyTest {
 
   @ParameterizedTest(name = "{0}: {1} {2}")
   @MethodSource("requests")
-  void aRoleMayDoItsDutyAndNothingElse(String name, Request request, boolean allowed) {
+  void roleHasLeastPrivilege(String name, Request request, boolean allowed) {
     Questions.keep(List.of(Policies.document(name)), request, allowed);
 
     assertEquals(allowed, Policies.policy(name).allows(request));
@@ -261,7 +261,7 @@ class PolicyTest {
                             Arguments.of(name, statement.sid(), wide.getKey(), wide.getValue()))));
   }
 
-  /** Each way in which somebody might make life easier for himself. */
+  /** Returns each way to widen a statement. */
   private static Map<String, Statement> widened(Statement s) {
     Map<String, Statement> wide = new LinkedHashMap<>();
     if (!s.resources().equals(List.of("*"))) {
@@ -284,7 +284,7 @@ class PolicyTest {
 
   @ParameterizedTest(name = "{0}: {1}, {2}")
   @MethodSource("widenings")
-  void aStatementThatIsWidenedAllowsSomethingThatMustBeDenied(
+  void widenedStatementAllowsAForbiddenRequest(
       String name, String sid, String how, Statement widened) {
     List<Statement> statements = new ArrayList<>(Policies.policy(name).statements());
     statements.replaceAll(statement -> statement.sid().equals(sid) ? widened : statement);

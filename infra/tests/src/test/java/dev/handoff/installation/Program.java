@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A program of somebody else, on this machine. */
+/** An external program. */
 public final class Program {
 
   private static final long MINUTES = 10;
@@ -26,7 +26,7 @@ public final class Program {
     this.command = command;
   }
 
-  /** A program of the PATH; where there is none the test is skipped, and says what to install. */
+  /** Finds a program on the PATH, or skips the test with an install hint. */
   public static Program require(String name, String... arguments) {
     String path = System.getenv().getOrDefault("PATH", "");
     File file =
@@ -40,17 +40,17 @@ public final class Program {
     return new Program(command);
   }
 
-  /** The same with this in its environment. */
+  /** Returns a copy with more environment variables. */
   public Program with(Map<String, String> more) {
     environment.putAll(more);
     return this;
   }
 
-  /** How it ended: its exit code, and what it printed. */
-  public record Ending(int code, String output) {}
+  /** Exit code and output. */
+  public record Result(int code, String output) {}
 
-  /** Runs it in a folder to its end. */
-  public Ending run(Path folder) {
+  /** Runs the program in a folder and waits for it. */
+  public Result run(Path folder) {
     try {
       Path output = Files.createTempFile("handoff", ".txt");
       ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
@@ -63,7 +63,7 @@ public final class Program {
       }
       String text = Files.readString(output);
       Files.delete(output);
-      return new Ending(process.exitValue(), text);
+      return new Result(process.exitValue(), text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -72,9 +72,9 @@ public final class Program {
     }
   }
 
-  /** What it prints when it succeeds. */
+  /** Returns the output of a successful run. */
   public String output(Path folder) {
-    Ending flush = run(folder);
+    Result flush = run(folder);
     if (flush.code() != 0) {
       throw new IllegalStateException(
           command + " ended with " + flush.code() + ":\n" + flush.output());

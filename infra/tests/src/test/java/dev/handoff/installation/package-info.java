@@ -1,3 +1,3 @@
-/** What an installation on AWS consists of, read and tried as AWS would. */
+/** Tests of the parts of an AWS installation, evaluated as AWS would. */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.installation;

@@ -28,30 +28,30 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs every monitor and every probe of the plan that this machine last got, all at once as the
- * beacon might, and prints what they found, and which services this machine would not start or are
- * set up badly. It changes nothing, and a beacon may run meanwhile.
+ * Runs all monitors and probes of this machine's latest plan in parallel, as the beacon might, and
+ * prints the results. Also lists services that are refused or misconfigured. It changes nothing and
+ * can run beside a beacon.
  */
 public final class CheckCommand {
 
   private final Plan plan;
   private final Host host;
   private final BlockingQueue<Event> answers = new LinkedBlockingQueue<>();
-  private final List<Question> questions = new ArrayList<>();
+  private final List<PendingCheck> checks = new ArrayList<>();
 
-  /** One monitor or probe; its place in the list, counted from one, is its task's number. */
-  private static final class Question {
+  /** One monitor or probe. Its task number is its 1-based position in the list. */
+  private static final class PendingCheck {
     final String group;
     final String name;
-    final String asked;
+    final String description;
     final Duration timeout;
     final long deadline;
     @Nullable Finding found;
 
-    Question(String group, String name, String asked, Duration timeout) {
+    PendingCheck(String group, String name, String description, Duration timeout) {
       this.group = group;
       this.name = name;
-      this.asked = asked;
+      this.description = description;
       this.timeout = timeout;
       this.deadline = System.nanoTime() + timeout.toNanos();
     }
@@ -63,16 +63,16 @@ public final class CheckCommand {
   }
 
   /**
-   * Checks once.
+   * Runs the checks once.
    *
    * @param out receives the table
-   * @param err receives why there is none
-   * @return 0 all is well, 1 something failed or could not be found out, 2 there is no plan
+   * @param err receives errors
+   * @return 0 if all pass, 1 if a check failed or is unknown, 2 if there is no plan
    */
   public static int run(BeaconConfig config, PrintStream out, PrintStream err)
       throws InterruptedException {
     Path stateDirectory = config.stateDirectory();
-    try (StateDirectory state = StateDirectory.reading(stateDirectory)) {
+    try (StateDirectory state = StateDirectory.openReadOnly(stateDirectory)) {
       Optional<Plan> plan = state.plan();
       if (plan.isEmpty()) {
         err.println(
@@ -88,101 +88,101 @@ public final class CheckCommand {
   }
 
   private int table(PrintStream out) throws InterruptedException {
-    plan.groups().forEach(this::ask);
-    plan.probes().forEach(this::ask);
-    listen();
+    plan.groups().forEach(this::launch);
+    plan.probes().forEach(this::launch);
+    awaitResults();
     for (GroupSpec group : plan.groups()) {
       advise(group);
     }
-    if (questions.isEmpty()) {
+    if (checks.isEmpty()) {
       out.println("plan " + plan.version() + " has neither monitors nor probes");
       return 0;
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("GROUP", "NAME", "CHECK", "OUTCOME", "DETAIL"));
     boolean good = true;
-    for (Question question : questions) {
-      Finding found = question.found == null ? Finding.late(question.timeout) : question.found;
+    for (PendingCheck pending : checks) {
+      Finding found = pending.found == null ? Finding.timedOut(pending.timeout) : pending.found;
       good &= found.good();
       rows.add(
-          List.of(question.group, question.name, question.asked, found.word(), found.detail()));
+          List.of(pending.group, pending.name, pending.description, found.word(), found.detail()));
     }
     Table.print(rows, out);
     return good ? 0 : 1;
   }
 
-  private void ask(GroupSpec group) {
+  private void launch(GroupSpec group) {
     for (Service service : group.services()) {
       String refusal = host.refusal(service);
       if (refusal != null) {
-        Question start = new Question(group.name(), service.name(), "start", Duration.ZERO);
+        PendingCheck start = new PendingCheck(group.name(), service.name(), "start", Duration.ZERO);
         start.found = new Finding(false, "refused", refusal);
-        questions.add(start);
+        checks.add(start);
       }
       for (Monitor monitor : service.monitors()) {
-        String asked = CheckText.of(monitor.check(), service.kind());
-        questions.add(new Question(group.name(), service.name(), asked, monitor.timeout()));
-        host.monitor(new Action.RunMonitor(questions.size(), service, monitor));
+        String description = CheckText.of(monitor.check(), service.kind());
+        checks.add(new PendingCheck(group.name(), service.name(), description, monitor.timeout()));
+        host.monitor(new Action.RunMonitor(checks.size(), service, monitor));
       }
     }
   }
 
-  /** After the monitors, so that it does not slow them down. */
+  /** Runs after the monitors, to avoid slowing them down. */
   private void advise(GroupSpec group) throws InterruptedException {
     for (Service service : group.services()) {
       for (Advice advice : host.advice(service)) {
-        Question setup = new Question(group.name(), service.name(), "setup", Duration.ZERO);
+        PendingCheck setup = new PendingCheck(group.name(), service.name(), "setup", Duration.ZERO);
         setup.found =
             new Finding(!advice.fatal(), advice.fatal() ? "failed" : "warning", advice.text());
-        questions.add(setup);
+        checks.add(setup);
       }
     }
   }
 
-  /** A host is waited for as long as the probe allows, so its round takes a little longer. */
-  private void ask(Probe probe) {
+  /** Each host gets the probe's full timeout, so the round needs a little longer. */
+  private void launch(Probe probe) {
     Duration timeout = probe.timing().timeout();
-    Duration patience = timeout.plus(timeout.dividedBy(2));
-    questions.add(new Question("-", probe.name(), CheckText.of(probe), patience));
-    host.probe(new Action.RunProbe(questions.size(), probe));
+    Duration roundTimeout = timeout.plus(timeout.dividedBy(2));
+    checks.add(new PendingCheck("-", probe.name(), CheckText.of(probe), roundTimeout));
+    host.probe(new Action.RunProbe(checks.size(), probe));
   }
 
-  /** Until all have answered or run out of time. */
-  private void listen() throws InterruptedException {
-    for (Optional<Question> next = nextLate(); next.isPresent(); next = nextLate()) {
+  /** Waits until all checks finish or time out. */
+  private void awaitResults() throws InterruptedException {
+    for (Optional<PendingCheck> next = nextToExpire(); next.isPresent(); next = nextToExpire()) {
       long wait = next.get().deadline - System.nanoTime();
       Event answer = answers.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
       switch (answer) {
         case null -> {
-          host.kill(questions.indexOf(next.get()) + 1);
-          next.get().found = Finding.late(next.get().timeout);
+          host.kill(checks.indexOf(next.get()) + 1);
+          next.get().found = Finding.timedOut(next.get().timeout);
         }
         case Event.Monitored e -> take(e.task(), Finding.of(e.outcome()));
         case Event.Probed e -> take(e.task(), Finding.of(e.measurement()));
         default -> {
-          // What drivers tell of their own accord is for a loop.
+          // Unsolicited driver events matter only to the loop.
         }
       }
     }
   }
 
-  private Optional<Question> nextLate() {
-    return questions.stream()
-        .filter(question -> question.found == null)
-        .min(Comparator.comparingLong(question -> question.deadline));
+  private Optional<PendingCheck> nextToExpire() {
+    return checks.stream()
+        .filter(pending -> pending.found == null)
+        .min(Comparator.comparingLong(pending -> pending.deadline));
   }
 
   private void take(long task, Finding found) {
-    Question question = questions.get(Math.toIntExact(task - 1));
-    if (question.found == null) {
-      question.found = found;
+    PendingCheck pending = checks.get(Math.toIntExact(task - 1));
+    if (pending.found == null) {
+      pending.found = found;
     }
   }
 
-  /** What came of a question. */
+  /** Result of a check. */
   private record Finding(boolean good, String word, String detail) {
 
-    static Finding late(Duration limit) {
+    static Finding timedOut(Duration limit) {
       return new Finding(
           false, "failed", "no answer in time (timeout: " + limit.toMillis() + " ms)");
     }

@@ -10,37 +10,37 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** What is checked, in a few words, for example {@code http http://127.0.0.1/}. */
+/** Short description of a check, for example {@code http http://127.0.0.1/}. */
 final class CheckText {
 
-  private static final int LONGEST = 60;
+  private static final int MAX_LENGTH = 60;
 
   private CheckText() {}
 
   /** The service kind's own check is named after the kind. */
   static String of(Monitor.Check check, Kind kind) {
-    return check instanceof Monitor.Check.Own ? word(kind) : sentence((Record) check);
+    return check instanceof Monitor.Check.Own ? typeName(kind) : describe((Record) check);
   }
 
   static String of(Probe probe) {
-    return sentence((Record) probe);
+    return describe((Record) probe);
   }
 
-  private static String word(Object record) {
+  private static String typeName(Object record) {
     return record.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
-  /** From the record's own parts, so that checks that come later need nothing here. */
-  private static String sentence(Record record) {
-    StringJoiner words = new StringJoiner(" ");
-    words.add(word(record));
+  /** Uses the record's components, so new check types need no code here. */
+  private static String describe(Record record) {
+    StringJoiner joiner = new StringJoiner(" ");
+    joiner.add(typeName(record));
     for (RecordComponent part : record.getClass().getRecordComponents()) {
       if (!part.getName().equals("name")) {
-        value(record, part).ifPresent(words::add);
+        value(record, part).ifPresent(joiner::add);
       }
     }
-    String text = words.toString().replaceAll("\\p{Cntrl}", "?");
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+    String text = joiner.toString().replaceAll("\\p{Cntrl}", "?");
+    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
   }
 
   private static Optional<String> value(Record record, RecordComponent part) {
@@ -48,7 +48,7 @@ final class CheckText {
     try {
       value = part.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a record of ours that cannot be read: " + record, e);
+      throw new IllegalStateException("cannot read record: " + record, e);
     }
     return switch (value) {
       case null -> Optional.empty();

@@ -1,4 +1,4 @@
-/** Every monitor and probe of this machine's plan, once and by hand. */
+/** Runs every monitor and probe of this machine's plan once, on demand. */
 @NullMarked
 package dev.handoff.beacon.check;
 

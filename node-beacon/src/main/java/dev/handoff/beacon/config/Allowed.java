@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What a spec may have run on this machine. A spec comes from elsewhere and a beacon is often root,
- * so the machine itself has the last word. A program that runs what its arguments name, such as
- * {@code sh}, allows everything.
+ * The allowlist of what a spec may run on this machine. A spec is remote input and the beacon often
+ * runs as root, so the machine decides. Allowing a program that runs its arguments, such as {@code
+ * sh}, allows everything.
  *
  * @param commands programs, as absolute paths; one that ends with {@code /} allows all programs in
  *     that folder and below
@@ -19,21 +19,21 @@ import java.util.Set;
 public record Allowed(
     Names commands, Names environment, Names agents, Names parameters, Path agentRoot) {
 
-  /** Where the package {@code resource-agents} puts them. */
+  /** Install path of the {@code resource-agents} package. */
   public static final Path AGENT_ROOT = Path.of("/usr/lib/ocf");
 
-  /** Nothing, which is what a machine allows that does not say otherwise. */
+  /** Allows nothing. This is the default. */
   public static final Allowed NOTHING =
       new Allowed(Names.NONE, Names.NONE, Names.NONE, Names.NONE, AGENT_ROOT);
 
-  /** Everything: for machines whose spec is written by those who own them. */
+  /** Allows everything. Meant for machines whose owners also write the spec. */
   public static final Allowed EVERYTHING =
       new Allowed(Names.ANY, Names.ANY, Names.ANY, Names.ANY, AGENT_ROOT);
 
   /**
-   * Names that are allowed.
+   * Allowed names.
    *
-   * @param any all are, and then {@code names} is empty
+   * @param any whether every name is allowed; then {@code names} is empty
    */
   public record Names(boolean any, Set<String> names) {
 
@@ -44,7 +44,7 @@ public record Allowed(
       names = Set.copyOf(names);
     }
 
-    /** These and no others. */
+    /** Allows only these names. */
     public static Names of(String... names) {
       return new Names(false, Set.of(names));
     }
@@ -55,24 +55,25 @@ public record Allowed(
   }
 
   /**
-   * Whether a program may be run.
+   * Returns whether a program may run.
    *
-   * @param program absolute. Links in an allowed path are not followed, because only root could
-   *     have made them. A path with {@code ..} may lead through links of others, and is not allowed
+   * @param program an absolute path. Links in an allowed path are not resolved, because only root
+   *     can create them. A path with {@code ..} is rejected, because it may pass through other
+   *     users' links
    */
   public boolean command(Path program) {
     if (commands.any()) {
       return true;
     }
     String path = program.normalize().toString();
-    return !leadsUpwards(program)
+    return !hasParentReference(program)
         && (commands.names().contains(path)
             || commands.names().stream()
                 .anyMatch(name -> name.endsWith("/") && path.startsWith(name)));
   }
 
-  /** Whether a path has a {@code ..}. */
-  public static boolean leadsUpwards(Path path) {
+  /** Returns whether a path contains {@code ..}. */
+  public static boolean hasParentReference(Path path) {
     for (Path part : path) {
       if (part.toString().equals("..")) {
         return true;

@@ -6,16 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a beacon is told at its start. All that can change while it runs is in the plan.
+ * The beacon's startup configuration. Settings that can change at run time are in the plan.
  *
- * @param key under which the store keeps this node; null: the transport knows it itself
- * @param boot id of the machine's boot; null: the kernel's. Only the lab, whose nodes boot without
- *     their machine, gives one
+ * @param key this node's key in the store; null: the transport determines it
+ * @param boot the boot id; null: the kernel's. Only the lab sets it, because its nodes reboot
+ *     without their machine
  * @param stateDirectory see {@link dev.handoff.beacon.host.StateDirectory}
- * @param reboot the command that reboots the machine for {@code isolation: reboot}; empty: none is
- *     allowed here, and isolation only stops the groups
- * @param networkInterface where private addresses are put; null: the interface of their network
- * @param allowed what a spec may have run here
+ * @param reboot the reboot command for {@code isolation: reboot}; empty: reboots are not allowed,
+ *     and isolation only stops the groups
+ * @param networkInterface the interface for private addresses; null: the one in their network
+ * @param allowed what a spec may run here
  */
 public record BeaconConfig(
     String cluster,
@@ -32,7 +32,7 @@ public record BeaconConfig(
     reboot = List.copyOf(reboot);
   }
 
-  /** Where beats go. */
+  /** The store that receives beats. */
   public sealed interface TransportConfig
       permits TransportConfig.Http, TransportConfig.DynamoDb, OciConfig {
 
@@ -42,10 +42,9 @@ public record BeaconConfig(
     /**
      * A DynamoDB table.
      *
-     * @param table its whole name, for example {@code handoff-nodes}
-     * @param endpoint null: AWS's own of the region, whose domain the instance metadata knows
-     * @param paths network interfaces by which the table is tried, in order; empty: as the
-     *     machine's routing has it
+     * @param table the full name, for example {@code handoff-nodes}
+     * @param endpoint null: the regional AWS endpoint, with the domain from the instance metadata
+     * @param paths network interfaces to try, in order; empty: use the machine's routing
      */
     record DynamoDb(
         String table,
@@ -60,11 +59,11 @@ public record BeaconConfig(
     }
   }
 
-  /** Who signs the calls to DynamoDB. */
+  /** Credentials for DynamoDB. */
   public sealed interface Credentials {
 
     /**
-     * Fixed ones, for the lab.
+     * Static credentials, for the lab.
      *
      * @param sessionToken null: none
      */
@@ -79,7 +78,7 @@ public record BeaconConfig(
     }
 
     /**
-     * Those of the instance's role.
+     * Credentials of the instance role.
      *
      * @param metadata the instance metadata service
      */

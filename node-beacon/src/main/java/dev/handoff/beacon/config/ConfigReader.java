@@ -22,13 +22,13 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * cluster: web
  * node: srv-lb01
  * state-directory: /var/lib/handoff          # absolute
- * key: …            # how the store calls this node; default: CLUSTER/NODE, on DynamoDB with the
+ * key: …            # this node's key in the store; default: CLUSTER/NODE, on DynamoDB with the
  *                   # instance's own credentials the instance's ARN; not on Oracle Cloud
  * boot: …           # only for nodes that boot without their machine; default: the kernel's boot id
  * reboot: [systemctl, reboot, --force]       # for isolation: reboot; default: never reboots
  * interface: ens5                            # where private IPs are put; default: the interface
  *                                            # in whose network they are
- * allow:                                     # what a spec may have run here; default: nothing
+ * allow:                                     # what a spec may run here; default: nothing
  *   commands: [/usr/local/bin/check-web]     # programs of processes, commands, monitors, probes;
  *                                            # "/opt/checks/": all in that folder; any: all
  *   environment: [PORT, MODE=live]           # variables that a spec may set for them;
@@ -54,8 +54,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  *   access-key: …
  *   secret-key: …
  *   metadata: http://169.254.169.254         # of the instance metadata service
- *   paths: [ens6, ens5]                      # interfaces by which the table is tried, in order;
- *                                            # default: as the machine's routing has it
+ *   paths: [ens6, ens5]                      # interfaces to try, in order;
+ *                                            # default: use the machine's routing
  * </pre>
  *
  * or
@@ -70,7 +70,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  *   bucket: handoff
  *   function: ocid1.fnfunc.oc1.…             # the controller, and its invoke endpoint
  *   invoke: https://….functions.…
- *   look-every: 1m                           # how often it is called without news; 0s: never
+ *   look-every: 1m                           # interval of routine calls; 0s: never
  *   objects: https://…                       # default: objectstorage.REGION.oraclecloud.com
  *   credentials: instance                    # or api-key, for stores on loopback only: then the
  *                                            # four keys below
@@ -85,7 +85,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 public final class ConfigReader {
 
-  /** In place of an endpoint that is not given, where it is checked: it has TLS, and is remote. */
+  /** Stands in for a missing endpoint during validation. It is remote and uses TLS. */
   private static final URI OF_AWS = URI.create("https://amazonaws.com");
 
   private final Problems problems;
@@ -146,7 +146,7 @@ public final class ConfigReader {
     Fields fields = Fields.of(node, "'allow'", problems);
     Names commands = names(fields, "commands", Forms.PROGRAM, "[/usr/local/bin/check-web] or any");
     Names agents = names(fields, "agents", Forms.AGENT, "[heartbeat:apache] or any");
-    // Where everything may be run, a variable or a parameter can do no more.
+    // If any program is allowed, variables and parameters add no risk.
     Names environment =
         fields.optional("environment") == null && commands.any()
             ? Names.ANY
@@ -220,7 +220,7 @@ public final class ConfigReader {
     String accessKey = fields.optionalText("access-key", Forms.ANY);
     String secretKey = fields.optionalText("secret-key", Forms.ANY);
     if ("static".equals(transport.credentials("instance", "static"))) {
-      transport.wantLoopback("static credentials", endpoint);
+      transport.requireLoopback("static credentials", endpoint);
       return fixed(fields, accessKey, secretKey);
     }
     if (accessKey != null || secretKey != null) {

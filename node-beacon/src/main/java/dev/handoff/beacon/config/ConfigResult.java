@@ -3,13 +3,13 @@ package dev.handoff.beacon.config;
 import dev.handoff.events.yaml.SpecProblem;
 import java.util.List;
 
-/** What came of reading a configuration. */
+/** Result of reading a configuration. */
 public sealed interface ConfigResult {
 
   record Valid(BeaconConfig config) implements ConfigResult {}
 
   /**
-   * It cannot be used.
+   * The configuration is invalid.
    *
    * @param problems at least one, in the order of the file
    */

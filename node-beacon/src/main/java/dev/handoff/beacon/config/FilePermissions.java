@@ -10,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
 /**
- * Refuses a configuration that others than its owner may write, as sshd does: it says what a
- * beacon, often root, may run. Links are followed; it is the file at their end that counts.
+ * Rejects a configuration that other users can write, as sshd does. The file decides what the
+ * beacon may run, often as root. For a link, the target is checked.
  */
 final class FilePermissions {
 
@@ -24,17 +24,17 @@ final class FilePermissions {
       PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
       Set<PosixFilePermission> permissions = attributes.permissions();
       String owner = attributes.owner().getName();
-      // Where each user has a group of his own, files are often open to that group.
+      // With user private groups, files are often group-writable.
       boolean shared = !attributes.group().getName().equals(owner);
       if (permissions.contains(PosixFilePermission.OTHERS_WRITE)
           || (shared && permissions.contains(PosixFilePermission.GROUP_WRITE))) {
-        problems.add(Place.START, "others than its owner may write it", "chmod go-w " + file);
+        problems.add(Place.START, "the file is writable by other users", "chmod go-w " + file);
       } else if (ROOT.equals(System.getProperty("user.name")) && !ROOT.equals(owner)) {
         problems.add(
             Place.START, owner + " may write it, and the beacon is root", "chown root " + file);
       }
     } catch (IOException | UnsupportedOperationException _) {
-      // There is no such file, which is reported when it is read, or no such permissions.
+      // No POSIX permissions, or the file is missing, which the reader reports.
     }
   }
 }

@@ -10,8 +10,7 @@ import java.util.List;
  * Oracle Cloud: a stream for each node, orders and plan in Object Storage, and the controller's
  * function. All endpoints are URLs without a path.
  *
- * @param paths network interfaces by which calls are tried, in order; empty: as the machine's
- *     routing has it
+ * @param paths network interfaces to try, in order; empty: use the machine's routing
  */
 public record OciConfig(
     Stream stream, Bucket bucket, Function function, Identity identity, List<String> paths)
@@ -22,7 +21,7 @@ public record OciConfig(
   }
 
   /**
-   * The stream of this node; those of its peers are behind the same endpoint.
+   * This node's stream. The peers' streams use the same endpoint.
    *
    * @param endpoint the pool's messages endpoint, for example {@code
    *     https://cell-1.streaming.eu-frankfurt-1.oci.oraclecloud.com}
@@ -31,7 +30,7 @@ public record OciConfig(
   public record Stream(URI endpoint, String id) {}
 
   /**
-   * Where orders and plans are.
+   * The bucket for orders and plans.
    *
    * @param endpoint for example {@code https://objectstorage.eu-frankfurt-1.oraclecloud.com}
    * @param namespace of the tenancy in Object Storage
@@ -43,11 +42,11 @@ public record OciConfig(
    *
    * @param endpoint its invoke endpoint
    * @param id its OCID
-   * @param lookEvery how often it is called without news; zero: never
+   * @param lookEvery interval of routine calls; zero: never
    */
   public record Function(URI endpoint, String id, Duration lookEvery) {}
 
-  /** Who signs the calls. */
+  /** The identity that signs requests. */
   public sealed interface Identity {
 
     /**

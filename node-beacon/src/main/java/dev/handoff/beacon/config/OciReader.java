@@ -18,7 +18,7 @@ final class OciReader {
 
   private static final List<String> USER = List.of("tenancy", "user", "fingerprint", "key-file");
 
-  private static final Duration LOOK_EVERY = Duration.ofMinutes(1);
+  private static final Duration DEFAULT_TRIGGER_INTERVAL = Duration.ofMinutes(1);
 
   private final TransportFields transport;
   private final Fields fields;
@@ -43,7 +43,8 @@ final class OciReader {
         new Function(
             transport.store("invoke"),
             ocid("function", "fnfunc"),
-            fields.duration("look-every", LOOK_EVERY, Duration.ZERO, Duration.ofDays(1)));
+            fields.duration(
+                "look-every", DEFAULT_TRIGGER_INTERVAL, Duration.ZERO, Duration.ofDays(1)));
     URI[] stores = {bucket.endpoint(), stream.endpoint(), function.endpoint()};
     Identity identity = identity(region, stores);
     return new OciConfig(stream, bucket, function, identity, transport.paths(stores));
@@ -69,7 +70,7 @@ final class OciReader {
             transport.store("federation", auth));
     String kind = transport.credentials("instance", "api-key");
     if ("api-key".equals(kind)) {
-      transport.wantLoopback("an API key", stores);
+      transport.requireLoopback("an API key", stores);
       return user();
     }
     if (USER.stream().anyMatch(key -> fields.optional(key) != null)) {

@@ -9,38 +9,36 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the transports' mappings have in common. */
+/** Reads the fields that all transports share. */
 record TransportFields(Fields fields, Problems problems) {
 
   static final URI METADATA = URI.create("http://169.254.169.254");
 
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.[0-9.]+|\\[::1]");
 
-  /** A URL that has to be there. */
+  /** Reads a required URL. */
   URI url(String key) {
     return url(key, fields.text(key, Forms.ANY));
   }
 
-  /** A URL, or what holds where none is given. */
+  /** Reads a URL, with a default. */
   URI url(String key, URI otherwise) {
     String given = fields.optionalText(key, Forms.ANY);
     return given == null ? otherwise : url(key, given);
   }
 
-  /** The URL of a store, which has to be there. */
+  /** Reads a required store URL. */
   URI store(String key) {
-    return overTls(key, url(key));
+    return requireTls(key, url(key));
   }
 
-  /** The URL of a store, or what holds where none is given. */
+  /** Reads a store URL, with a default. */
   URI store(String key, URI otherwise) {
-    return overTls(key, url(key, otherwise));
+    return requireTls(key, url(key, otherwise));
   }
 
-  /**
-   * A store's answers decide what this machine runs, so no other server may answer in its place.
-   */
-  private URI overTls(String key, URI store) {
+  /** Requires TLS for a remote store, because its responses decide what this machine runs. */
+  private URI requireTls(String key, URI store) {
     if (problems.none() && "http".equals(store.getScheme()) && !isLoopback(store)) {
       problems.add(
           fields.placeOf(key),
@@ -62,16 +60,16 @@ record TransportFields(Fields fields, Problems problems) {
         return url;
       }
     } catch (URISyntaxException _) {
-      // Told below, with what would be right.
+      // Reported below, with the expected format.
     }
     if (problems.none()) {
-      String wrong = "'" + key + "' of the transport is no URL";
+      String wrong = "'" + key + "' of the transport is not a URL";
       problems.add(fields.placeOf(key), wrong, "http://host:port or https://host");
     }
     return METADATA;
   }
 
-  /** The interfaces of {@code paths}, which need TLS: it is there that sockets are bound. */
+  /** Reads {@code paths}. It requires TLS, because only TLS sockets are bound to an interface. */
   List<String> paths(URI... stores) {
     List<String> paths =
         fields.optional("paths") == null
@@ -91,7 +89,7 @@ record TransportFields(Fields fields, Problems problems) {
     return paths;
   }
 
-  /** One of two kinds of credentials; the first where none is named; null after a problem. */
+  /** Reads the credentials type. Defaults to the first; returns null if it is invalid. */
   @Nullable String credentials(String instance, String fixed) {
     return fields.optional("credentials") == null
         ? instance
@@ -99,7 +97,7 @@ record TransportFields(Fields fields, Problems problems) {
   }
 
   /** Reports fixed credentials for a store that is not on this machine. */
-  void wantLoopback(String what, URI... stores) {
+  void requireLoopback(String what, URI... stores) {
     for (URI store : stores) {
       if (!isLoopback(store)) {
         problems.add(

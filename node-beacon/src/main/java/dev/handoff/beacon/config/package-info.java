@@ -1,4 +1,4 @@
-/** The beacon's own configuration: who it is and where its beats go. */
+/** The beacon's configuration: its identity and its store. */
 @NullMarked
 package dev.handoff.beacon.config;
 

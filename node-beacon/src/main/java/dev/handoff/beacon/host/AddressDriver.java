@@ -19,17 +19,20 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Addresses on this machine's interfaces, put there and taken away by the program {@code ip}. None
- * is touched but the one that the spec names, and never the last one of an interface.
+ * Adds and removes interface addresses with {@code ip}. Changes only the address in the spec, and
+ * never removes the last address of an interface.
  */
 final class AddressDriver implements ServiceDriver {
 
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  /** How often the metadata service may fail to answer before it is not asked any more. */
-  private static final int PATIENCE = 3;
+  /** The metadata service is skipped after this many failures. */
+  private static final int MAX_METADATA_FAILURES = 3;
 
-  /** How long a start waits for a DHCP lease; less than the loop allows for putting back. */
+  /**
+   * How long a start waits for a DHCP lease. Shorter than the loop's timeout for restoring an
+   * address.
+   */
   private static final Duration LEASE_LIMIT = Duration.ofSeconds(6);
 
   private static final String LOOPBACK = "lo";
@@ -40,10 +43,10 @@ final class AddressDriver implements ServiceDriver {
   private final AddressWatch watch;
 
   /**
-   * @param configured the interface that addresses go to; null: the one of their network
-   * @param cloud tells which addresses lead to an interface; null: there is nobody to ask
-   * @param removed receives the task that put or found an address, when another program has removed
-   *     that address
+   * @param configured the interface for addresses; null: the one in their network
+   * @param cloud lists the addresses assigned to an interface; null: not available
+   * @param removed called when another program removes an address, with the task that added or
+   *     found it
    */
   AddressDriver(@Nullable String configured, @Nullable LocalAddresses cloud, LongConsumer removed) {
     this.configured = configured;
@@ -54,7 +57,7 @@ final class AddressDriver implements ServiceDriver {
   @Override
   public InspectionResult inspect(Service service, Task task) {
     try {
-      if (place(service).isEmpty()) {
+      if (findInterface(service).isEmpty()) {
         return new InspectionResult.IsStopped();
       }
       watch.begin(address(kind(service)), task.number());
@@ -74,9 +77,9 @@ final class AddressDriver implements ServiceDriver {
             "no interface of this machine is in the network of %s: name one as 'interface' in beacon.yaml"
                 .formatted(kind.address()));
       }
-      if (nic != null && !arrives(nic.mac(), kind.address(), task)) {
+      if (nic != null && !awaitAssignment(nic.mac(), kind.address(), task)) {
         return new TaskResult.Failed(
-            "the cloud does not lead %s to %s yet".formatted(kind.address(), nic.name()));
+            "the cloud has not assigned %s to %s yet".formatted(kind.address(), nic.name()));
       }
       String name = nic == null ? LOOPBACK : nic.name();
       TaskResult outcome = put(kind, name, task);
@@ -99,11 +102,11 @@ final class AddressDriver implements ServiceDriver {
     Nic.CHANGES.lockInterruptibly();
     try {
       TaskResult outcome = TaskResult.OK;
-      Optional<Nic> nic = place(service);
+      Optional<Nic> nic = findInterface(service);
       // A tool of the machine may have added it a second time, with another prefix.
       for (int i = 0; i < 2 && nic.isPresent(); i++) {
-        outcome = takeAway(address, nic.get(), task);
-        nic = place(service);
+        outcome = remove(address, nic.get(), task);
+        nic = findInterface(service);
       }
       return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
@@ -113,9 +116,9 @@ final class AddressDriver implements ServiceDriver {
     }
   }
 
-  private static TaskResult takeAway(InetAddress address, Nic nic, Task task)
+  private static TaskResult remove(InetAddress address, Nic nic, Task task)
       throws InterruptedException {
-    String refused = whyItStays(nic, address);
+    String refused = removalBlocker(nic, address);
     if (refused != null) {
       return new TaskResult.Failed(refused);
     }
@@ -127,7 +130,7 @@ final class AddressDriver implements ServiceDriver {
   public TaskResult check(Service service, Task task) {
     String address = kind(service).address();
     try {
-      return place(service)
+      return findInterface(service)
           .<TaskResult>map(
               nic -> nic.up() ? TaskResult.OK : new TaskResult.Failed(nic.name() + " is down"))
           .orElse(new TaskResult.Failed(address + " is on no interface", true));
@@ -136,8 +139,8 @@ final class AddressDriver implements ServiceDriver {
     }
   }
 
-  /** The interface that has the address. */
-  private static Optional<Nic> place(Service service) throws IOException {
+  /** Returns the interface that has the address. */
+  private static Optional<Nic> findInterface(Service service) throws IOException {
     InetAddress address = address(kind(service));
     return Nic.all().stream().filter(nic -> nic.has(address)).findFirst();
   }
@@ -149,7 +152,7 @@ final class AddressDriver implements ServiceDriver {
         System.nanoTime() + Math.min(LEASE_LIMIT.toNanos(), service.startTimeout().toNanos() / 2);
     Nic nic = target(kind(service));
     while (nic == null && System.nanoTime() < end && !task.isKilled()) {
-      Thread.sleep(LOOK_AGAIN);
+      Thread.sleep(POLL_INTERVAL);
       nic = target(kind(service));
     }
     return task.isKilled() ? null : nic;
@@ -158,7 +161,7 @@ final class AddressDriver implements ServiceDriver {
   private @Nullable Nic target(Kind.InterfaceAddress kind) throws IOException {
     List<Nic> nics = Nic.all();
     if (configured == null) {
-      Optional<Nic> near = Nic.inWhoseNetwork(address(kind), nics);
+      Optional<Nic> near = Nic.forAddress(address(kind), nics);
       if (near.isPresent()) {
         return near.get();
       }
@@ -168,22 +171,23 @@ final class AddressDriver implements ServiceDriver {
   }
 
   /**
-   * Waits until the cloud says that the address leads to this interface: what binds it before then
-   * answers nobody. A metadata service that does not answer is no reason not to serve.
+   * Waits until the cloud assigns the address to this interface. Before that, a service on it is
+   * unreachable. An unreachable metadata service does not block the start.
    */
-  boolean arrives(@Nullable String mac, String address, Task task) throws InterruptedException {
+  boolean awaitAssignment(@Nullable String mac, String address, Task task)
+      throws InterruptedException {
     if (cloud == null || mac == null) {
       return true;
     }
-    for (int failures = 0; failures < PATIENCE && !task.isKilled(); ) {
+    for (int failures = 0; failures < MAX_METADATA_FAILURES && !task.isKilled(); ) {
       try {
         if (cloud.of(mac).contains(address)) {
-          return !task.isKilled(); // The answer may have come long after the start was given up.
+          return !task.isKilled(); // The start may have been cancelled during the request.
         }
       } catch (IOException _) {
-        failures++; // It has its own time limit; the beats tell whether credentials are found.
+        failures++; // The call has its own timeout. Beats reveal missing credentials.
       }
-      Thread.sleep(LOOK_AGAIN);
+      Thread.sleep(POLL_INTERVAL);
     }
     return !task.isKilled();
   }
@@ -198,13 +202,13 @@ final class AddressDriver implements ServiceDriver {
         new ArrayList<>(
             List.of("ip", "addr", "add", kind.address() + "/" + kind.prefix(), "dev", nic));
     if (address instanceof Inet6Address) {
-      command.add("nodad"); // Its former owner has let go, and a second without it is an outage.
+      command.add("nodad"); // The previous owner has released it, and any delay is downtime.
     }
     Result result = CommandRun.run(command, task);
     return Nic.all().stream().anyMatch(each -> each.has(address)) ? TaskResult.OK : failure(result);
   }
 
-  /** For networks that are no cloud's: neighbours remember the old owner. Nothing depends on it. */
+  /** Updates the neighbours' ARP caches, for networks outside a cloud. Best effort. */
   private static void announce(Kind.InterfaceAddress kind, String nic) {
     if (Programs.find("arping", null).isEmpty()) {
       return;
@@ -219,26 +223,27 @@ final class AddressDriver implements ServiceDriver {
     });
   }
 
-  /** Why an interface has to keep an address; null: it need not. */
-  static @Nullable String whyItStays(Nic nic, InetAddress address) {
+  /** Returns why the address must not be removed, or null. */
+  static @Nullable String removalBlocker(Nic nic, InetAddress address) {
     if (nic.loopback()) {
       return null;
     }
-    return nic.beside(address).isEmpty()
-        ? "%s is the only address of %s and stays: is it really the one that moves?"
-            .formatted(address.getHostAddress(), nic.name())
-        : whyOthersWouldGo(nic, address);
+    return nic.otherAddresses(address).isEmpty()
+        ? "refusing to remove %s, the only address of %s: check that it is the address "
+            + "that moves".formatted(address.getHostAddress(), nic.name())
+        : protectSecondaries(nic, address);
   }
 
   /**
-   * Linux takes all addresses of a network away with the first of them, unless it is told to
-   * promote the next one ({@code promote_secondaries} in the kernel's ip-sysctl).
+   * Linux removes all addresses of a network with the primary one, unless {@code
+   * promote_secondaries} is set (see the kernel's ip-sysctl).
    */
-  private static @Nullable String whyOthersWouldGo(Nic nic, InetAddress address) {
+  private static @Nullable String protectSecondaries(Nic nic, InetAddress address) {
     boolean shared =
         nic.addresses().stream()
             .filter(network -> network.address().equals(address))
-            .anyMatch(own -> nic.beside(address).stream().anyMatch(o -> own.contains(o.address())));
+            .anyMatch(own ->
+                nic.otherAddresses(address).stream().anyMatch(o -> own.contains(o.address())));
     if (!shared || promotes("all") || promotes(nic.name())) {
       return null;
     }

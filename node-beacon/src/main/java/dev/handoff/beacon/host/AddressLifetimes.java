@@ -15,9 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the kernel until when an address stays on its interface. One after the other, on a thread
- * of their own that is there with the first one: the kernel may let a caller wait while it changes
- * an interface, and nothing else should wait with it.
+ * Sets address lifetimes in the kernel. Updates run in order on a dedicated, lazily started thread,
+ * because the kernel can block the caller while it changes an interface.
  */
 public final class AddressLifetimes {
 
@@ -29,71 +28,71 @@ public final class AddressLifetimes {
           Thread.ofPlatform().name("address-lifetimes").daemon().factory());
   private final LongSupplier clock;
   private final Consumer<String> log;
-  private String told = "";
+  private String lastError = "";
 
   /**
-   * Tells the kernel nothing yet.
+   * Does not call the kernel yet.
    *
-   * @param clock the loop's time, on any thread
-   * @param log hears of what does not work, once, on another thread
+   * @param clock the loop's clock; called from any thread
+   * @param log receives each error once, on another thread
    */
   public AddressLifetimes(LongSupplier clock, Consumer<String> log) {
     this.clock = clock;
     this.log = log;
   }
 
-  /** Has it done soon, and after all that was asked for before. */
-  public void lend(Action.RenewLease action) {
-    thread.execute(() -> tell(action));
+  /** Queues a lease renewal. Renewals run in order. */
+  public void renewLease(Action.RenewLease action) {
+    thread.execute(() -> setAndLog(action));
   }
 
-  private void tell(Action.RenewLease action) {
+  private void setAndLog(Action.RenewLease action) {
     String why = "";
     try {
       set(action);
     } catch (IOException e) {
-      why = "an address cannot be lent to its interface: " + e.getMessage();
+      why = "cannot renew an address lease: " + e.getMessage();
     }
-    if (!why.isEmpty() && !why.equals(told)) {
+    if (!why.isEmpty() && !why.equals(lastError)) {
       log.accept(why);
     }
-    told = why;
+    lastError = why;
   }
 
   /**
-   * Sets it, unless the address is not there: then a start brings it back, which asks the cloud
-   * first, and not this. A loan that is as good as over is left to end.
+   * Sets the lifetime. Skips a missing address: only a start restores it, after checking with the
+   * cloud. Also skips a lease that is about to expire.
    *
-   * @throws IOException if the kernel refuses, or the end of this address would be that of others
+   * @throws IOException if the kernel refuses, or if expiry would remove other addresses too
    */
   void set(Action.RenewLease action) throws IOException {
     Nic.CHANGES.lock();
     try {
-      setIfThere(action);
+      setIfPresent(action);
     } finally {
       Nic.CHANGES.unlock();
     }
   }
 
-  private void setIfThere(Action.RenewLease action) throws IOException {
+  private void setIfPresent(Action.RenewLease action) throws IOException {
     Kind.InterfaceAddress kind = (Kind.InterfaceAddress) action.service().kind();
     InetAddress address = InetAddress.ofLiteral(kind.address());
     Optional<Nic> nic = Nic.all().stream().filter(each -> each.has(address)).findFirst();
     if (nic.isEmpty() || !(address instanceof Inet4Address ip)) {
       return;
     }
-    if (!action.isForGood()) {
-      String refused = AddressDriver.whyItStays(nic.get(), address);
+    if (!action.isPermanent()) {
+      String refused = AddressDriver.removalBlocker(nic.get(), address);
       if (refused != null) {
         throw new IOException(refused);
       }
     }
     NetworkInterface own = NetworkInterface.getByName(nic.get().name());
     if (own == null) {
-      return; // Gone since it was looked at, and its addresses with it.
+      return; // The interface was removed meanwhile, with its addresses.
     }
     long left =
-        action.isForGood() ? Rtnetlink.FOR_GOOD : (action.until() - clock.getAsLong()) / SECOND;
+        action.isPermanent() ? Rtnetlink.FOREVER : (action.until() - clock.getAsLong()) / SECOND;
     if (left >= 1) {
       kernel.setLifetime(own.getIndex(), ip, nic.get().prefix(address), left);
     }

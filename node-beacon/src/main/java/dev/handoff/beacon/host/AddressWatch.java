@@ -11,16 +11,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 
 /**
- * Notices at once that another program takes an address off its interface. A restart of
- * systemd-networkd does that, and with it each upgrade of systemd on Debian 13. Without it the next
- * monitor of the address would notice, some seconds later.
+ * Detects immediately when another program removes an address. A restart of systemd-networkd does
+ * that, and so does every systemd upgrade on Debian 13. The address monitor would notice only
+ * seconds later.
  *
- * <p>The kernel is listened to on a thread of its own, which is there with the first address and
- * lives as long as the process.
+ * <p>A dedicated thread listens to the kernel. It starts with the first address and runs until the
+ * process exits.
  */
 final class AddressWatch {
 
-  /** A tool that replaces an address by one with another prefix needs less. */
+  /** Long enough for a tool to add the address again with another prefix. */
   private static final Duration SETTLE = Duration.ofMillis(100);
 
   private final Map<InetAddress, Long> watched = new ConcurrentHashMap<>();
@@ -28,9 +28,9 @@ final class AddressWatch {
   private final LongConsumer removed;
 
   /**
-   * A watch of no address.
+   * Creates an empty watch.
    *
-   * @param removed receives the task of an address that is on no interface any more, once
+   * @param removed called once with the task of each removed address
    */
   AddressWatch(LongConsumer removed) {
     this.removed = removed;
@@ -44,7 +44,7 @@ final class AddressWatch {
     }
   }
 
-  /** The address is about to be taken away on purpose. */
+  /** Stops watching before an intentional removal. */
   void end(InetAddress address) {
     watched.remove(address);
   }
@@ -55,21 +55,21 @@ final class AddressWatch {
       while (true) {
         removals.await();
         Thread.sleep(SETTLE);
-        look();
+        checkAddresses();
       }
     } catch (IOException _) {
-      // The monitors still look, every few seconds.
+      // The monitors still check every few seconds.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void look() {
+  private void checkAddresses() {
     List<Nic> nics;
     try {
       nics = Nic.all();
     } catch (IOException _) {
-      return; // The next removal, or a monitor, has it looked at again.
+      return; // The next removal or a monitor checks again.
     }
     for (Map.Entry<InetAddress, Long> each : Map.copyOf(watched).entrySet()) {
       boolean there = nics.stream().anyMatch(nic -> nic.has(each.getKey()));

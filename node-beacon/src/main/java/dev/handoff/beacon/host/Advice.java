@@ -1,7 +1,7 @@
 package dev.handoff.beacon.host;
 
 /**
- * Something about a service's setup on this machine that people should know before a failover.
+ * A problem in a service's local setup that operators should know about before a failover.
  *
  * @param fatal the service cannot start here; otherwise it is a warning
  * @param text what is wrong, and what to do

@@ -30,7 +30,7 @@ final class AllowedCommands {
     return refused == null ? CommandRun.runLogged(command, log, task) : new Result.NotRun(refused);
   }
 
-  /** Why a process is not started; null: it may be, and its program is there. */
+  /** Returns why a process must not start, or null if it is allowed and installed. */
   @Nullable String refusal(String service, Kind.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
       String name = variable.getKey();
@@ -43,9 +43,9 @@ final class AllowedCommands {
   }
 
   /**
-   * Why a command is not run; null: it may be, and its program is there.
+   * Returns why a command must not run, or null if it is allowed and installed.
    *
-   * @param directory that a relative path starts from; null: the root
+   * @param directory base of a relative path; null: the root
    */
   @Nullable String refusal(List<String> command, @Nullable String directory) {
     String program = command.getFirst();
@@ -57,7 +57,7 @@ final class AllowedCommands {
     if (allowed.command(path)) {
       return null;
     }
-    return Allowed.leadsUpwards(path)
+    return Allowed.hasParentReference(path)
         ? "the beacon.yaml of this machine does not allow '..' in the path of a program: " + path
         : "the beacon.yaml of this machine does not allow %s: add it to 'commands' of 'allow'"
             .formatted(path.normalize());

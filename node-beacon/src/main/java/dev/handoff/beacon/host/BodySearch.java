@@ -4,53 +4,51 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/**
- * Searches a text for a pattern, for a limited time: an unlucky pattern on an unlucky text can take
- * longer than the universe has lasted.
- */
+/** Searches a text for a pattern with a timeout, because backtracking can take almost forever. */
 final class BodySearch {
 
-  /** What came of a search. */
+  /** Result of a search. */
   enum Result {
     FOUND,
     NOT_FOUND,
-    /** It took too long, or nobody waits for it any more. */
+    /** The search timed out or was cancelled. */
     GIVEN_UP,
-    /** The pattern is none, or needs more stack for this text than there is. */
+    /** The pattern is invalid, or overflows the stack on this text. */
     UNUSABLE
   }
 
   private BodySearch() {}
 
   /**
-   * Searches.
+   * Searches the text.
    *
-   * @param within the longest it may take
+   * @param timeout the timeout
    */
-  static Result find(String pattern, String text, Duration within, Task task) {
+  static Result find(String pattern, String text, Duration timeout, Task task) {
     try {
-      long deadline = System.nanoTime() + within.toNanos();
-      boolean found = Pattern.compile(pattern).matcher(new Watched(text, deadline, task)).find();
+      long deadline = System.nanoTime() + timeout.toNanos();
+      boolean found =
+          Pattern.compile(pattern).matcher(new DeadlineText(text, deadline, task)).find();
       return found ? Result.FOUND : Result.NOT_FOUND;
-    } catch (TooLong e) {
+    } catch (SearchAborted e) {
       return Result.GIVEN_UP;
     } catch (PatternSyntaxException | StackOverflowError e) {
       return Result.UNUSABLE;
     }
   }
 
-  /** A matcher does nothing without looking at a character, so here it can be stopped. */
-  private static final class Watched implements CharSequence {
+  /** Checks the deadline as the matcher reads characters. */
+  private static final class DeadlineText implements CharSequence {
 
-    /** How many characters are looked at between two looks at the clock. */
-    private static final int EVERY = 1024;
+    /** Number of characters read between deadline checks. */
+    private static final int CHECK_INTERVAL = 1024;
 
     private final CharSequence text;
     private final long deadline;
     private final Task task;
-    private int looks;
+    private int reads;
 
-    Watched(CharSequence text, long deadline, Task task) {
+    DeadlineText(CharSequence text, long deadline, Task task) {
       this.text = text;
       this.deadline = deadline;
       this.task = task;
@@ -58,8 +56,8 @@ final class BodySearch {
 
     @Override
     public char charAt(int index) {
-      if (++looks % EVERY == 0 && (System.nanoTime() - deadline > 0 || task.isKilled())) {
-        throw new TooLong();
+      if (++reads % CHECK_INTERVAL == 0 && (System.nanoTime() - deadline > 0 || task.isKilled())) {
+        throw new SearchAborted();
       }
       return text.charAt(index);
     }
@@ -80,11 +78,11 @@ final class BodySearch {
     }
   }
 
-  /** Leaves the matcher; nobody else sees it. */
-  private static final class TooLong extends RuntimeException {
+  /** Aborts the matcher. Internal to this class. */
+  private static final class SearchAborted extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    TooLong() {
+    SearchAborted() {
       super(null, null, false, false);
     }
   }

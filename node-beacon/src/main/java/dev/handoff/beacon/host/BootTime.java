@@ -8,22 +8,22 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * When the machine was booted, by the wall clock. Whoever sets the clock moves that moment, so it
- * is kept as it first was, too: by one of the two a file's time can be compared with it.
+ * The machine's boot time on the wall clock. Setting the clock shifts it, so the first value is
+ * kept too. One of the two is comparable with a file's timestamp.
  */
 final class BootTime {
 
   private static final Path STAT = Path.of("/proc/stat");
   private static final String KEY = "btime ";
 
-  /** The kernel counts them so on every architecture of ours. */
+  /** The kernel's value on all supported architectures. */
   private static final long TICKS_PER_SECOND = 100;
 
   private static final Instant FIRST_SEEN = now();
 
   private BootTime() {}
 
-  /** The earliest moment at which a process can have started. */
+  /** Returns the earliest possible start time of a process. */
   static Instant earliestStart(long ticks) {
     Instant now = now();
     Instant boot = now.isBefore(FIRST_SEEN) ? now : FIRST_SEEN;
@@ -38,7 +38,7 @@ final class BootTime {
     }
   }
 
-  /** The same, from the lines of {@code /proc/stat}. */
+  /** Parses the boot time from {@code /proc/stat}. */
   static Instant parse(List<String> lines) {
     return lines.stream()
         .filter(line -> line.startsWith(KEY))

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the kernel lets this process do. */
+/** The Linux capabilities of this process. */
 final class Capabilities {
 
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -14,7 +14,7 @@ final class Capabilities {
 
   private Capabilities() {}
 
-  /** Whether it may send ICMP; false where that cannot be told. */
+  /** Returns whether it may send ICMP; false if unknown. */
   static boolean mayPing() {
     try {
       return mayPing(Files.readAllLines(STATUS));
@@ -23,7 +23,7 @@ final class Capabilities {
     }
   }
 
-  /** The same, from the lines of {@code /proc/PID/status}. */
+  /** Reads the capability from {@code /proc/PID/status}. */
   static boolean mayPing(List<String> status) {
     return status.stream()
         .filter(line -> line.startsWith(EFFECTIVE))

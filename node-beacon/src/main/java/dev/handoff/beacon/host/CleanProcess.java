@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Processes with an environment that holds nothing but what was asked for. */
+/** Builds processes with a minimal environment. */
 final class CleanProcess {
 
   private static final Path SETSID = Path.of("/usr/bin/setsid");
@@ -31,16 +31,16 @@ final class CleanProcess {
   }
 
   /**
-   * The same as the leader of a process group of its own, where the system can do that: the group
-   * outlives its leader, so that what a crashed service leaves behind can still be found.
+   * Prepares a process that leads its own process group, where supported. The group outlives its
+   * leader, so the children of a crashed service can still be found.
    */
   static ProcessBuilder leader(List<String> command) {
     if (!Files.isExecutable(SETSID)) {
       return of(command);
     }
-    List<String> led = new ArrayList<>();
-    led.add(SETSID.toString());
-    led.addAll(command);
-    return of(led);
+    List<String> wrapped = new ArrayList<>();
+    wrapped.add(SETSID.toString());
+    wrapped.addAll(command);
+    return of(wrapped);
   }
 }

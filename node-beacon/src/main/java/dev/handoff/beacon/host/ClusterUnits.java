@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells systemd which of its units the beacon manages, by a drop-in for each. Pacemaker's has the
- * first two of these lines ({@code systemd_create_override} in {@code lib/services/systemd.c}):
+ * Writes a systemd drop-in for each unit that the beacon manages. Pacemaker's has the first two of
+ * these lines ({@code systemd_create_override} in {@code lib/services/systemd.c}):
  *
  * <ul>
- *   <li>{@code Restart=no}, or nobody would count the crashes of a unit such as haproxy;
+ *   <li>{@code Restart=no}, so that the beacon counts the crashes of a unit such as haproxy;
  *   <li>{@code Before=handoff-services.target}: a shutdown stops the unit after the beacon, which
  *       can so stop its services in order. The target is always active, so a restart of the beacon
  *       does not wait for a unit that is starting or stopping;
@@ -46,12 +46,12 @@ final class ClusterUnits {
       Before=handoff-services.target
       """;
 
-  /** What a unit's name ends with; one that does not is a service. */
+  /** Unit type suffixes. A name without one is a service. */
   private static final Pattern KIND =
       Pattern.compile(
           "\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$");
 
-  /** What a unit is to the cluster. */
+  /** How the cluster uses a unit. */
   enum Use {
     EXCLUSIVE,
     EVERYWHERE,
@@ -67,8 +67,8 @@ final class ClusterUnits {
   private boolean leaving;
 
   /**
-   * Units of one machine. Nothing is ever written where systemd has not booted it, or has not
-   * started this beacon: then its own unit may be that of another one.
+   * Writes nothing unless systemd booted the machine and started this beacon. Otherwise the beacon
+   * unit may belong to another beacon.
    *
    * @param run the machine's {@code /run}
    * @param environment of this process
@@ -80,7 +80,7 @@ final class ClusterUnits {
     this.flags = new UnitFlags(run.resolve("handoff"), listening);
   }
 
-  /** The units that a plan manages or needs, by their full names. */
+  /** Returns the full names of the units that a plan manages or needs. */
   static Map<String, Use> of(Plan plan) {
     Map<String, Use> units = new TreeMap<>();
     for (GroupSpec group : plan.groups()) {
@@ -100,7 +100,7 @@ final class ClusterUnits {
     return units;
   }
 
-  /** The name with its type. It is a plain file name, whatever a spec calls the unit. */
+  /** Returns the name with its type suffix. The result is always a plain file name. */
   static String fullName(String unit) {
     String name = unit.replace('/', '-');
     return KIND.matcher(name).find() ? name : name + ".service";
@@ -111,9 +111,9 @@ final class ClusterUnits {
   }
 
   /**
-   * Marks these units and no others.
+   * Marks exactly these units.
    *
-   * @return whether systemd has to read its configuration anew
+   * @return whether systemd needs a reload
    */
   synchronized boolean mark(Map<String, Use> units) throws IOException {
     if (leaving || !listening) {
@@ -129,7 +129,7 @@ final class ClusterUnits {
     return changed;
   }
 
-  /** Writes drop-ins again that {@code systemctl revert} has deleted; the result is as above. */
+  /** Restores drop-ins deleted by {@code systemctl revert}. Returns whether to reload. */
   synchronized boolean restore() throws IOException {
     return !marked.keySet().stream().map(this::file).allMatch(Files::exists) && mark(marked);
   }
@@ -146,7 +146,7 @@ final class ClusterUnits {
     }
   }
 
-  /** The beacon is about to leave: from now on units are only released. */
+  /** Begins the shutdown. From now on units are only released. */
   synchronized void leave() {
     leaving = true;
   }
@@ -155,12 +155,12 @@ final class ClusterUnits {
     return leaving;
   }
 
-  /** Gives a unit back to systemd if the beacon is about to leave; the result is as above. */
+  /** Releases a unit to systemd during shutdown. Returns whether to reload. */
   synchronized boolean release(String unit) throws IOException {
     return leaving && listening && Files.deleteIfExists(file(unit));
   }
 
-  /** Gives back all that are left if the beacon is about to leave; the result is as above. */
+  /** Releases all remaining units during shutdown. Returns whether to reload. */
   synchronized boolean releaseAll() throws IOException {
     return leaving && listening && removeAllBut(Set.of());
   }

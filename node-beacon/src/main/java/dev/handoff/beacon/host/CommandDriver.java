@@ -33,7 +33,7 @@ final class CommandDriver implements ServiceDriver {
     return outcome(commands.runLogged(kind(service).start(), state.log(service.name()), task));
   }
 
-  /** Where the stop command fails or is killed, the service's own check has the last word. */
+  /** If the stop command fails or is killed, the service's own check decides. */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     Result result = commands.run(kind(service).stop(), task);

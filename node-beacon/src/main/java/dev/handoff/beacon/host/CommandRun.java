@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a command to its end. No shell interprets it. Of its output only the end is kept.
+ * Runs a command without a shell and keeps the tail of its output.
  *
- * <p>A command may leave a daemon behind that holds its output open, so its exit is waited for, not
- * the end of its output.
+ * <p>Waits for the exit rather than the end of the output, because a daemon may keep the output
+ * open.
  */
 final class CommandRun {
 
-  private static final Duration LAST_WORDS = Duration.ofMillis(100);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMillis(100);
   private static final int TAIL_BYTES = 2048;
   private static final int QUERY_BYTES = 64 * 1024;
 
-  /** What came of it. */
+  /** Result of a command. */
   sealed interface Result {
 
-    /** It has ended by itself, or was killed: then the code is 128 and the signal's number. */
+    /** The command ended. If it was killed, the code is 128 plus the signal number. */
     record Exited(int code, String output) implements Result {
       String lastLines() {
         return Tail.lastLines(output);
@@ -39,15 +39,15 @@ final class CommandRun {
 
   private CommandRun() {}
 
-  /** Runs a command whose output is read. */
+  /** Runs a command and captures its output. */
   static Result run(List<String> command, Task task) throws InterruptedException {
     return run(command, Map.of(), task);
   }
 
-  /** The same with variables of its own in its environment. */
+  /** Runs a command with extra environment variables. */
   static Result run(List<String> command, Map<String, String> environment, Task task)
       throws InterruptedException {
-    return capture(command, environment, task, new Tail(TAIL_BYTES), LAST_WORDS);
+    return capture(command, environment, task, new Tail(TAIL_BYTES), DRAIN_TIMEOUT);
   }
 
   /** Runs a command whose whole output is the answer, and that leaves no daemon behind. */
@@ -81,7 +81,7 @@ final class CommandRun {
     return runLogged(command, Map.of(), log, task);
   }
 
-  /** The same with variables of its own in its environment. */
+  /** Runs a logged command with extra environment variables. */
   static Result runLogged(
       List<String> command, Map<String, String> environment, Path log, Task task)
       throws InterruptedException {
@@ -102,7 +102,7 @@ final class CommandRun {
     return new Result.Exited(code, code == 0 ? "" : ServiceLog.since(log, before));
   }
 
-  /** Found out before, because the leader of the process group could only tell by its exit. */
+  /** Checked up front, because the process group leader could only report an exit code. */
   private static Result missing(List<String> command) {
     return new Result.NotRun("there is no program " + command.getFirst());
   }
@@ -120,7 +120,7 @@ final class CommandRun {
         tail.add(buffer, n);
       }
     } catch (IOException _) {
-      // The process was killed while it spoke; what it said so far is kept.
+      // The process was killed while writing. Keep the output so far.
     }
   }
 }

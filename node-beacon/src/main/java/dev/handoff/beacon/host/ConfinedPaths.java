@@ -9,10 +9,10 @@ final class ConfinedPaths {
   private ConfinedPaths() {}
 
   /**
-   * The file of this name in a folder, or below it.
+   * Resolves a name inside a folder.
    *
-   * @throws IllegalArgumentException if the name leads out of the folder, as {@code ..} does. Plans
-   *     with such names are refused before, so this is a fault of the program
+   * @throws IllegalArgumentException if the name escapes the folder, as {@code ..} does. This is a
+   *     bug, because such plans are rejected earlier
    */
   static Path in(Path folder, String name) {
     Path root = folder.normalize();

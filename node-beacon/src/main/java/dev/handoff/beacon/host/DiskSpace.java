@@ -8,37 +8,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 
 /**
- * How much of a file system is free. A server of files that hangs holds on to whoever asks it, for
- * ever and beyond any signal: so each question has a thread of its own, which is no thread of
- * anybody else's, and a file system that has not answered is not asked a second time.
+ * Measures free disk space. A hung file server blocks its caller and cannot be interrupted. So each
+ * query gets its own thread, and a path is not queried again before it has answered.
  */
 final class DiskSpace {
 
   private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
-  /** Asks; the caller may be interrupted while it waits. */
-  Measurement ask(String path, Task task) throws InterruptedException {
+  /** Measures a path. The wait can be interrupted. */
+  Measurement measure(String path, Task task) throws InterruptedException {
     if (!unanswered.add(path)) {
-      return new Measurement.Unknown(path + " has not answered the last question yet");
+      return new Measurement.Unknown(path + " has not answered the previous query yet");
     }
     CompletableFuture<Measurement> answer = new CompletableFuture<>();
-    task.onKill(() -> answer.complete(new Measurement.Unknown("no answer of " + path)));
+    task.onKill(() -> answer.complete(new Measurement.Unknown("no answer from " + path)));
     Thread.ofPlatform()
         .daemon()
         .name("disk " + path)
         .start(() -> {
-          Measurement found = look(new File(path));
+          Measurement found = query(new File(path));
           unanswered.remove(path);
           answer.complete(found);
         });
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("it is never completed so", e);
+      throw new IllegalStateException("the future never completes exceptionally", e);
     }
   }
 
-  private static Measurement look(File path) {
+  private static Measurement query(File path) {
     long all = path.getTotalSpace();
     if (all <= 0) {
       return new Measurement.Unknown(
@@ -48,7 +47,7 @@ final class DiskSpace {
   }
 
   /**
-   * As {@code df} counts: what is reserved for root is neither free nor used.
+   * Computes the level like {@code df}: space reserved for root is neither free nor used.
    *
    * @param all bytes of the file system
    * @param free bytes that root may fill

@@ -2,7 +2,7 @@ package dev.handoff.beacon.host;
 
 import java.util.Map;
 
-/** Exit codes for people. */
+/** Formats exit codes. */
 final class ExitStatusText {
 
   private static final Map<Integer, String> SIGNALS =

@@ -4,7 +4,7 @@ import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
 import dev.handoff.events.spec.Service;
 
-/** Services that somebody else starts and stops: only their monitors say anything about them. */
+/** Services that are started and stopped externally. Only their monitors report their state. */
 final class ExternalDriver implements ServiceDriver {
 
   @Override

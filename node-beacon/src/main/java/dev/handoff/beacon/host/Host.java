@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what the loop wants done to this machine. Every task runs on a virtual thread of its
- * own, and its answer is an event; nothing here ever waits on the loop's thread.
+ * Executes the loop's actions on this machine. Each task runs on its own virtual thread and reports
+ * its result as an event. Never blocks the loop's thread.
  */
 public final class Host {
 
@@ -41,9 +41,9 @@ public final class Host {
   private final ProbeRun probes = new ProbeRun(Capabilities.mayPing());
 
   /**
-   * @param config what a spec may have run on this machine, and where addresses go
-   * @param events receives the answers, from many threads
-   * @param faults hears of what is wrong with the program itself, from many threads
+   * @param config the allowlist and the interface for addresses
+   * @param events receives the results, from many threads
+   * @param faults receives internal errors, from many threads
    */
   public Host(
       StateDirectory state,
@@ -63,12 +63,12 @@ public final class Host {
   }
 
   /**
-   * Tells systemd which of its units the beacon starts and stops by this plan.
+   * Marks the systemd units that the beacon manages under this plan.
    *
-   * @return why it cannot be told; null: it knows
+   * @return the error, or null on success
    */
-  public @Nullable String lookAfter(Plan plan) throws InterruptedException {
-    return systemd.lookAfter(ClusterUnits.of(plan));
+  public @Nullable String manageUnits(Plan plan) throws InterruptedException {
+    return systemd.manageUnits(ClusterUnits.of(plan));
   }
 
   /** Examines the setup of a service that this machine allows, for at most its start timeout. */
@@ -78,21 +78,21 @@ public final class Host {
         : List.of();
   }
 
-  /** The beacon is about to stop its services and to end. */
+  /** Signals that the beacon is about to stop its services and exit. */
   public void leave() {
     systemd.leave();
   }
 
   /**
-   * Gives back to systemd what it has not stopped, if the beacon was to leave.
+   * Releases the remaining units to systemd if the beacon is shutting down.
    *
-   * @return why that cannot be; null: it is so
+   * @return the error, or null on success
    */
-  public @Nullable String giveBack() throws InterruptedException {
-    return systemd.giveBack();
+  public @Nullable String releaseUnits() throws InterruptedException {
+    return systemd.releaseUnits();
   }
 
-  /** Why this machine does not allow a service to be started; null: it does. */
+  /** Returns why this machine does not allow the service to start, or null. */
   public @Nullable String refusal(Service service) {
     return driver(service).refusal(service);
   }
@@ -144,7 +144,7 @@ public final class Host {
         fault -> new Event.Probed(action.task(), new Measurement.Unknown(fault)));
   }
 
-  /** Ends a task by force; one that has already ended is not bothered. */
+  /** Kills a task. Does nothing if it has finished. */
   public void kill(long number) {
     Task task = tasks.get(number);
     if (task != null) {
@@ -155,7 +155,7 @@ public final class Host {
   /**
    * Reboots the machine.
    *
-   * @return why it failed; null: it did not
+   * @return the error, or null on success
    */
   public @Nullable String reboot(List<String> rebootCommand) {
     try {
@@ -194,21 +194,21 @@ public final class Host {
     return probes.run(probe, task);
   }
 
-  private void begin(long number, Task.Work<Event> work, Function<String, Event> faulty) {
+  private void begin(long number, Task.Work<Event> work, Function<String, Event> onError) {
     Task task = new Task(number);
     tasks.put(number, task);
-    Thread.startVirtualThread(() -> carryOut(task, work, faulty));
+    Thread.startVirtualThread(() -> execute(task, work, onError));
   }
 
-  private void carryOut(Task task, Task.Work<Event> work, Function<String, Event> faulty) {
+  private void execute(Task task, Task.Work<Event> work, Function<String, Event> onError) {
     try {
       events.accept(work.run(task));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | LinkageError e) {
-      // The loop waits for an answer, also where the program itself is at fault.
+      // The loop needs a result, even after an internal error.
       faults.accept(e);
-      events.accept(faulty.apply("a fault of the beacon: " + e));
+      events.accept(onError.apply("internal beacon error: " + e));
     } finally {
       tasks.remove(task.number());
     }

@@ -1,8 +1,8 @@
 package dev.handoff.beacon.host;
 
 /**
- * Lets a check name the host that it asks for. The JDK's connections refuse the header {@code Host}
- * unless a property allows it, which they read once, when the first of them is made.
+ * Lets a check set the {@code Host} header. The JDK refuses it unless a system property allows it,
+ * and reads that property once, at the first connection.
  */
 public final class HostHeader {
 
@@ -10,7 +10,7 @@ public final class HostHeader {
 
   private HostHeader() {}
 
-  /** Allows it; to be called before anything else makes a connection. */
+  /** Allows the header. Call it before the first connection. */
   public static void allow() {
     System.setProperty(PROPERTY, "true");
   }

@@ -15,15 +15,15 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One GET, on a connection of its own, and what its answer is worth.
+ * Sends one GET on a new connection and evaluates the response.
  *
- * <p>A certificate that does not hold is no failure but unknown: it is the same on every node and
- * runs out everywhere in the same moment, so that no restart and no move mends it. People are told.
+ * <p>An invalid certificate counts as unknown, not as a failure. It expires on all nodes at once,
+ * so no restart or move can fix it. Operators are notified.
  */
 final class HttpCheck {
 
   /** How much of a body is searched. */
-  static final int MOST_BODY = 64 * 1024;
+  static final int MAX_BODY_BYTES = 64 * 1024;
 
   private final Check.Http check;
   private final Duration timeout;
@@ -36,16 +36,16 @@ final class HttpCheck {
     this.task = task;
   }
 
-  /** Asks a server whose certificate, if any, is judged as this machine judges certificates. */
+  /** Runs the check with the machine's default trust store. */
   TaskResult run() {
     return run(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
   }
 
   /**
-   * Asks the server.
+   * Runs the check.
    *
-   * @param verifying makes connections to servers whose certificates are trusted; asked for it only
-   *     where a check needs it, because that reads all the certificates that this machine trusts
+   * @param verifying supplies sockets that verify certificates; called only if needed, because it
+   *     loads the whole trust store
    */
   TaskResult run(Supplier<SSLSocketFactory> verifying) {
     HttpURLConnection connection;
@@ -62,15 +62,15 @@ final class HttpCheck {
     }
     task.onKill(connection::disconnect);
     try {
-      return prepare(connection, verifying) ? ask(connection) : hostRefused();
+      return prepare(connection, verifying) ? request(connection) : hostRefused();
     } catch (IOException e) {
-      return MonitorRun.judge(e, timeout);
+      return MonitorRun.classify(e, timeout);
     } finally {
       connection.disconnect();
     }
   }
 
-  /** Whether the request could be made as it should be. */
+  /** Returns whether the request could be configured. */
   private boolean prepare(HttpURLConnection connection, Supplier<SSLSocketFactory> verifying) {
     int millis = MonitorRun.millis(timeout);
     connection.setConnectTimeout(millis);
@@ -89,18 +89,18 @@ final class HttpCheck {
     return host.equals(connection.getRequestProperty("Host"));
   }
 
-  /** {@link HostHeader} was too late, or is not in force where this class is used. */
+  /** {@link HostHeader} was applied too late or not at all. */
   private static TaskResult hostRefused() {
     return new TaskResult.Unknown(
-        "this virtual machine does not let a check name its host; start it with -D"
+        "this JVM does not let a check set the Host header; start it with -D"
             + HostHeader.PROPERTY
             + "=true");
   }
 
-  private TaskResult ask(HttpURLConnection connection) throws IOException {
+  private TaskResult request(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 0) {
-      return new TaskResult.Failed("answered no HTTP");
+      return new TaskResult.Failed("sent an invalid HTTP response");
     }
     if (!check.accepts(status)) {
       return new TaskResult.Failed("answered status " + status);
@@ -111,13 +111,11 @@ final class HttpCheck {
   private static String body(HttpURLConnection connection) throws IOException {
     boolean isError = connection.getResponseCode() >= 400;
     try (InputStream in = isError ? connection.getErrorStream() : connection.getInputStream()) {
-      return in == null ? "" : new String(in.readNBytes(MOST_BODY), StandardCharsets.UTF_8);
+      return in == null ? "" : new String(in.readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
     }
   }
 
-  /**
-   * Half of the time that is left, so that a pattern which is too slow is not taken for silence.
-   */
+  /** Uses half of the remaining time, so that a slow pattern is not mistaken for a timeout. */
   private TaskResult search(String pattern, int status, String body) {
     long left = timeout.toNanos() - (System.nanoTime() - began);
     return switch (BodySearch.find(pattern, body, Duration.ofNanos(Math.max(0, left / 2)), task)) {

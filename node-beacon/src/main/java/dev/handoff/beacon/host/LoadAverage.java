@@ -6,18 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How many processes want to run, for each processor that there is. */
+/** The load average per processor. */
 final class LoadAverage {
 
   private static final Path AVERAGES = Path.of("/proc/loadavg");
 
-  /** Of the machine, as the average is: what this process may use can be less. */
+  /** Machine-wide, like the load average. This process may be limited to fewer. */
   private static final Path PROCESSORS = Path.of("/sys/devices/system/cpu/online");
 
   private LoadAverage() {}
 
-  /** Asks the kernel. */
-  static Measurement ask(Probe.Load probe) {
+  /** Reads the load from the kernel. */
+  static Measurement measure(Probe.Load probe) {
     try {
       return level(probe.minutes(), Files.readString(AVERAGES), Files.readString(PROCESSORS));
     } catch (IOException | NumberFormatException e) {
@@ -26,19 +26,19 @@ final class LoadAverage {
   }
 
   /**
-   * The level.
+   * Computes the level.
    *
    * @param averages such as {@code 0.52 0.58 0.59 1/977 31415}: over 1, 5 and 15 minutes
    * @param processors such as {@code 0-3,6}
    * @throws NumberFormatException if they are not of these forms
    */
   static Measurement.Level level(int minutes, String averages, String processors) {
-    String[] words = averages.strip().split(" ", -1);
-    int place = Probe.Load.AVERAGES.indexOf(minutes);
-    if (place < 0 || place >= words.length) {
+    String[] fields = averages.strip().split(" ", -1);
+    int index = Probe.Load.AVERAGES.indexOf(minutes);
+    if (index < 0 || index >= fields.length) {
       throw new NumberFormatException("no average of " + minutes + " minutes in " + averages);
     }
-    double percent = 100 * Double.parseDouble(words[place]) / count(processors);
+    double percent = 100 * Double.parseDouble(fields[index]) / count(processors);
     return new Measurement.Level(Math.clamp(percent, 0, Integer.MAX_VALUE / 2.0));
   }
 

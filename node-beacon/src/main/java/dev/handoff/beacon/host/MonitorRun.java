@@ -14,9 +14,8 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 
 /**
- * Carries out checks that do not depend on the service's kind. A failure is what the service did
- * wrong; what this machine could not do (no such command, no such name, no file descriptor left) is
- * unknown.
+ * Runs checks that do not depend on the service's kind. Errors of the service are failures. Local
+ * errors (missing command, unresolved name, no file descriptors) count as unknown.
  */
 final class MonitorRun {
 
@@ -33,7 +32,7 @@ final class MonitorRun {
       socket.connect(address, millis(timeout));
       return TaskResult.OK;
     } catch (IOException e) {
-      return judge(e, timeout);
+      return classify(e, timeout);
     }
   }
 
@@ -45,20 +44,20 @@ final class MonitorRun {
     };
   }
 
-  /** What a connection that broke says about the service. */
-  static TaskResult judge(IOException e, Duration timeout) {
+  /** Classifies a connection error. */
+  static TaskResult classify(IOException e, Duration timeout) {
     if (e instanceof SocketTimeoutException) {
       return new TaskResult.Failed("no answer within " + timeout.toMillis() + "ms");
     }
     if (e instanceof ConnectException) {
       return new TaskResult.Failed(describe(e));
     }
-    boolean ours =
+    boolean localError =
         e instanceof UnknownHostException
             || hasCause(e, CertificateException.class)
             || mentions(e, "Too many open files")
             || mentions(e, "Operation not permitted");
-    return ours ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
+    return localError ? new TaskResult.Unknown(describe(e)) : new TaskResult.Failed(describe(e));
   }
 
   private static boolean hasCause(Throwable thrown, Class<? extends Throwable> type) {
@@ -80,7 +79,7 @@ final class MonitorRun {
     return message == null ? e.getClass().getSimpleName() : message;
   }
 
-  /** Zero would mean for ever. */
+  /** Returns at least 1, because 0 means no timeout. */
   static int millis(Duration timeout) {
     return Math.toIntExact(Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
   }
@@ -89,11 +88,11 @@ final class MonitorRun {
     try {
       socket.close();
     } catch (IOException _) {
-      // Closing is all that could be done to end the wait; its own timeout does the rest.
+      // The socket's own timeout will end the wait.
     }
   }
 
-  /** Carries out a check of any kind; the driver answers for the service's own. */
+  /** Runs a check of any kind. The driver runs the service's own check. */
   static TaskResult run(Monitor monitor, OwnCheck own, Task task) throws InterruptedException {
     return switch (monitor.check()) {
       case Check.Http check -> new HttpCheck(check, monitor.timeout(), task).run();

@@ -21,12 +21,12 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS to a server under a name that need not be the one it is reached by, as when a check asks the
- * loopback for a site that this machine serves.
+ * TLS with a server name that may differ from the URL's host, for example to check a local site
+ * over loopback.
  */
 final class NamedTls extends SSLSocketFactory {
 
-  /** An address, which TLS does not send as the name of a server. */
+  /** Matches IP addresses, which are not sent as SNI. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
   private static final Pattern PORT = Pattern.compile(":[0-9]+$");
@@ -40,27 +40,27 @@ final class NamedTls extends SSLSocketFactory {
   }
 
   /**
-   * The way in which a check is to meet its server.
+   * Returns the socket factory for a check.
    *
-   * @param reachedBy the host of the URL
-   * @param verifying trusts the certificates that are to be trusted
+   * @param urlHost the host of the URL
+   * @param verifying supplies sockets that verify certificates
    */
   static SSLSocketFactory of(
-      Check.Http check, String reachedBy, Supplier<SSLSocketFactory> verifying) {
+      Check.Http check, String urlHost, Supplier<SSLSocketFactory> verifying) {
     Tls tls = check.tls();
     SSLSocketFactory factory =
         tls == null || tls.verify() ? verifying.get() : TrustAllCertificates.FACTORY;
-    return new NamedTls(factory, name(check.host(), tls, reachedBy));
+    return new NamedTls(factory, name(check.host(), tls, urlHost));
   }
 
-  private static String name(@Nullable String host, @Nullable Tls tls, String reachedBy) {
+  private static String name(@Nullable String host, @Nullable Tls tls, String urlHost) {
     if (tls != null && tls.serverName() != null) {
       return tls.serverName();
     }
-    return host == null ? reachedBy : PORT.matcher(host).replaceFirst("");
+    return host == null ? urlHost : PORT.matcher(host).replaceFirst("");
   }
 
-  /** The one that the JDK's connections call. */
+  /** The JDK's connections call this overload. */
   @Override
   public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
       throws IOException {
@@ -110,7 +110,7 @@ final class NamedTls extends SSLSocketFactory {
     return tls.getSupportedCipherSuites();
   }
 
-  /** Believes any certificate; made when the first spec asks for that. */
+  /** Accepts any certificate. Initialized on first use. */
   private static final class TrustAllCertificates extends X509ExtendedTrustManager {
     static final SSLSocketFactory FACTORY = factory();
 
@@ -120,7 +120,7 @@ final class NamedTls extends SSLSocketFactory {
         context.init(null, new TrustManager[] {new TrustAllCertificates()}, null);
         return context.getSocketFactory();
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every Java has TLS", e);
+        throw new IllegalStateException("TLS is not available", e);
       }
     }
 

@@ -21,22 +21,22 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network interface of this machine, as it was when it was looked at.
+ * A snapshot of a local network interface.
  *
- * @param mac as the cloud's metadata writes it; null: it has none
+ * @param mac in the format of the cloud's metadata; null: none
  */
 record Nic(
     String name, boolean loopback, boolean up, @Nullable String mac, List<Network> addresses) {
 
   /**
-   * Held while an address is taken away or its lifetime set: the kernel puts an address that has
-   * just gone back on the interface when its lifetime is set.
+   * Guards removals and lifetime updates. Setting the lifetime of a removed address would add it
+   * again.
    */
   static final Lock CHANGES = new ReentrantLock();
 
   private static final Path ROUTES = Path.of("/proc/net/route");
 
-  /** The columns of {@link #ROUTES}; zero in all of a destination and its mask means everything. */
+  /** Columns of {@link #ROUTES}. The default route has a zero destination and mask. */
   private static final int DESTINATION = 1;
 
   private static final int MASK = 7;
@@ -65,7 +65,7 @@ record Nic(
     return of(Collections.list(NetworkInterface.getNetworkInterfaces()));
   }
 
-  /** Those that are still there: the interface of a container goes away at any moment. */
+  /** Skips interfaces that no longer exist. Those of containers can disappear at any time. */
   static List<Nic> of(List<NetworkInterface> listed) throws IOException {
     List<Nic> nics = new ArrayList<>();
     for (NetworkInterface nic : listed) {
@@ -94,7 +94,7 @@ record Nic(
     return new Network(address.getAddress(), address.getNetworkPrefixLength());
   }
 
-  /** The interface that the default route of IPv4 leaves by; null: there is none. */
+  /** Returns the interface of the IPv4 default route, or null. */
   static @Nullable String ofDefaultRoute() throws IOException {
     try {
       return Files.readAllLines(ROUTES).stream()
@@ -118,8 +118,8 @@ record Nic(
   }
 
   /**
-   * The length of the prefix that it {@linkplain #has has} this address with. An address may be
-   * there twice, with different ones: then Java reports the first one's for both.
+   * Returns the prefix length of an address that it {@linkplain #has has}. If the address exists
+   * with two prefixes, Java reports the first for both.
    */
   int prefix(InetAddress address) {
     return addresses.stream()
@@ -129,8 +129,8 @@ record Nic(
         .orElseThrow();
   }
 
-  /** Its addresses of the same family, without this one and what every interface has. */
-  List<Network> beside(InetAddress address) {
+  /** Returns the other addresses of the same family, except link-local ones. */
+  List<Network> otherAddresses(InetAddress address) {
     return addresses.stream()
         .filter(network -> !network.address().equals(address))
         .filter(network -> !network.address().isLinkLocalAddress())
@@ -142,16 +142,16 @@ record Nic(
     return address instanceof Inet6Address;
   }
 
-  /** The interface in whose network an address is; of several, the one of the smallest network. */
-  static Optional<Nic> inWhoseNetwork(InetAddress address, List<Nic> nics) {
+  /** Returns the interface with the smallest network that contains the address. */
+  static Optional<Nic> forAddress(InetAddress address, List<Nic> nics) {
     return nics.stream()
         .filter(nic -> !nic.loopback())
-        .filter(nic -> nic.closeness(address) > 0)
-        .max(Comparator.comparingInt(nic -> nic.closeness(address)));
+        .filter(nic -> nic.longestPrefix(address) > 0)
+        .max(Comparator.comparingInt(nic -> nic.longestPrefix(address)));
   }
 
-  private int closeness(InetAddress address) {
-    return beside(address).stream()
+  private int longestPrefix(InetAddress address) {
+    return otherAddresses(address).stream()
         .filter(network -> network.contains(address))
         .mapToInt(Network::prefix)
         .max()

@@ -10,23 +10,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A resource agent as the OCF API calls it: a program below {@code resource.d}, with one action as
- * its argument and everything else in its environment.
+ * An OCF resource agent: a program below {@code resource.d}. It takes the action as its argument
+ * and everything else from its environment.
  *
- * @param name as people write it, for example {@code heartbeat:apache}
+ * @param name for example {@code heartbeat:apache}
  */
 record OcfAgent(String name, Path root) {
 
   private static final String STANDARD = "ocf:";
 
-  /** What an agent writes before the reason that people should see. */
+  /** Prefix of an agent's exit reason. */
   static final String REASON = "ocf-exit-reason:";
 
   static OcfAgent of(Service service, Path root) {
     return new OcfAgent(name(((Kind.Ocf) service.kind()).agent()), root);
   }
 
-  /** The name without its standard, which may be left out. */
+  /** Strips the optional {@code ocf:} prefix. */
   static String name(String agent) {
     return agent.startsWith(STANDARD) ? agent.substring(STANDARD.length()) : agent;
   }
@@ -40,9 +40,9 @@ record OcfAgent(String name, Path root) {
   }
 
   /**
-   * What the agent finds in its environment, beside what every command does.
+   * Returns the agent's additional environment variables.
    *
-   * @param interval of a monitor; zero: it is asked once, or the action is another
+   * @param interval the monitor interval; zero for a one-off monitor or another action
    */
   Map<String, String> environment(Service service, Duration interval, Duration timeout) {
     Map<String, String> environment = new TreeMap<>();
@@ -61,12 +61,12 @@ record OcfAgent(String name, Path root) {
     return environment;
   }
 
-  /** As Pacemaker does: how deep a monitor looks is no parameter of the service. */
+  /** As in Pacemaker, the check level is not a service parameter. */
   private static String variable(String parameter) {
     return parameter.equals("OCF_CHECK_LEVEL") ? parameter : "OCF_RESKEY_" + parameter;
   }
 
-  /** The monitor that asks the agent; an agent without one is asked as a start would ask it. */
+  /** Returns the monitor that calls the agent, or a one-off monitor with the start timeout. */
   static Monitor monitor(Service service) {
     return service.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Monitor.Check.Own)

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Services by resource agents, unchanged, such as those of the package {@code resource-agents}.
- * Only agents that this machine's {@code beacon.yaml} names are run.
+ * Manages services with unmodified resource agents, such as those of {@code resource-agents}. Runs
+ * only agents that the local {@code beacon.yaml} allows.
  */
 final class OcfDriver implements ServiceDriver {
 
@@ -33,8 +33,8 @@ final class OcfDriver implements ServiceDriver {
   }
 
   /**
-   * Asks as Pacemaker probes. A service that its agent calls failed may run all the same; that it
-   * does is what a stop can put right, so it counts as running.
+   * Probes like Pacemaker. A failed service may still be running and need a stop, so it counts as
+   * running.
    */
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
@@ -42,7 +42,7 @@ final class OcfDriver implements ServiceDriver {
     return switch (answer.exit()) {
       case null -> new InspectionResult.Unclear(answer.words());
       case NOT_RUNNING, NOT_INSTALLED -> new InspectionResult.IsStopped();
-      case OcfExit exit when exit.saysNothing() -> new InspectionResult.Unclear(answer.words());
+      case OcfExit exit when exit.isInconclusive() -> new InspectionResult.Unclear(answer.words());
       case OcfExit _ -> new InspectionResult.Runs();
     };
   }
@@ -60,7 +60,7 @@ final class OcfDriver implements ServiceDriver {
   }
 
   private Answer probe(Service service, Task task) throws InterruptedException {
-    return ask(service, "monitor", Duration.ZERO, service.startTimeout(), task);
+    return invoke(service, "monitor", Duration.ZERO, service.startTimeout(), task);
   }
 
   /** A failed validation is a warning: it may need a file system that only the owner mounts. */
@@ -75,7 +75,7 @@ final class OcfDriver implements ServiceDriver {
     }
     Set<String> given = ((Kind.Ocf) service.kind()).parameters().keySet();
     List<Advice> advice = new ArrayList<>(OcfParameters.compare(metadata.output(), given));
-    Answer valid = ask(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
+    Answer valid = invoke(service, "validate-all", Duration.ZERO, service.startTimeout(), task);
     if (!valid.works() && valid.exit() != OcfExit.UNIMPLEMENTED) {
       advice.add(Advice.warning("validate-all: " + valid.words()));
     }
@@ -102,16 +102,16 @@ final class OcfDriver implements ServiceDriver {
     return answer.works() ? TaskResult.OK : new TaskResult.Failed(answer.words());
   }
 
-  /** Where the agent cannot stop it, or is killed over it, its monitor has the last word. */
+  /** If the stop action fails or is killed, the monitor action decides. */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     boolean neverRan = notInstalled.remove(service.name());
     Duration limit = service.stopTimeout();
-    Answer answer = ask(service, "stop", Duration.ZERO, limit, task);
+    Answer answer = invoke(service, "stop", Duration.ZERO, limit, task);
     if (answer.works() || answer.exit() == OcfExit.NOT_RUNNING) {
       return TaskResult.OK;
     }
-    Answer after = ask(service, "monitor", Duration.ZERO, limit, new Task(0));
+    Answer after = invoke(service, "monitor", Duration.ZERO, limit, new Task(0));
     boolean gone =
         after.exit() == OcfExit.NOT_RUNNING || (neverRan && after.exit() == OcfExit.NOT_INSTALLED);
     return gone ? TaskResult.OK : new TaskResult.Failed(answer.words());
@@ -120,7 +120,7 @@ final class OcfDriver implements ServiceDriver {
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
     Monitor monitor = OcfAgent.monitor(service);
-    Answer answer = ask(service, "monitor", monitor.interval(), monitor.timeout(), task);
+    Answer answer = invoke(service, "monitor", monitor.interval(), monitor.timeout(), task);
     if (answer.exit() == null) {
       return new TaskResult.Unknown(answer.words());
     }
@@ -128,7 +128,7 @@ final class OcfDriver implements ServiceDriver {
   }
 
   /**
-   * What an agent has answered.
+   * An agent's result.
    *
    * @param exit null: it was not run
    */
@@ -138,7 +138,8 @@ final class OcfDriver implements ServiceDriver {
     }
   }
 
-  private Answer ask(Service service, String action, Duration interval, Duration limit, Task task)
+  private Answer invoke(
+      Service service, String action, Duration interval, Duration limit, Task task)
       throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowed.agentRoot());
     String refused = refusal(service);

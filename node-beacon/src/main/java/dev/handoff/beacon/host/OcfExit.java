@@ -11,7 +11,7 @@ enum OcfExit {
   OK(0, "works"),
   GENERIC(1, "failed"),
   BAD_ARGUMENTS(2, "was given parameters that it cannot use"),
-  UNIMPLEMENTED(3, "does not know what it was asked for"),
+  UNIMPLEMENTED(3, "does not implement this action"),
   NO_PERMISSION(4, "lacks a permission"),
   NOT_INSTALLED(5, "is not set up on this machine"),
   NOT_CONFIGURED(6, "is not configured as it needs to be"),
@@ -22,14 +22,14 @@ enum OcfExit {
   DEGRADED_PROMOTED(191, "works, but is degraded, and is promoted");
 
   private final int code;
-  private final String words;
+  private final String description;
 
-  OcfExit(int code, String words) {
+  OcfExit(int code, String description) {
     this.code = code;
-    this.words = words;
+    this.description = description;
   }
 
-  /** What a code means; one that the standard does not name is a failure like any other. */
+  /** Maps an exit code. Non-standard codes are generic failures. */
   static OcfExit of(int code) {
     return Arrays.stream(values()).filter(exit -> exit.code == code).findFirst().orElse(GENERIC);
   }
@@ -42,16 +42,16 @@ enum OcfExit {
     };
   }
 
-  /** Whether the agent could not do its work, so that nothing is known of the service. */
-  boolean saysNothing() {
+  /** Returns whether the agent itself failed, so that the service's state is unknown. */
+  boolean isInconclusive() {
     return switch (this) {
       case BAD_ARGUMENTS, UNIMPLEMENTED, NO_PERMISSION, NOT_CONFIGURED -> true;
       default -> false;
     };
   }
 
-  /** For people, after the agent's name. */
+  /** Returns the text to show after the agent's name. */
   String describe() {
-    return words;
+    return description;
   }
 }

@@ -16,9 +16,9 @@ public final class OwnUnit {
   private OwnUnit() {}
 
   /**
-   * Whether systemd will start another beacon after this one has ended. The signal is the same for
-   * a restart and a stop, but only {@code systemctl stop} and a shutdown queue a stop job. Without
-   * any job somebody has signalled the process, and {@code Restart=always} applies.
+   * Returns whether systemd will restart the beacon. A restart and a stop send the same signal, but
+   * only {@code systemctl stop} and a shutdown queue a stop job. Without a job the process was
+   * signalled directly, and {@code Restart=always} applies.
    *
    * @return false also outside the packaged unit, and when systemd does not answer
    */

@@ -5,8 +5,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a restart on purpose, by a person, needrestart or a package script, from a failure of a
- * running unit. It has the same time limits as a stop and a start by the beacon.
+ * Distinguishes a unit's failure from an intentional restart by an operator, needrestart or a
+ * package script. Uses the beacon's stop and start timeouts.
  */
 final class PlannedRestart {
 
@@ -15,7 +15,7 @@ final class PlannedRestart {
   private @Nullable Long downSince;
 
   /**
-   * Begins with a unit that runs.
+   * Starts tracking a running unit.
    *
    * @param now monotonic nanoseconds, as all times here
    * @param installing whether a package manager runs

@@ -19,35 +19,33 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
 /**
- * Carries out probes. What does not answer counts nothing; what this machine could not ask (no such
- * name, no permission, no such command) makes the whole round unknown.
+ * Runs probes. An unreachable target counts as zero. A local error (unresolved name, missing
+ * permission or command) makes the whole result unknown.
  */
 final class ProbeRun {
 
-  /** What a node attribute may hold: it travels with every beat. */
+  /** Valid node attribute values. They are sent with every beat. */
   private static final Pattern WORD = Pattern.compile("\\S{1,64}");
 
-  /** Whether a host that stays silent to us proves anything. */
+  /** Whether a missing reply proves that a host is unreachable. */
   private final boolean mayPing;
 
   private final Echo echo;
   private final DiskSpace disks = new DiskSpace();
 
-  /** Asks a host for a sign of life, once. */
+  /** Pings a host once. */
   interface Echo {
-    boolean comes(InetAddress from, int millis) throws IOException;
+    boolean isReachable(InetAddress from, int millis) throws IOException;
   }
 
   /**
-   * Probes as this process may.
-   *
-   * @param mayPing it may send ICMP, so that silence is the host's own
+   * @param mayPing whether this process may send ICMP
    */
   ProbeRun(boolean mayPing) {
     this(mayPing, InetAddress::isReachable);
   }
 
-  /** The same, with another way to ask. */
+  /** Uses a custom ping implementation. */
   ProbeRun(boolean mayPing, Echo echo) {
     this.mayPing = mayPing;
     this.echo = echo;
@@ -58,30 +56,30 @@ final class ProbeRun {
     Duration timeout = probe.timing().timeout();
     return switch (probe) {
       case Probe.Ping ping ->
-          counted(
+          countReachable(
               ping.hosts().stream()
                   .<Callable<TaskResult>>map(host -> () -> ping(host, ping.tries(), timeout))
                   .toList(),
               ping.multiplier());
       case Probe.Tcp tcp ->
-          counted(
+          countReachable(
               tcp.endpoints().stream()
                   .map(endpoint -> new Monitor.Check.Tcp(endpoint.host(), endpoint.port()))
                   .<Callable<TaskResult>>map(check -> () -> MonitorRun.tcp(check, timeout, task))
                   .toList(),
               tcp.multiplier());
-      case Probe.Command command -> printed(command, task);
-      case Probe.Disk disk -> disks.ask(disk.path(), task);
-      case Probe.Load load -> LoadAverage.ask(load);
+      case Probe.Command command -> runCommand(command, task);
+      case Probe.Disk disk -> disks.measure(disk.path(), task);
+      case Probe.Load load -> LoadAverage.measure(load);
     };
   }
 
-  /** All are asked at once, so that many silent hosts take no longer than one. */
-  private static Measurement counted(List<Callable<TaskResult>> questions, int multiplier)
+  /** Checks all targets in parallel, so that timeouts do not add up. */
+  private static Measurement countReachable(List<Callable<TaskResult>> checks, int multiplier)
       throws InterruptedException {
     List<TaskResult> outcomes = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<TaskResult> answer : threads.invokeAll(questions)) {
+      for (Future<TaskResult> answer : threads.invokeAll(checks)) {
         outcomes.add(answer.get());
       }
     } catch (ExecutionException e) {
@@ -96,19 +94,19 @@ final class ProbeRun {
     return new Measurement.Value(Long.toString(answered * multiplier));
   }
 
-  /** All attempts together take no longer than one would, so that a round keeps its time. */
+  /** Splits the timeout across the attempts, so that the probe finishes on time. */
   private TaskResult ping(String host, int attempts, Duration timeout) {
     try {
       InetAddress address = InetAddress.getByName(host);
       int millis = MonitorRun.millis(timeout.dividedBy(attempts));
       for (int attempt = 0; attempt < attempts; attempt++) {
-        if (echo.comes(address, millis)) {
+        if (echo.isReachable(address, millis)) {
           return TaskResult.OK;
         }
       }
       // Without the permission Java asks by TCP instead, which many hosts do not answer.
       return mayPing
-          ? new TaskResult.Failed("no answer of " + host)
+          ? new TaskResult.Failed("no answer from " + host)
           : new TaskResult.Unknown(
               "this beacon may not ping (run it as root, or with CAP_NET_RAW), and "
                   + host
@@ -116,12 +114,13 @@ final class ProbeRun {
     } catch (UnknownHostException e) {
       return new TaskResult.Unknown("the name " + host + " cannot be resolved");
     } catch (IOException e) {
-      // Such as "network is unreachable": this machine has no way to the host.
+      // For example "network is unreachable": there is no route to the host.
       return new TaskResult.Failed(host + ": " + e.getMessage());
     }
   }
 
-  private static Measurement printed(Probe.Command probe, Task task) throws InterruptedException {
+  private static Measurement runCommand(Probe.Command probe, Task task)
+      throws InterruptedException {
     return switch (CommandRun.run(probe.command(), task)) {
       case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
       case Result.Exited r when WORD.matcher(r.lastLines()).matches() ->

@@ -17,27 +17,27 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks for processes in {@code /proc}; asks nobody, and starts nothing. */
+/** Checks processes by reading {@code /proc} only. */
 final class ProcessCheck {
 
   private static final Path PROC = Path.of("/proc");
 
-  /** A file may be older than the process by what its clock and ours may differ. */
+  /** Allowed clock skew between a file's timestamp and the process start. */
   private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
   /** Some pid files have more lines than the one with the number. */
-  private static final int MOST_BYTES = 64;
+  private static final int MAX_BYTES = 64;
 
   private static final Pattern PID = Pattern.compile("\\s*([1-9][0-9]{0,9})(?:\\s.*|)");
 
-  /** The kernel keeps no more of a process's name. */
-  private static final int LONGEST_NAME = 15;
+  /** The kernel truncates process names to this length. */
+  private static final int MAX_NAME_LENGTH = 15;
 
   private static final String DELETED = " (deleted)";
 
   private ProcessCheck() {}
 
-  /** The process that a file names must be alive, and must be the one that the file was for. */
+  /** Checks that the process in a pid file is alive and that its pid was not reused. */
   static TaskResult pidFile(Check.PidFile check) {
     String file = check.file();
     String head;
@@ -46,11 +46,11 @@ final class ProcessCheck {
       Path path = Path.of(file);
       BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
       if (!attributes.isRegularFile()) {
-        return new TaskResult.Unknown(file + " is not a file that could name a process");
+        return new TaskResult.Unknown(file + " is not a regular file");
       }
       written = attributes.lastModifiedTime().toInstant();
       try (InputStream in = Files.newInputStream(path)) {
-        head = new String(in.readNBytes(MOST_BYTES), StandardCharsets.US_ASCII);
+        head = new String(in.readNBytes(MAX_BYTES), StandardCharsets.US_ASCII);
       }
     } catch (NoSuchFileException e) {
       return new TaskResult.Failed("there is no " + file);
@@ -59,24 +59,25 @@ final class ProcessCheck {
     }
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
-        ? named(check, Long.parseLong(pid.group(1)), written)
+        ? checkPid(check, Long.parseLong(pid.group(1)), written)
         : new TaskResult.Failed(file + " names no process: '" + Tail.lastLines(head) + "'");
   }
 
-  private static TaskResult named(Check.PidFile check, long pid, Instant written) {
+  private static TaskResult checkPid(Check.PidFile check, long pid, Instant written) {
     String which = "process " + pid + " of " + check.file();
     Optional<ProcessStat> found = ProcessStat.of(pid);
     if (found.isEmpty()) {
       return seesOthers()
           ? new TaskResult.Failed(which + " is gone: the file is stale")
-          : new TaskResult.Unknown(which + " cannot be seen: /proc shows this user its own only");
+          : new TaskResult.Unknown(
+              which + " is not visible: /proc hides the processes of other users");
     }
     ProcessStat stat = found.get();
     if (stat.isDead()) {
       return new TaskResult.Failed(which + " has died, and its parent has not noticed (a zombie)");
     }
     if (check.name() != null) {
-      return isCalled(check.name(), pid, stat)
+      return hasName(check.name(), pid, stat)
           ? TaskResult.OK
           : new TaskResult.Failed(
               which + " is another one: it is called " + stat.name() + ", not " + check.name());
@@ -90,7 +91,7 @@ final class ProcessCheck {
         : TaskResult.OK;
   }
 
-  /** So many processes of a name must be alive; the beacon itself does not count. */
+  /** Checks that enough processes with a name are alive, not counting the beacon. */
   static TaskResult processes(Check.Processes check) {
     int alive = 0;
     int dead = 0;
@@ -100,7 +101,7 @@ final class ProcessCheck {
         Optional<ProcessStat> found = ProcessStat.of(pid);
         if (found.isPresent()
             && pid != ProcessHandle.current().pid()
-            && isCalled(check.name(), pid, found.get())) {
+            && hasName(check.name(), pid, found.get())) {
           alive += found.get().isDead() ? 0 : 1;
           dead += found.get().isDead() ? 1 : 0;
         }
@@ -112,7 +113,7 @@ final class ProcessCheck {
       return TaskResult.OK;
     }
     if (!seesOthers()) {
-      return new TaskResult.Unknown("/proc shows this user its own processes only");
+      return new TaskResult.Unknown("/proc hides the processes of other users");
     }
     return new TaskResult.Failed(missing(check, alive, dead));
   }
@@ -127,12 +128,12 @@ final class ProcessCheck {
     };
   }
 
-  private static boolean isCalled(String name, long pid, ProcessStat stat) {
-    String kept = name.length() > LONGEST_NAME ? name.substring(0, LONGEST_NAME) : name;
+  private static boolean hasName(String name, long pid, ProcessStat stat) {
+    String kept = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) : name;
     return stat.name().equals(kept) || name.equals(program(pid));
   }
 
-  /** The program's name without its path; empty if that cannot be told. */
+  /** Returns the executable's file name; empty if unknown. */
   private static String program(long pid) {
     try {
       Path file = Files.readSymbolicLink(PROC.resolve(pid + "/exe")).getFileName();

@@ -28,7 +28,7 @@ record ProcessMark(long number) {
     return new ProcessMark(hash.getLeastSignificantBits() >>> 2);
   }
 
-  /** The command that runs this one with the mark, under the same pid. */
+  /** Wraps a command so that it runs with the mark, under the same pid. */
   List<String> apply(List<String> command) {
     if (!Files.isExecutable(Path.of(PRLIMIT))
         || !limit(ProcessHandle.current().pid()).matches(".* unlimited +locks *")) {
@@ -42,7 +42,7 @@ record ProcessMark(long number) {
     return limit(pid).contains(" " + number + " ");
   }
 
-  /** The living processes that have the mark. */
+  /** Returns the live processes with this mark. */
   List<ProcessHandle> processes() {
     return ProcessHandle.allProcesses()
         .filter(process -> isOn(process.pid()))
@@ -50,7 +50,7 @@ record ProcessMark(long number) {
         .toList();
   }
 
-  /** The oldest of them, which is the main process as long as that lives. */
+  /** Returns the oldest marked process: the main process, if that is alive. */
   Optional<SupervisedPid> leader() {
     return processes().stream()
         .map(ProcessHandle::pid)

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What Linux tells of a process.
+ * The kernel's status of a process.
  *
- * @param name its own, of at most 15 bytes
+ * @param name at most 15 bytes
  * @param state one letter; {@code Z} and {@code X} are dead
  * @param group process group
- * @param started in clock ticks since the machine's boot: with the pid it names one process for as
- *     long as the machine is up
+ * @param started in clock ticks since boot; with the pid it identifies a process until the next
+ *     reboot
  */
 record ProcessStat(String name, char state, long group, long started) {
 
@@ -21,19 +21,19 @@ record ProcessStat(String name, char state, long group, long started) {
   static Optional<ProcessStat> of(long pid) {
     try {
       byte[] line = Files.readAllBytes(Path.of("/proc/" + pid + "/stat"));
-      // A process may call itself anything, also what is no text.
+      // A process name can contain arbitrary bytes.
       return Optional.of(parse(new String(line, StandardCharsets.UTF_8)));
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  /** Whether the process is known to be dead, although its parent has not yet noticed. */
+  /** Returns whether the process is known to be a zombie. */
   static boolean isDead(long pid) {
     return of(pid).filter(ProcessStat::isDead).isPresent();
   }
 
-  /** Whether it has died, and its parent has not yet noticed. */
+  /** Returns whether the process is a zombie. */
   boolean isDead() {
     return state == 'Z' || state == 'X';
   }

@@ -12,9 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process with everything that it has started: its descendants, and the members of the process
- * group that it leads. What has left the group and lost its parent is found by its {@link
- * ProcessMark}.
+ * A process, its descendants, and the members of its process group. Orphans that left the group are
+ * found by their {@link ProcessMark}.
  */
 final class ProcessTree {
 
@@ -23,7 +22,7 @@ final class ProcessTree {
   private final SupervisedPid leader;
   private final @Nullable ProcessMark mark;
 
-  /** Members that were seen: they stay ours when their parent is gone. */
+  /** Known members. They stay members after their parent exits. */
   private final Set<ProcessHandle> seen = new HashSet<>();
 
   ProcessTree(SupervisedPid leader) {
@@ -35,28 +34,28 @@ final class ProcessTree {
     this.mark = mark;
   }
 
-  /** Asks every member to end (SIGTERM). */
+  /** Sends SIGTERM to every member. */
   void terminate() {
     each(ProcessHandle::destroy);
   }
 
-  /** Ends every member (SIGKILL). */
+  /** Sends SIGKILL to every member. */
   void kill() {
     each(ProcessHandle::destroyForcibly);
   }
 
-  /** Whether nothing is left. */
+  /** Returns whether all members have exited. */
   synchronized boolean isGone() {
-    look();
+    refresh();
     return seen.isEmpty();
   }
 
   private synchronized void each(Consumer<ProcessHandle> signal) {
-    look();
+    refresh();
     seen.forEach(signal);
   }
 
-  private void look() {
+  private void refresh() {
     if (leader.isAlive()) {
       ProcessHandle.of(leader.pid()).ifPresent(seen::add);
     }

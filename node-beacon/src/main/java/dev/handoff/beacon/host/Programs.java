@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where programs are looked for. */
+/** Locates executables. */
 final class Programs {
 
-  /** The only search path that services and commands know. */
+  /** The search path for all services and commands. */
   static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private Programs() {}
 
   /**
-   * The program that a command's first word means; empty: there is none that can be run. A path
-   * stays as it is: behind a link, {@code ..} is not the folder that the text shows.
+   * Finds an executable; empty if there is none. Does not normalize the path, because {@code ..}
+   * after a link resolves to a different folder.
    *
-   * @param directory that a relative path starts from; null: the root
+   * @param directory base of a relative path; null: the root
    */
   static Optional<Path> find(String program, @Nullable String directory) {
     try {

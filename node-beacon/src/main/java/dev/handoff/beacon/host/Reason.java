@@ -13,7 +13,7 @@ final class Reason {
 
   private Reason() {}
 
-  /** Of an agent or a command: its exit reason, else its last error, else its last lines. */
+  /** Returns an agent's or command's exit reason, else its last error, else its last lines. */
   static String of(String output) {
     int at = output.lastIndexOf(OcfAgent.REASON);
     String rest = at < 0 ? "" : output.substring(at + OcfAgent.REASON.length());
@@ -25,7 +25,7 @@ final class Reason {
     return Tail.lastLines(errors.isEmpty() ? output : errors.getLast());
   }
 
-  /** Of a server: its first error, because the later ones only say that it gives up. */
+  /** Returns a server's first error. Later ones only report that it exits. */
   static String ofServer(String log) {
     List<String> errors = errors(log);
     return Tail.lastLines(errors.isEmpty() ? log : errors.getFirst());

@@ -8,15 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How services of one kind are looked at, started and stopped. Every call blocks for as long as it
- * takes, and ends soon after its task is killed.
+ * Inspects, starts and stops services of one kind. Every call blocks, and returns soon after its
+ * task is killed.
  */
 interface ServiceDriver {
 
   /** Finds out whether the service runs, without changing anything. */
   InspectionResult inspect(Service service, Task task) throws InterruptedException;
 
-  /** Finds out whether somebody else has started a service that was stopped. */
+  /** Checks whether a stopped service was started externally. */
   default InspectionResult recheck(Service service, Task task) throws InterruptedException {
     return inspect(service, task);
   }
@@ -31,7 +31,7 @@ interface ServiceDriver {
     return Optional.empty();
   }
 
-  /** Starts the service; whether it then works is for its monitors to say. */
+  /** Starts the service. Its monitors decide whether it is healthy. */
   TaskResult start(Service service, Task task) throws InterruptedException;
 
   /**
@@ -40,10 +40,10 @@ interface ServiceDriver {
    */
   TaskResult stop(Service service, Task task) throws InterruptedException;
 
-  /** The kind's own check. */
+  /** Runs the built-in check of this kind. */
   TaskResult check(Service service, Task task) throws InterruptedException;
 
-  /** Why this machine does not allow the service to be started; null: it does. */
+  /** Returns why this machine does not allow the service to start, or null. */
   default @Nullable String refusal(Service service) {
     return null;
   }

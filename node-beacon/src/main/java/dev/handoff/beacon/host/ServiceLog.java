@@ -9,19 +9,19 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What a service writes. It writes to the file itself, so that it survives the beacon; the beacon
- * keeps the file small by moving its content to a second one (ending in {@code .1}) when it has
- * grown past the limit, and emptying it. Services append, so they go on at the new end.
+ * A service's log. The service writes to the file directly, so it survives the beacon. Above the
+ * size limit, the beacon copies the file to {@code .1} and truncates it. Services append, so they
+ * continue at the new end.
  */
 final class ServiceLog {
 
-  static final long MOST_BYTES = 1 << 20;
+  static final long MAX_BYTES = 1 << 20;
 
   private static final int TAIL_BYTES = 2048;
 
   private ServiceLog() {}
 
-  /** Where a process is to write. Output is discarded if the log cannot be written. */
+  /** Returns the output redirect. Output is discarded if the log cannot be written. */
   static ProcessBuilder.Redirect open(Path log) {
     try {
       trim(log);
@@ -34,7 +34,7 @@ final class ServiceLog {
 
   /** Keeps the log within its limit. */
   private static void trim(Path log) throws IOException {
-    if (Files.exists(log) && Files.size(log) > MOST_BYTES) {
+    if (Files.exists(log) && Files.size(log) > MAX_BYTES) {
       Path former = log.resolveSibling(log.getFileName() + ".1");
       Files.copy(log, former, StandardCopyOption.REPLACE_EXISTING);
       try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
@@ -43,12 +43,12 @@ final class ServiceLog {
     }
   }
 
-  /** The last lines, for people; empty if there are none or they cannot be read. */
+  /** Returns the last lines; empty if there are none or the log is unreadable. */
   static String lastLines(Path log) {
     return Tail.lastLines(since(log, 0));
   }
 
-  /** The end of what was written after this offset; empty if it cannot be read. */
+  /** Returns the tail of the log after this offset; empty if it is unreadable. */
   static String since(Path log, long offset) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long length = file.length();

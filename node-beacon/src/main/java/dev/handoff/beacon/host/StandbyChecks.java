@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds out whether a stopped service could be started, before a failover depends on it. */
 final class StandbyChecks {
 
-  /** A good result is kept for so long. A bad one is checked again at every inspection. */
+  /** How long a success is cached. A failure is checked again at every inspection. */
   private static final Duration VALID_FOR = Duration.ofMinutes(1);
 
-  /** Half of the shortest time that an inspection has. */
+  /** Half of the shortest inspection timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private record Passed(Service definition, long at) {}

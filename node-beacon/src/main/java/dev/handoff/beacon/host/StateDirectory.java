@@ -22,25 +22,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a beacon keeps on disk, so that it can be restarted without anybody noticing:
+ * On-disk state that lets the beacon restart without disruption:
  *
  * <ul>
- *   <li>{@code failures.json}: the failures of this boot, written durably before they are told;
- *   <li>{@code plan.json}: the newest plan, so that a beacon that starts while the store is away
- *       goes on with what it knows;
- *   <li>{@code services/NAME.pid}: the running process of a supervised service, as {@code PID
- *       START-TIME BOOT-ID}. On Linux the PID is the leader of a process group of its own. A beacon
- *       that is killed leaves its services running; whoever wants them dead as well kills these
- *       groups;
- *   <li>{@code logs/NAME.log}: what services write;
- *   <li>{@code keep-services}: if this file is there when the beacon is asked to end, it leaves all
- *       services running, says no farewell, and removes the file: only the beacon is replaced;
+ *   <li>{@code failures.json}: the failures of this boot, persisted before they are reported;
+ *   <li>{@code plan.json}: the latest plan, used if the store is unreachable at startup;
+ *   <li>{@code services/NAME.pid}: the process of a supervised service, as {@code PID START-TIME
+ *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
+ *       running; kill these groups to stop them;
+ *   <li>{@code logs/NAME.log}: service output;
+ *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
+ *       sends no leaving beat, and removes the file. Used to replace only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
- *   <li>{@code metrics.sock}: where a beacon that runs tells what it has counted;
+ *   <li>{@code metrics.sock}: serves the running beacon's metrics;
  *   <li>{@code lock}: held while a beacon runs.
  * </ul>
  *
- * <p>These files never decide over a service. One that is unreadable, damaged or from another boot
+ * <p>No service depends on these files. A file that is unreadable, corrupt or from another boot
  * counts as missing, and the pids are also kept in memory.
  */
 public final class StateDirectory implements AutoCloseable {
@@ -48,10 +46,10 @@ public final class StateDirectory implements AutoCloseable {
   private final Path root;
   private final String identity;
 
-  /** Null: only for reading. */
+  /** Null if opened read-only. */
   private final @Nullable FileChannel lockFile;
 
-  /** What this beacon knows of its processes; the files are for the next one. */
+  /** Pids known to this beacon. The files are for the next one. */
   private final Map<String, Optional<SupervisedPid>> pids = new ConcurrentHashMap<>();
 
   /** The failures of one boot. */
@@ -88,8 +86,8 @@ public final class StateDirectory implements AutoCloseable {
         root, channel, root.toRealPath() + " " + Files.getAttribute(root, "fileKey"));
   }
 
-  /** The same for somebody who only reads, also while a beacon uses it; nothing is created. */
-  public static StateDirectory reading(Path root) {
+  /** Opens the directory read-only, even while a beacon uses it. Creates nothing. */
+  public static StateDirectory openReadOnly(Path root) {
     return new StateDirectory(root, null, root.toString());
   }
 
@@ -101,7 +99,7 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** The failures that were remembered in this boot; none if the file is of another one. */
+  /** Returns the failures saved during this boot. */
   public Map<String, FailureRecord> failures(String boot) {
     String json = readIfPossible(root.resolve("failures.json"));
     if (json == null) {
@@ -111,16 +109,16 @@ public final class StateDirectory implements AutoCloseable {
       Failures kept = Json.read(json, Failures.class);
       return kept.boot().equals(boot) ? Map.copyOf(kept.services()) : Map.of();
     } catch (MalformedEvent _) {
-      return Map.of(); // The controller accepts a counter that begins again.
+      return Map.of(); // The controller accepts a counter reset.
     }
   }
 
-  /** Remembers the failures of this boot; durable when it returns. */
-  public void remember(String boot, Map<String, FailureRecord> failures) throws IOException {
+  /** Saves the failures of this boot durably. */
+  public void saveFailures(String boot, Map<String, FailureRecord> failures) throws IOException {
     write(root.resolve("failures.json"), Json.write(new Failures(boot, failures)));
   }
 
-  /** The newest plan that was kept; empty if there is none that can be read. */
+  /** Returns the saved plan; empty if it is missing or unreadable. */
   public Optional<Plan> plan() throws IOException {
     Path file = root.resolve("plan.json");
     // A beacon can fetch the plan again. A person who lacks a permission needs the error.
@@ -128,18 +126,18 @@ public final class StateDirectory implements AutoCloseable {
     try {
       return json == null ? Optional.empty() : Optional.of(Json.read(json, Plan.class));
     } catch (MalformedEvent e) {
-      // Written by another version of the beacon, perhaps: the store has a better one.
+      // Possibly written by another beacon version. Use the store's plan.
       return Optional.empty();
     }
   }
 
-  public void keep(Plan plan) throws IOException {
+  public void savePlan(Plan plan) throws IOException {
     write(root.resolve("plan.json"), Json.write(plan));
   }
 
-  /** Whether services are to be left running; asking takes the wish away. */
+  /** Returns whether to leave services running, and clears the flag. */
   public boolean takeKeepServices() {
-    refuseReader();
+    requireWritable();
     return root.resolve("keep-services").toFile().delete();
   }
 
@@ -147,7 +145,7 @@ public final class StateDirectory implements AutoCloseable {
     return ConfinedPaths.in(root.resolve("logs"), service + ".log");
   }
 
-  /** Notes the process that runs a service now. */
+  /** Records a service's current process. */
   void running(String service, SupervisedPid pid) {
     pids.put(service, Optional.of(pid));
     try {
@@ -157,7 +155,7 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** The process that last ran a service. */
+  /** Returns a service's last known process. */
   Optional<SupervisedPid> running(String service) {
     return Objects.requireNonNullElseGet(
         pids.get(service),
@@ -165,7 +163,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   void notRunning(String service) {
-    refuseReader();
+    requireWritable();
     pids.put(service, Optional.empty());
     try {
       Files.deleteIfExists(pidFile(service));
@@ -190,7 +188,7 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private void refuseReader() {
+  private void requireWritable() {
     if (lockFile == null) {
       throw new IllegalStateException(root + " was opened for reading");
     }
@@ -213,11 +211,11 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private void write(Path target, String content) throws IOException {
-    refuseReader();
+    requireWritable();
     replace(target, content);
   }
 
-  /** Atomic and durable: after a power cut there is the old content or the new, nothing else. */
+  /** Replaces a file atomically and durably, even across a power loss. */
   static void replace(Path target, String content) throws IOException {
     Path next = target.resolveSibling(target.getFileName() + ".next");
     try (FileChannel file =

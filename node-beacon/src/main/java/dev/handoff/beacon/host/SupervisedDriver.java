@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes that the beacon starts and watches itself. They survive it: the next beacon finds them
- * by the pid that was written down, or else by their {@link ProcessMark}.
+ * Processes that the beacon starts and supervises. They outlive it: the next beacon finds them by
+ * their pid file or their {@link ProcessMark}.
  */
 final class SupervisedDriver implements ServiceDriver {
 
-  /** Only a parent is told of an exit; a process that was found is looked at this often. */
+  /** Adopted processes are polled, because only the parent is notified of an exit. */
   private static final Duration ADOPTED_POLL = Duration.ofMillis(200);
 
   private static final Duration STOP_POLL = Duration.ofMillis(20);
 
-  /** How long a process that was killed may take to vanish; then it hangs in the kernel. */
+  /** A killed process that still exists after this time is stuck in the kernel. */
   private static final Duration KILLED_LIMIT = Duration.ofSeconds(5);
 
   /** A program that puts itself into the background does so within this time. */
@@ -41,7 +41,7 @@ final class SupervisedDriver implements ServiceDriver {
   private final AllowedCommands commands;
   private final Exits exits;
 
-  /** Is told when a process ends by itself. */
+  /** Listener for process exits. */
   interface Exits {
     void exited(long task, String detail);
   }
@@ -64,7 +64,7 @@ final class SupervisedDriver implements ServiceDriver {
       Thread.startVirtualThread(() -> watchAdopted(pid, service, task));
       return new InspectionResult.Runs();
     }
-    // Its leader is gone, but what it started may still hold its port.
+    // The leader is gone, but its children may still hold its port.
     if (pid != null) {
       new ProcessTree(pid, mark).kill();
       state.notRunning(service.name());
@@ -75,7 +75,7 @@ final class SupervisedDriver implements ServiceDriver {
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
     Kind.Supervised kind = (Kind.Supervised) service.kind();
-    // Found out before, because the leader of the process group could only tell by its exit.
+    // Checked up front, because the process group leader could only report an exit code.
     String refused = refusal(service);
     if (refused != null) {
       return new TaskResult.Failed(refused);
@@ -89,9 +89,9 @@ final class SupervisedDriver implements ServiceDriver {
       return new TaskResult.Failed(String.valueOf(e.getMessage()));
     }
     state.running(service.name(), SupervisedPid.of(process.pid()));
-    long patience = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
+    long waitMillis = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
     if (forking.remove(service.name())
-        && process.waitFor(patience, TimeUnit.MILLISECONDS)
+        && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
         && wentIntoBackground(process, service)) {
       return new TaskResult.Failed(IN_BACKGROUND);
     }
@@ -143,7 +143,7 @@ final class SupervisedDriver implements ServiceDriver {
     while (!tree.isGone()) {
       Thread.sleep(STOP_POLL);
       if (task.isKilled()) {
-        // Again and again: a member may have started another one while it was being killed.
+        // Repeat, because a member may have forked while it was being killed.
         tree.kill();
         killedFor += STOP_POLL.toNanos();
       }
@@ -167,7 +167,7 @@ final class SupervisedDriver implements ServiceDriver {
       boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
       int code = process.waitFor();
       exits.exited(
-          task.number(), forked ? IN_BACKGROUND : lastWords(ExitStatusText.of(code), service));
+          task.number(), forked ? IN_BACKGROUND : withLogTail(ExitStatusText.of(code), service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -178,13 +178,13 @@ final class SupervisedDriver implements ServiceDriver {
       while (pid.isAlive()) {
         Thread.sleep(ADOPTED_POLL);
       }
-      exits.exited(task.number(), lastWords("ended", service));
+      exits.exited(task.number(), withLogTail("ended", service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private String lastWords(String end, Service service) {
+  private String withLogTail(String end, Service service) {
     String lines = ServiceLog.lastLines(state.log(service.name()));
     return lines.isEmpty() ? end : end + ": " + lines;
   }

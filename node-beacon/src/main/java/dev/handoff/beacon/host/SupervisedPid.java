@@ -6,14 +6,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Names one process for as long as the machine is up.
+ * Identifies a process until the next reboot.
  *
- * @param started {@link ProcessStat#started}; zero where that is not known, and then the pid alone
- *     must do
+ * @param started {@link ProcessStat#started}; zero if unknown, and then only the pid is compared
  */
 record SupervisedPid(long pid, long started) {
 
-  /** Numbers and start times repeat after a reboot. */
+  /** Pids and start times repeat after a reboot. */
   private static final String BOOT = boot();
 
   private static String boot() {
@@ -28,14 +27,14 @@ record SupervisedPid(long pid, long started) {
     return new SupervisedPid(pid, ProcessStat.of(pid).map(ProcessStat::started).orElse(0L));
   }
 
-  /** Whether that process, and not a later one of the same number, is alive. */
+  /** Returns whether the process is alive and its pid was not reused. */
   boolean isAlive() {
     return !isReused()
         && ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)
         && !ProcessStat.isDead(pid);
   }
 
-  /** Whether the number belongs to another process by now. */
+  /** Returns whether the pid now belongs to another process. */
   boolean isReused() {
     return started != 0
         && ProcessStat.of(pid).filter(stat -> stat.started() != started).isPresent();
@@ -46,12 +45,12 @@ record SupervisedPid(long pid, long started) {
   }
 
   static Optional<SupervisedPid> parse(String text) {
-    String[] words = text.strip().split(" ", -1);
+    String[] fields = text.strip().split(" ", -1);
     try {
       // Earlier versions wrote no boot.
-      boolean thisBoot = words.length == 2 || (words.length == 3 && words[2].equals(BOOT));
-      return thisBoot && Long.parseLong(words[0]) > 1
-          ? Optional.of(new SupervisedPid(Long.parseLong(words[0]), Long.parseLong(words[1])))
+      boolean thisBoot = fields.length == 2 || (fields.length == 3 && fields[2].equals(BOOT));
+      return thisBoot && Long.parseLong(fields[0]) > 1
+          ? Optional.of(new SupervisedPid(Long.parseLong(fields[0]), Long.parseLong(fields[1])))
           : Optional.empty();
     } catch (NumberFormatException e) {
       return Optional.empty();

@@ -27,10 +27,10 @@ final class Systemctl {
     this.program = program;
   }
 
-  /** Runs a verb with its options on units, which count as names whatever they look like. */
-  Result call(Task task, List<String> units, String... words) throws InterruptedException {
+  /** Runs a verb on units. Unit names are never parsed as options. */
+  Result call(Task task, List<String> units, String... args) throws InterruptedException {
     List<String> command = new ArrayList<>(List.of(program));
-    command.addAll(List.of(words));
+    command.addAll(List.of(args));
     if (!units.isEmpty()) {
       command.add("--");
       command.addAll(units);
@@ -38,9 +38,9 @@ final class Systemctl {
     return CommandRun.query(command, Map.of(), task);
   }
 
-  /** The same for one unit, where only success matters. */
-  TaskResult run(Task task, String unit, String... words) throws InterruptedException {
-    return outcome(call(task, List.of(unit), words));
+  /** Runs a verb on one unit and reports success or failure. */
+  TaskResult run(Task task, String unit, String... args) throws InterruptedException {
+    return outcome(call(task, List.of(unit), args));
   }
 
   static TaskResult outcome(Result result) {
@@ -56,15 +56,15 @@ final class Systemctl {
    * @param unit empty after an error
    * @param error null: systemd has answered
    */
-  record Shown(UnitProperties unit, @Nullable String error) {}
+  record ShowResult(UnitProperties unit, @Nullable String error) {}
 
-  Shown show(String unit, Task task) throws InterruptedException {
+  ShowResult show(String unit, Task task) throws InterruptedException {
     UnitProperties none = UnitProperties.parse("");
     return switch (call(task, List.of(unit), "show", UnitProperties.ALL)) {
       case Result.Exited r when r.code() == 0 && r.output().contains("ActiveState=") ->
-          new Shown(UnitProperties.parse(r.output()), null);
-      case Result.Exited r -> new Shown(none, "systemctl show " + r.describe());
-      case Result.NotRun r -> new Shown(none, "systemctl cannot be run: " + r.why());
+          new ShowResult(UnitProperties.parse(r.output()), null);
+      case Result.Exited r -> new ShowResult(none, "systemctl show " + r.describe());
+      case Result.NotRun r -> new ShowResult(none, "systemctl cannot be run: " + r.why());
     };
   }
 
@@ -79,14 +79,14 @@ final class Systemctl {
       batch.units().add(unit);
     }
     if (index == 0) {
-      ask(batch, task);
+      queryStates(batch, task);
     }
     List<String> states = batch.states().join();
     return states.size() == batch.units().size()
         && List.of("inactive", "failed").contains(states.get(index));
   }
 
-  private void ask(Batch batch, Task task) throws InterruptedException {
+  private void queryStates(Batch batch, Task task) throws InterruptedException {
     try {
       LockSupport.parkNanos(BATCH_WINDOW.toNanos());
       synchronized (this) {
@@ -100,7 +100,7 @@ final class Systemctl {
     }
   }
 
-  /** What a unit logged before it exited with an error; empty if that is not known. */
+  /** Returns what a unit logged before it failed; empty if unknown. */
   static String loggedReason(UnitProperties unit) throws InterruptedException {
     String run = unit.text("InvocationID");
     if (run.isEmpty() || !List.of("exit-code", "protocol").contains(unit.text("Result"))) {

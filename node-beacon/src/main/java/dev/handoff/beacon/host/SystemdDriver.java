@@ -20,7 +20,7 @@ final class SystemdDriver implements ServiceDriver {
   private static final TaskResult RESTARTING =
       new TaskResult.Unknown("is being restarted outside the cluster");
 
-  /** What is kept of a unit while it runs. */
+  /** State of a running unit. */
   private record Run(String unit, UnitWatch watch, PlannedRestart restart) {}
 
   private final Systemctl systemctl;
@@ -29,11 +29,11 @@ final class SystemdDriver implements ServiceDriver {
   private final Map<String, Run> runs = new ConcurrentHashMap<>();
 
   /**
-   * A driver that watches the units that run.
+   * Creates a driver that watches running units.
    *
-   * @param systemctl the program to ask
-   * @param units tells systemd which units are ours
-   * @param down is told of a unit that goes down by itself: by the task that started or found it
+   * @param systemctl the executable
+   * @param units marks the managed units
+   * @param down called when a unit stops unexpectedly, with the task that started or found it
    */
   SystemdDriver(String systemctl, ClusterUnits units, LongConsumer down) {
     this.systemctl = new Systemctl(systemctl);
@@ -41,18 +41,18 @@ final class SystemdDriver implements ServiceDriver {
     this.down = down;
   }
 
-  /** A change of what systemd is to know of units; whether there was anything to change. */
-  private interface Marking {
+  /** Updates drop-ins and returns whether anything changed. */
+  private interface DropInUpdate {
     boolean change() throws IOException;
   }
 
   /**
-   * Looks after these units from now on, and after no others.
+   * Manages exactly these units from now on.
    *
-   * @return why that cannot be; null: it is so
+   * @return the error, or null on success
    */
-  @Nullable String lookAfter(Map<String, ClusterUnits.Use> uses) throws InterruptedException {
-    String failure = tell(() -> units.mark(uses));
+  @Nullable String manageUnits(Map<String, ClusterUnits.Use> uses) throws InterruptedException {
+    String failure = applyAndReload(() -> units.mark(uses));
     try {
       units.keepForNextBoot(uses);
     } catch (IOException e) {
@@ -61,19 +61,19 @@ final class SystemdDriver implements ServiceDriver {
     return failure;
   }
 
-  /** The beacon is about to leave: units are given back to systemd, each before it is stopped. */
+  /** Begins the shutdown. Each unit is released to systemd before it is stopped. */
   void leave() {
     units.leave();
   }
 
-  /** Gives back all that are left. */
-  @Nullable String giveBack() throws InterruptedException {
-    return tell(units::releaseAll);
+  /** Releases all remaining units. */
+  @Nullable String releaseUnits() throws InterruptedException {
+    return applyAndReload(units::releaseAll);
   }
 
-  private @Nullable String tell(Marking marking) throws InterruptedException {
+  private @Nullable String applyAndReload(DropInUpdate update) throws InterruptedException {
     try {
-      if (!marking.change()) {
+      if (!update.change()) {
         return null;
       }
     } catch (IOException e) {
@@ -88,12 +88,12 @@ final class SystemdDriver implements ServiceDriver {
 
   /** In the background, because a reload can take longer than a monitor may. */
   private void restoreDropIns() {
-    Task.after(Duration.ZERO, () -> tell(units::restore));
+    Task.after(Duration.ZERO, () -> applyAndReload(units::restore));
   }
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    Systemctl.Shown shown = systemctl.show(unit(service), task);
+    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
     if (shown.error() != null) {
       return new InspectionResult.Unclear(shown.error());
     }
@@ -155,11 +155,11 @@ final class SystemdDriver implements ServiceDriver {
     String unit = unit(service);
     endWatch(runs.remove(service.name()));
     units.flags().block(unit);
-    String kept = tell(() -> units.release(unit));
-    if (kept != null) {
-      return new TaskResult.Failed("cannot be given back to systemd: " + kept);
+    String releaseError = applyAndReload(() -> units.release(unit));
+    if (releaseError != null) {
+      return new TaskResult.Failed("cannot be given back to systemd: " + releaseError);
     }
-    // To kill the unit ends the job that systemctl waits for.
+    // Killing the unit ends the job that systemctl waits for.
     Task.Step kill = () -> systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
     task.onKill(() -> Task.after(Duration.ZERO, kill));
     Thread timer = Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
@@ -179,7 +179,7 @@ final class SystemdDriver implements ServiceDriver {
 
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
-    Systemctl.Shown shown = systemctl.show(unit(service), task);
+    Systemctl.ShowResult shown = systemctl.show(unit(service), task);
     if (shown.error() != null) {
       return new TaskResult.Unknown(shown.error());
     }
@@ -203,7 +203,7 @@ final class SystemdDriver implements ServiceDriver {
             + unit.lastRun());
   }
 
-  /** The outcome of any monitor of a unit: a failure during a planned restart is none. */
+  /** Adjusts a monitor's result: a failure during a planned restart does not count. */
   TaskResult review(Service service, Monitor monitor, TaskResult outcome, Task task)
       throws InterruptedException {
     restoreDropIns();
@@ -267,7 +267,7 @@ final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  /** The state for a {@link UnitWatch}; null: it has to ask again. */
+  /** Returns the state for a {@link UnitWatch}; null: retry. */
   private @Nullable UnitProperties watched(Service service, Runnable alarm) {
     try {
       UnitProperties unit = systemctl.show(unit(service), new Task(0)).unit();

@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One piece of work that somebody else may want to end by force. */
+/** A unit of work that can be killed. */
 final class Task {
 
   private final long number;
-  private final List<Runnable> means = new ArrayList<>();
+  private final List<Runnable> killHandlers = new ArrayList<>();
   private boolean killed;
 
   /**
-   * @param number that the loop knows it by; zero for a part of another task
+   * @param number the task's id in the loop; zero for a subtask
    */
   Task(long number) {
     this.number = number;
   }
 
-  /** A part of another task that is killed if it still runs after this time. */
+  /** Runs a subtask and kills it after the timeout. */
   static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
     Task task = new Task(0);
     Thread timer = after(limit, task::kill);
@@ -55,7 +55,7 @@ final class Task {
     return number;
   }
 
-  /** Ends the work by all means that it has named, now or later. */
+  /** Runs all kill handlers, including those registered later. */
   void kill() {
     List<Runnable> now;
     synchronized (this) {
@@ -63,7 +63,7 @@ final class Task {
         return;
       }
       killed = true;
-      now = List.copyOf(means);
+      now = List.copyOf(killHandlers);
     }
     now.forEach(Runnable::run);
   }
@@ -72,14 +72,14 @@ final class Task {
     return killed;
   }
 
-  /** Names a means to end the work; used at once if that has been asked for already. */
-  void onKill(Runnable how) {
+  /** Registers a kill handler. Runs it immediately if the task is already killed. */
+  void onKill(Runnable handler) {
     synchronized (this) {
-      means.add(how);
+      killHandlers.add(handler);
       if (!killed) {
         return;
       }
     }
-    how.run();
+    handler.run();
   }
 }

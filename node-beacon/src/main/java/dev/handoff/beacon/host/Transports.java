@@ -13,15 +13,15 @@ import dev.handoff.beacon.transport.oci.OciTransport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** From a configuration to the transport that it names. */
+/** Creates the configured transport. */
 public final class Transports {
 
   private Transports() {}
 
   /**
-   * Opens a transport; nobody is asked anything before its first call.
+   * Opens a transport without sending any request.
    *
-   * @param log receives, from many threads, what a transport has to tell beside its answers
+   * @param log receives the transport's log messages, from many threads
    */
   public static Transport open(BeaconConfig config, Consumer<String> log) {
     return switch (config.transport()) {
@@ -36,8 +36,8 @@ public final class Transports {
   }
 
   /**
-   * Who tells which addresses lead to this machine; null: nobody. Oracle Cloud's metadata service
-   * names only the primary address of an interface, so nobody is asked there.
+   * Returns the source of this machine's assigned addresses, or null. Oracle Cloud has none: its
+   * metadata service lists only the primary address of an interface.
    */
   public static @Nullable LocalAddresses localAddresses(BeaconConfig config) {
     return config.transport() instanceof TransportConfig.DynamoDb dynamo

@@ -5,7 +5,7 @@ import dev.handoff.events.spec.Service;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the settings of a unit mean for a cluster. */
+/** Checks a unit's settings for use in a cluster. */
 final class UnitAdvice {
 
   private UnitAdvice() {}

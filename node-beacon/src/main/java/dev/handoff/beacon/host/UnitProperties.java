@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What {@code systemctl show} tells of a unit.
+ * Output of {@code systemctl show} for a unit.
  *
- * @param values by the names that systemd gives them; those that were not asked for are missing
+ * @param values the requested properties, by their systemd names
  */
 record UnitProperties(Map<String, String> values) {
 
-  /** Asks for all that is read here and in {@link UnitAdvice}. */
+  /** Requests all properties used here and in {@link UnitAdvice}. */
   static final String ALL =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
@@ -22,7 +22,7 @@ record UnitProperties(Map<String, String> values) {
     values = Map.copyOf(values);
   }
 
-  /** Reads lines of {@code Key=value}, or what has become of them: one line with bars between. */
+  /** Parses {@code Key=value} pairs separated by newlines or bars. */
   static UnitProperties parse(String lines) {
     Map<String, String> values = new TreeMap<>();
     for (String line : lines.split("\\R|\\|", -1)) {
@@ -34,7 +34,7 @@ record UnitProperties(Map<String, String> values) {
     return new UnitProperties(values);
   }
 
-  /** It does not run, and nothing of systemd's own is under way that would change that. */
+  /** Returns whether the unit is stopped and not in transition. */
   boolean isDown() {
     return text("ActiveState").equals("inactive") || text("ActiveState").equals("failed");
   }
@@ -79,17 +79,17 @@ record UnitProperties(Map<String, String> values) {
     return number("MainPID");
   }
 
-  /** How the last run ended, to follow the unit's state; empty if there is nothing to say. */
+  /** Describes how the last run ended, as a suffix for the state. May be empty. */
   String lastRun() {
     String result = text("Result");
-    String words = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
+    String suffix = result.isEmpty() || result.equals("success") ? "" : ", result " + result;
     int status = (int) number("ExecMainStatus");
     return switch ((int) number("ExecMainCode")) {
-      case 1 -> words + ", its main process " + ExitStatusText.of(status);
-      case 2 -> words + ", its main process was " + ExitStatusText.of(128 + status);
+      case 1 -> suffix + ", its main process " + ExitStatusText.of(status);
+      case 2 -> suffix + ", its main process was " + ExitStatusText.of(128 + status);
       case 3 ->
-          words + ", its main process was " + ExitStatusText.of(128 + status) + " and dumped core";
-      default -> words; // it never had one
+          suffix + ", its main process was " + ExitStatusText.of(128 + status) + " and dumped core";
+      default -> suffix; // no main process
     };
   }
 

@@ -5,36 +5,35 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees at once that a unit goes down. The kernel is asked for its main process, which costs nothing
- * but a read of one small file; systemd only when that process has ended. It may have been
- * restarted on purpose, or systemd may be about to start another: while it is under way from one
- * state to another, nothing is said; what lasts, the unit's monitors find.
+ * Detects immediately when a unit goes down. Polls the main process, which costs one small file
+ * read, and queries systemd only after it exits. Transitions are not reported, because a restart
+ * may be in progress. The unit's monitors detect a lasting failure.
  *
- * <p>A signal of systemd's own would come over D-Bus: a second connection and parser, or a process
- * that is kept open for it, and 100 ms sooner.
+ * <p>D-Bus signals would be 100 ms faster, but need another connection and parser, or a helper
+ * process.
  */
 final class UnitWatch implements Runnable {
 
   static final Duration POLL = Duration.ofMillis(100);
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
   private final Supplier<@Nullable UnitProperties> unit;
   private final Runnable down;
   private volatile boolean ended;
 
   /**
-   * A watch that has not begun.
+   * Creates a watch without starting it.
    *
-   * @param unit asks systemd; null: it cannot be asked
-   * @param down is told once, if the unit goes down
+   * @param unit queries systemd; returns null on failure
+   * @param down called once if the unit goes down
    */
   UnitWatch(Supplier<@Nullable UnitProperties> unit, Runnable down) {
     this.unit = unit;
     this.down = down;
   }
 
-  /** Nobody wants to know any more. */
+  /** Stops watching. */
   void end() {
     ended = true;
   }
@@ -49,7 +48,7 @@ final class UnitWatch implements Runnable {
   }
 
   private void watch() throws InterruptedException {
-    Duration pause = FIRST_PAUSE;
+    Duration pause = INITIAL_BACKOFF;
     while (!ended) {
       UnitProperties state = unit.get();
       if (state != null && state.isDown()) {
@@ -61,16 +60,16 @@ final class UnitWatch implements Runnable {
       if (state != null && state.isActive() && state.mainPid() == 0) {
         return; // There is no process that could be watched.
       }
-      if (state != null && state.mainPid() != 0 && outlived(SupervisedPid.of(state.mainPid()))) {
-        pause = FIRST_PAUSE;
+      if (state != null && state.mainPid() != 0 && awaitExit(SupervisedPid.of(state.mainPid()))) {
+        pause = INITIAL_BACKOFF;
       }
       Thread.sleep(pause);
       pause = longer(pause);
     }
   }
 
-  /** Waits until a process has ended; whether it was alive at all. */
-  private boolean outlived(SupervisedPid process) throws InterruptedException {
+  /** Waits for a process to exit. Returns whether it was ever alive. */
+  private boolean awaitExit(SupervisedPid process) throws InterruptedException {
     boolean wasAlive = false;
     while (!ended && process.started() != 0 && isAlive(process)) {
       wasAlive = true;
@@ -87,6 +86,6 @@ final class UnitWatch implements Runnable {
 
   private static Duration longer(Duration pause) {
     Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
+    return twice.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : twice;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What a beacon does to its own machine: services started, stopped and looked at, monitors run,
- * failures remembered. Everything blocks; nothing decides.
+ * Actions on the local machine: starts, stops and inspects services, runs monitors and saves
+ * failures. All calls block, and none makes decisions.
  */
 @NullMarked
 package dev.handoff.beacon.host;

@@ -6,22 +6,22 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 
-/** What the kernel reports when an address is taken off an interface (rtnetlink(7)). */
+/** Kernel notifications of addresses removed from an interface (rtnetlink(7)). */
 public final class AddressRemovals {
 
   private static final int RTMGRP_IPV4_IFADDR = 0x10;
   private static final int RTMGRP_IPV6_IFADDR = 0x100;
   private static final short RTM_DELADDR = 21;
 
-  /** Bytes of {@code sockaddr_nl}, and where its groups are. */
+  /** Size of {@code sockaddr_nl}, and the offset of its groups. */
   private static final int ADDRESS = 12;
 
   private static final int GROUPS = 8;
 
-  /** More than any message about one address has. */
-  private static final int LONGEST = 1024;
+  /** Larger than any message about one address. */
+  private static final int MAX_MESSAGE_BYTES = 1024;
 
-  /** Where {@code nlmsghdr} has the type of a message. */
+  /** Offset of the message type in {@code nlmsghdr}. */
   private static final int TYPE = 4;
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -35,9 +35,9 @@ public final class AddressRemovals {
   }
 
   /**
-   * Listens from now on, for as long as the process lives.
+   * Subscribes for the lifetime of the process.
    *
-   * @throws IOException if the kernel does not let it
+   * @throws IOException if the kernel refuses
    */
   public static AddressRemovals open() throws IOException {
     int socket = CLibrary.socket(Rtnetlink.AF_NETLINK, Rtnetlink.SOCK_RAW, Rtnetlink.NETLINK_ROUTE);
@@ -47,17 +47,17 @@ public final class AddressRemovals {
       address.set(ValueLayout.JAVA_INT, GROUPS, RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR);
       CLibrary.bind(socket, address);
     }
-    return new AddressRemovals(socket, Arena.ofAuto().allocate(LONGEST, Integer.BYTES));
+    return new AddressRemovals(socket, Arena.ofAuto().allocate(MAX_MESSAGE_BYTES, Integer.BYTES));
   }
 
-  /** Waits until an address may have been removed, whichever it is. */
+  /** Waits until any address may have been removed. */
   public void await() throws IOException, InterruptedException {
     long received;
     do {
       received = CLibrary.await(socket, message);
     } while (received > 0 && message.get(ValueLayout.JAVA_SHORT, TYPE) != RTM_DELADDR);
     if (received <= 0) {
-      Thread.sleep(PAUSE); // Messages were lost; if that goes on, the caller looks at this pace.
+      Thread.sleep(PAUSE); // Messages were lost. If that continues, the caller polls.
     }
   }
 }

@@ -27,21 +27,21 @@ final class CLibrary {
 
   private CLibrary() {}
 
-  /** Apart, because few beacons receive anything. */
+  /** Loaded lazily: few beacons receive anything. */
   private static final class Receiving {
     static final MethodHandle RECV =
         handle("recv", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT));
   }
 
-  /** Apart, because fewer still listen to the kernel. */
+  /** Loaded lazily: even fewer listen to the kernel. */
   private static final class Listening {
     static final MethodHandle BIND = handle("bind", FunctionDescriptor.of(INT, INT, POINTER, INT));
   }
 
   /**
-   * Opens a socket, as socket(2).
+   * Calls socket(2).
    *
-   * @throws IOException if there is none to be had
+   * @throws IOException if it fails
    */
   static int socket(int domain, int type, int protocol) throws IOException {
     int socket;
@@ -56,7 +56,7 @@ final class CLibrary {
     return socket;
   }
 
-  /** How many bytes were taken, as sendto(2); less than zero: it failed. It does not wait. */
+  /** Calls sendto(2) without blocking. Returns the bytes sent; negative on failure. */
   static long sendTo(int socket, MemorySegment bytes, MemorySegment address, int length)
       throws IOException {
     int flags = MSG_NOSIGNAL | MSG_DONTWAIT;
@@ -67,7 +67,7 @@ final class CLibrary {
     }
   }
 
-  /** How many bytes were there, as recv(2); less than zero: none. It does not wait. */
+  /** Calls recv(2) without blocking. Returns the bytes read; negative if none. */
   static long receive(int socket, MemorySegment into) throws IOException {
     try {
       return (long) Receiving.RECV.invokeExact(socket, into, into.byteSize(), MSG_DONTWAIT);
@@ -89,7 +89,7 @@ final class CLibrary {
     }
   }
 
-  /** As {@link #receive}, but waits until there is something. */
+  /** Like {@link #receive}, but blocks. */
   static long await(int socket, MemorySegment into) throws IOException {
     try {
       return (long) Receiving.RECV.invokeExact(socket, into, into.byteSize(), 0);

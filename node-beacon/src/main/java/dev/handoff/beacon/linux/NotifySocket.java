@@ -7,9 +7,9 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Datagrams to a Unix socket, as sd_notify(3) sends them. Java has no such sockets, so this calls
- * the C library; {@code systemd-notify} would be a process for each sign of life, and systemd would
- * have to believe every process of the unit.
+ * Sends datagrams to a Unix socket, like sd_notify(3). Java has no such sockets, so this calls the
+ * C library. {@code systemd-notify} would need a process per keep-alive, and systemd would have to
+ * trust every process of the unit.
  */
 public final class NotifySocket {
 
@@ -19,7 +19,7 @@ public final class NotifySocket {
   /** Bytes of {@code sun_family}, and of the longest {@code sun_path}. */
   private static final int FAMILY = 2;
 
-  private static final int LONGEST_PATH = 107;
+  private static final int MAX_PATH_BYTES = 107;
 
   private final String path;
 
@@ -27,9 +27,9 @@ public final class NotifySocket {
   private int socket = -1;
 
   /**
-   * Creates one that is not open yet.
+   * Creates an unopened socket.
    *
-   * @param path a file, or with {@code @} first a name in the abstract namespace
+   * @param path a file, or {@code @} and a name in the abstract namespace
    */
   public NotifySocket(String path) {
     this.path = path;
@@ -38,11 +38,11 @@ public final class NotifySocket {
   /**
    * Sends one message.
    *
-   * @throws IOException if nobody takes it
+   * @throws IOException if it is not accepted
    */
   public void send(String message) throws IOException {
     byte[] name = path.getBytes(StandardCharsets.UTF_8);
-    if (name.length > LONGEST_PATH || !(path.startsWith("/") || path.startsWith("@"))) {
+    if (name.length > MAX_PATH_BYTES || !(path.startsWith("/") || path.startsWith("@"))) {
       throw new IOException("NOTIFY_SOCKET is not the address of a Unix socket: " + path);
     }
     if (name[0] == '@') {
@@ -53,11 +53,11 @@ public final class NotifySocket {
     }
     byte[] text = message.getBytes(StandardCharsets.UTF_8);
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment address = arena.allocate(FAMILY + LONGEST_PATH + 1, Short.BYTES);
+      MemorySegment address = arena.allocate(FAMILY + MAX_PATH_BYTES + 1, Short.BYTES);
       address.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
       MemorySegment.copy(name, 0, address, ValueLayout.JAVA_BYTE, FAMILY, name.length);
       MemorySegment bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, text);
-      // The length tells an abstract name from a path, and leaves room for the latter's end.
+      // The length of a path includes its terminator; that of an abstract name does not.
       int length = FAMILY + name.length + (name[0] == 0 ? 0 : 1);
       if (CLibrary.sendTo(socket, bytes, address, length) != text.length) {
         throw new IOException("sendto " + path + " did not take the message");

@@ -7,14 +7,14 @@ import java.lang.foreign.ValueLayout;
 import java.net.Inet4Address;
 
 /**
- * How long the kernel leaves an address on an interface, as {@code ip addr change ... valid_lft}
- * sets it (rtnetlink(7), {@code linux/if_addr.h}). Said to the kernel directly and not by that
- * program: it is said every second or two, and has to be where no process can be started any more.
+ * Sets the lifetime of an address, like {@code ip addr change ... valid_lft} (rtnetlink(7), {@code
+ * linux/if_addr.h}). It calls the kernel directly, because it runs every second or two and must
+ * work when no process can be started.
  */
 public final class Rtnetlink {
 
-  /** A lifetime without an end: {@code INFINITY_LIFE_TIME}. */
-  public static final long FOR_GOOD = 0xFFFF_FFFFL;
+  /** An unlimited lifetime: {@code INFINITY_LIFE_TIME}. */
+  public static final long FOREVER = 0xFFFF_FFFFL;
 
   private static final int AF_INET = 2;
   static final int AF_NETLINK = 16;
@@ -44,7 +44,7 @@ public final class Rtnetlink {
           + 2 * (ATTRIBUTE_HEADER + Integer.BYTES)
           + (ATTRIBUTE_HEADER + CACHE_INFO);
 
-  /** Of {@code sockaddr_nl}. All of it zero but the family: the kernel. */
+  /** Size of {@code sockaddr_nl}. With only the family set, it addresses the kernel. */
   private static final int KERNEL_ADDRESS = 12;
 
   private static final int ANSWER = 512;
@@ -53,14 +53,14 @@ public final class Rtnetlink {
   private int sequence;
 
   /**
-   * Sets the lifetime of an address, counted from now. The kernel takes the address away within a
-   * second after its end.
+   * Sets the lifetime of an address, counted from now. The kernel removes the address within a
+   * second after it expires.
    *
    * @param nic the interface's index
-   * @param address if the interface does not have it, it gets it
-   * @param prefix of the network that it was put there with
-   * @param seconds 1 or more; {@link #FOR_GOOD}: no end
-   * @throws IOException if the kernel refuses; the address is as it was
+   * @param address added to the interface if missing
+   * @param prefix the prefix length it was added with
+   * @param seconds 1 or more, or {@link #FOREVER}
+   * @throws IOException if the kernel refuses; the address is unchanged
    */
   public synchronized void setLifetime(int nic, Inet4Address address, int prefix, long seconds)
       throws IOException {
@@ -100,7 +100,7 @@ public final class Rtnetlink {
       at += ATTRIBUTE_HEADER + Integer.BYTES;
     }
     attribute(to, at, IFA_CACHEINFO, CACHE_INFO);
-    // An address that is preferred for good is not looked at when its validity ends.
+    // The kernel does not expire an address whose preferred lifetime is unlimited.
     to.set(ValueLayout.JAVA_INT, at + ATTRIBUTE_HEADER, (int) seconds);
     to.set(ValueLayout.JAVA_INT, at + ATTRIBUTE_HEADER + Integer.BYTES, (int) seconds);
     return to;
@@ -111,7 +111,7 @@ public final class Rtnetlink {
     to.set(ValueLayout.JAVA_SHORT, at + Short.BYTES, type);
   }
 
-  /** The kernel answers before a message counts as sent. Zero: done; else less than that. */
+  /** Returns zero on success, else a negative errno. The kernel replies before the send returns. */
   private int error(MemorySegment answer) throws IOException {
     while (CLibrary.receive(socket, answer) >= HEADER + Integer.BYTES) {
       if (answer.get(ValueLayout.JAVA_SHORT, 4) == NLMSG_ERROR

@@ -1,4 +1,4 @@
-/** Calls of the C library of Linux for what Java has no words for. */
+/** Linux C library calls that Java has no API for. */
 @NullMarked
 package dev.handoff.beacon.linux;
 

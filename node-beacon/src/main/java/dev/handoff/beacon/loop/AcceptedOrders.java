@@ -10,40 +10,39 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders that this node has taken on.
+ * The orders that this node has accepted.
  *
  * <ul>
- *   <li>Orders for another boot are void. A node that finds only such has rebooted and is standby
- *       until it is told otherwise. Once it has orders of its own, void ones change nothing.
- *   <li>What the store holds when a beat has come counts. Answers may overtake each other, so one
- *       to a beat that was sent before the newest orders were taken brings something newer only if
- *       its revision is higher; otherwise it changes nothing. An answer to a beat sent later cannot
- *       be late: if its revision is lower, the cluster was created anew unnoticed, by a function
- *       whose clock shows an earlier time than that of the function which dated the last orders.
- *   <li>An order for a group with an older epoch than the newest taken is refused.
- *   <li>Orders are replaced as a whole: a group that newer ones no longer name is standby, once the
- *       plan that they go with is held. Until then it stays as it is: perhaps that plan says that
- *       the group is no longer managed, and then it must not be touched.
- *   <li>A store that holds no orders, where there were some, has been told to forget this node: its
- *       cluster was destroyed. Everything stays as it is; and since a cluster that is created anew
- *       counts its epochs from one, the next orders are taken whatever theirs are.
+ *   <li>Orders for another boot are void. A node that finds only void orders has rebooted and is
+ *       standby until it gets new ones. Once it has its own orders, void ones change nothing.
+ *   <li>The store's content at the time of a beat counts. Replies may arrive out of order. A reply
+ *       to a beat sent before the newest orders were accepted counts only if its revision is
+ *       higher. A reply to a later beat cannot be stale: if its revision is lower, the cluster was
+ *       recreated unnoticed, by a function whose clock is behind the one that dated the last
+ *       orders.
+ *   <li>A group's order with an older epoch than the accepted one is refused.
+ *   <li>Orders are replaced as a whole. A group that newer orders omit becomes standby once the
+ *       node has the matching plan. Until then it is unchanged, because that plan may make the
+ *       group unmanaged.
+ *   <li>If the orders disappear from the store, the cluster was destroyed. Nothing changes. A
+ *       recreated cluster counts epochs from one, so the next orders are accepted with any epoch.
  * </ul>
  */
 final class AcceptedOrders {
 
   private final String boot;
-  private final Map<String, Order> taken = new LinkedHashMap<>();
+  private final Map<String, Order> accepted = new LinkedHashMap<>();
 
-  /** Groups that the newest orders do not name, and that still have their former order. */
-  private final Set<String> unnamed = new LinkedHashSet<>();
+  /** Groups that the newest orders omit and that still have their previous order. */
+  private final Set<String> omitted = new LinkedHashSet<>();
 
-  /** Groups whose order is of a cluster that has been forgotten. */
+  /** Groups whose order came from a destroyed cluster. */
   private final Set<String> former = new LinkedHashSet<>();
 
   private String planVersion = "";
   private long revision = Long.MIN_VALUE;
 
-  /** The highest revision ever taken. */
+  /** The highest revision ever accepted. */
   private long highest = Long.MIN_VALUE;
 
   /** When the revision changed last. */
@@ -56,23 +55,23 @@ final class AcceptedOrders {
   }
 
   /**
-   * Whether an answer says what was true before the newest orders were taken, or may do so.
+   * Returns whether a reply may predate the newest accepted orders.
    *
-   * @param found the orders in it; null: the store held none
-   * @param sentAt when the beat was sent that it answers
+   * @param found the orders in the reply; null if the store had none
+   * @param sentAt when its beat was sent
    */
-  boolean haveOvertaken(@Nullable Orders found, long sentAt) {
+  boolean isStaleReply(@Nullable Orders found, long sentAt) {
     return sentAt < changed && (found == null || revision < highest || found.revision() < revision);
   }
 
   /**
-   * Takes on what the store held for this node; not if these {@link #haveOvertaken} it.
+   * Accepts orders from the store. Do not call it if {@link #isStaleReply} is true.
    *
-   * @param held version of the plan that the node holds
-   * @return whether these are the newest orders of this boot, or void ones where there are no
-   *     better: the plan that they name is then the one to hold
+   * @param held version of the node's current plan
+   * @return whether the node should use the plan they name: true for this boot's newest orders, and
+   *     for void ones if there are no others
    */
-  boolean take(Orders orders, String held, long now, Outbox out) {
+  boolean accept(Orders orders, String held, long now, Outbox out) {
     if (!orders.boot().equals(boot)) {
       return voided(orders, out);
     }
@@ -82,17 +81,17 @@ final class AcceptedOrders {
     }
     planVersion = orders.planVersion();
     former.removeIf(group -> orders.of(group).isEmpty());
-    unnamed.clear();
-    unnamed.addAll(taken.keySet());
-    orders.orders().forEach(order -> take(order, out));
+    omitted.clear();
+    omitted.addAll(accepted.keySet());
+    orders.orders().forEach(order -> accept(order, out));
     holds(held);
     return true;
   }
 
   /**
-   * The store holds no orders for this node.
+   * Handles a store without orders for this node.
    *
-   * @return whether there were some before: the node has been forgotten
+   * @return whether there were orders before, which means the node was forgotten
    */
   boolean forgotten(long now, Outbox out) {
     if (revision == Long.MIN_VALUE) {
@@ -100,29 +99,29 @@ final class AcceptedOrders {
     }
     out.log("the controller has forgotten this node: everything stays as it is");
     revise(Long.MIN_VALUE, now);
-    former.addAll(taken.keySet());
+    former.addAll(accepted.keySet());
     return true;
   }
 
-  /** The node holds a plan of this version. */
+  /** Records the version of the node's plan. */
   void holds(String version) {
     if (version.equals(planVersion)) {
-      unnamed.forEach(group -> taken.computeIfPresent(group, (name, order) -> standby(order)));
-      unnamed.clear();
+      omitted.forEach(group -> accepted.computeIfPresent(group, (name, order) -> standby(order)));
+      omitted.clear();
     }
   }
 
-  /** Whether it is known what this node is to be. */
+  /** Returns whether the node's role is known. */
   boolean isKnown() {
     return known;
   }
 
-  /** The order for a group; null: none was ever given to this boot. */
+  /** Returns a group's order, or null if this boot never got one. */
   @Nullable Order of(String group) {
-    return taken.get(group);
+    return accepted.get(group);
   }
 
-  /** Of the newest orders taken; {@link Long#MIN_VALUE} before the first. */
+  /** Returns the accepted revision; {@link Long#MIN_VALUE} before the first. */
   long revision() {
     return revision;
   }
@@ -138,23 +137,23 @@ final class AcceptedOrders {
       return false;
     }
     if (!known) {
-      out.log("orders of boot " + orders.boot() + " are void: standby until told otherwise");
+      out.log("orders of boot " + orders.boot() + " are void: standby until new orders arrive");
       known = true;
     }
     return true;
   }
 
-  private void take(Order order, Outbox out) {
-    unnamed.remove(order.group());
-    Order before = taken.get(order.group());
-    boolean anew = former.remove(order.group());
-    if (before != null && !anew && order.epoch() < before.epoch()) {
+  private void accept(Order order, Outbox out) {
+    omitted.remove(order.group());
+    Order before = accepted.get(order.group());
+    boolean recreated = former.remove(order.group());
+    if (before != null && !recreated && order.epoch() < before.epoch()) {
       out.log(
-          "refused an order for %s of epoch %d: epoch %d was taken on already"
+          "refused an order for %s of epoch %d: epoch %d was already accepted"
               .formatted(order.group(), order.epoch(), before.epoch()));
       return;
     }
-    taken.put(order.group(), order);
+    accepted.put(order.group(), order);
     boolean known =
         before != null
             && before.epoch() == order.epoch()

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the loop wants done. The order of a returned list is binding: {@link Remember} is durable
- * before the {@link Publish} that follows it begins. All others run side by side, and their answers
- * come back as {@link Event}s whenever they are there: the loop keeps the time of every one and
- * does not need an answer to go on.
+ * A side effect that the loop requests. List order matters: {@link Remember} must be durable before
+ * the next {@link Publish} starts. All others run concurrently and return their results as {@link
+ * Event}s. The loop tracks each timeout and never blocks on a result.
  */
 public sealed interface Action {
 
@@ -42,17 +41,17 @@ public sealed interface Action {
   /** Ask a service to stop, and wait until nothing of it is left. */
   record Stop(long task, Service service) implements Action {}
 
-  /** Force the open start or stop of that number to its end: kill what it runs. */
+  /** Kill the pending start or stop with this task number. */
   record Kill(long task, Service service) implements Action {}
 
   /**
-   * Leave an address that is on an interface there until this moment of the loop's time, whatever
-   * becomes of the beacon; the largest number: for good.
+   * Keep an address on its interface until this loop time, even if the beacon dies. The maximum
+   * value means forever.
    */
   record RenewLease(Service service, long until) implements Action {
 
-    /** Whether it has no end. */
-    public boolean isForGood() {
+    /** Returns whether the lease never expires. */
+    public boolean isPermanent() {
       return until == Nanos.NEVER;
     }
   }
@@ -63,12 +62,11 @@ public sealed interface Action {
   /** Run one probe once. */
   record RunProbe(long task, Probe probe) implements Action {}
 
-  /** Nobody waits for this inspection, monitor or probe any more: kill what it runs. */
+  /** Kill an inspection, monitor or probe whose result is no longer needed. */
   record Abandon(long task) implements Action {}
 
   /**
-   * Keep the failures of all services for as long as the machine is booted, so that they outlive
-   * the beacon.
+   * Save the failures of all services until the next reboot, so that they survive a beacon restart.
    */
   record Remember(Map<String, FailureRecord> failures) implements Action {
     public Remember {
@@ -79,9 +77,9 @@ public sealed interface Action {
   /** Reboot the machine at once, without asking anything to stop. */
   record Reboot(String why) implements Action {}
 
-  /** Tell the machine's log. */
+  /** Write to the machine's log. */
   record Log(String text) implements Action {}
 
-  /** End the beacon: nothing is left to do. Always the last. */
+  /** Exit the beacon. Always the last action. */
   record Exit() implements Action {}
 }

@@ -9,90 +9,91 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Has the kernel keep this node's word when the beacon cannot: with {@code isolation} an address
- * that moves is only lent to the interface, and the loan goes on with acknowledged beats. A beacon
- * that is dead, or stands still, renews nothing, and the kernel takes the address away before
- * another node may put it on an interface of its own.
+ * Lets the kernel enforce {@code isolation} when the beacon cannot. A floating address is leased to
+ * the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing, so
+ * the kernel removes the address before another node may add it.
  *
- * <p>A loan is as long as {@link Isolation#loan} has it, from when the last acknowledged beat was
- * <em>sent</em>: the controller has seen nothing newer.
+ * <p>A lease lasts {@link Isolation#loan} from when the last acknowledged beat was <em>sent</em>:
+ * the controller has seen nothing newer.
  *
- * <p>Where the timeout leaves no time for one, and where silence means nothing (isolation is
- * ignored, the cluster is forgotten, the group is not managed), addresses are there for good.
+ * <p>Addresses are permanent if the timeout is too short for a lease, isolation is ignored, the
+ * cluster is forgotten or the group is unmanaged.
  */
 final class AddressLeases {
 
-  private record Lent(Group group, ServiceMachine machine) {
+  private record Leased(Group group, ServiceMachine machine) {
 
     String name() {
       return machine.spec().name();
     }
   }
 
-  private List<Lent> addresses = List.of();
+  private List<Leased> addresses = List.of();
 
-  /** Until when each was lent the last time; never: for good. */
-  private final Map<String, Long> told = new HashMap<>();
+  /** The last expiry set for each address; NEVER if permanent. */
+  private final Map<String, Long> expiries = new HashMap<>();
 
-  /** From when a beat was sent until the end of its loan; never: there is no time for a loan. */
+  /** Lease length from a beat's send time; NEVER if the timeout is too short for a lease. */
   private long length = Nanos.NEVER;
 
-  /** How much later a loan has to end to be worth telling the kernel. */
+  /** The smallest extension that is worth a kernel call. */
   private long step;
 
-  /** When the last acknowledged beat was sent; never: none was. */
-  private long heard = Nanos.NEVER;
+  /** When the last acknowledged beat was sent; NEVER if there is none. */
+  private long lastAckedSentAt = Nanos.NEVER;
 
-  /** Takes over the groups and the timing of a plan. */
+  /** Applies a plan's groups and timing. */
   void follow(List<Group> groups, Isolation isolation, Duration timeout) {
-    List<Lent> found = new ArrayList<>();
+    List<Leased> found = new ArrayList<>();
     for (Group group : groups) {
       for (ServiceMachine machine : group.members()) {
         if (machine.spec().kind() instanceof Kind.InterfaceAddress kind && !kind.loopback()) {
-          found.add(new Lent(group, machine));
+          found.add(new Leased(group, machine));
         }
       }
     }
     addresses = List.copyOf(found);
-    length = isolation.loan(timeout).map(Nanos::of).orElse(Nanos.NEVER);
+    length = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
     long shortest = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
-    // Rarely, and yet with time left to start a beacon again that has died.
+    // Renew rarely, but leave time to restart a dead beacon.
     step = Math.max(0, length - shortest) / 2;
   }
 
-  /** A beat that was sent at this moment has been acknowledged. */
+  /** Records the acknowledgement of a beat sent at this time. */
   void acknowledged(long sentAt) {
-    heard = heard == Nanos.NEVER ? sentAt : Math.max(heard, sentAt);
+    lastAckedSentAt = lastAckedSentAt == Nanos.NEVER ? sentAt : Math.max(lastAckedSentAt, sentAt);
   }
 
-  /** Tells the kernel what has changed. */
+  /** Sends changed leases to the kernel. */
   void advance(IsolationGuard isolation, Outbox out) {
-    for (Lent lent : addresses) {
-      if (!lent.machine().isRunning()) {
-        told.remove(lent.name());
-      } else if (!isolation.isArmed() || length == Nanos.NEVER || !isManaged(lent)) {
-        tell(lent, Nanos.NEVER, out);
-      } else if (heard != Nanos.NEVER && !isolation.holdsDown(lent.group().spec().name())) {
-        renew(lent, Nanos.after(heard, length), out);
+    for (Leased leased : addresses) {
+      if (!leased.machine().isRunning()) {
+        expiries.remove(leased.name());
+      } else if (!isolation.isArmed() || length == Nanos.NEVER || !isManaged(leased)) {
+        setExpiry(leased, Nanos.NEVER, out);
+      } else if (lastAckedSentAt != Nanos.NEVER
+          && !isolation.holdsDown(leased.group().spec().name())) {
+        renew(leased, Nanos.after(lastAckedSentAt, length), out);
       }
     }
   }
 
-  private void renew(Lent lent, long until, Outbox out) {
-    long before = told.getOrDefault(lent.name(), Nanos.NEVER);
+  private void renew(Leased leased, long until, Outbox out) {
+    long before = expiries.getOrDefault(leased.name(), Nanos.NEVER);
     if (before == Nanos.NEVER || until - before >= step) {
-      tell(lent, until, out);
+      setExpiry(leased, until, out);
     }
   }
 
-  private void tell(Lent lent, long until, Outbox out) {
-    Long before = told.put(lent.name(), until);
+  private void setExpiry(Leased leased, long until, Outbox out) {
+    Long before = expiries.put(leased.name(), until);
     if (before == null || before != until) {
-      out.add(new Action.RenewLease(lent.machine().spec(), until));
+      out.add(new Action.RenewLease(leased.machine().spec(), until));
     }
   }
 
-  private static boolean isManaged(Lent lent) {
-    return lent.group().spec().isManaged() && lent.group().spec().options(lent.name()).managed();
+  private static boolean isManaged(Leased leased) {
+    return leased.group().spec().isManaged()
+        && leased.group().spec().options(leased.name()).managed();
   }
 }

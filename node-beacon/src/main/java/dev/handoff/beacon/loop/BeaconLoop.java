@@ -14,18 +14,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A beacon's whole behaviour. Feed it every event as it happens, and a {@link Event.Tick} at {@link
- * #nextWake()}; carry out what it returns. It is driven by one thread at a time and keeps no hold
- * on the outside world: the same events at the same times give the same actions.
+ * The beacon's state machine. Pass it every event, and a {@link Event.Tick} at {@link #nextWake()},
+ * then run the actions it returns. It is not thread-safe and has no side effects: the same events
+ * at the same times always return the same actions.
  *
- * <p>Time is monotonic machine uptime in nanoseconds, as large as zero and never smaller than
- * before.
+ * <p>Time is machine uptime in nanoseconds. It is never negative and never decreases.
  */
 public final class BeaconLoop {
 
   /**
-   * How long the first beat waits for the inspection of the services and the first round of the
-   * probes, so that a restarted beacon does not tell of a state that it has not looked at yet.
+   * How long the first beat waits for service inspections and the first probe round, so that a
+   * restarted beacon does not report unchecked state.
    */
   static final Duration FIRST_BEAT_WITHIN = Duration.ofMillis(400);
 
@@ -38,30 +37,30 @@ public final class BeaconLoop {
   private final PeerWatch peers = new PeerWatch();
   private final IsolationGuard isolation;
   private final AddressLeases leases = new AddressLeases();
-  private final PauseDetector freeze;
+  private final PauseDetector pauseDetector;
   private final BeatScheduler scheduler;
   private final ShutdownSequence shutdown = new ShutdownSequence();
   private final ProbeSet probes = new ProbeSet();
   private Map<String, FailureRecord> remembered;
 
-  /** The beacon was frozen at this moment and has not yet learned what is true; never: it has. */
+  /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
   private long unsureSince = Nanos.NEVER;
 
   private long wake;
 
-  /** When something is due unless an event comes first; the freeze watch may wake it earlier. */
+  /** When the next work is due. The pause detector may wake the loop earlier. */
   private long due;
 
   private Status status = new Status("", List.of(), List.of(), Map.of(), List.of());
   private Significance significance = Significance.NOTHING;
 
-  /** Whether the status holds something that the controller may have to decide on. */
-  private boolean news;
+  /** Whether the status has a change that the controller may need to act on. */
+  private boolean hasUrgentChange;
 
   /**
    * Creates a loop whose first wake-up is now.
    *
-   * @param remembered what the last {@link Action.Remember} of this boot said; empty after a reboot
+   * @param remembered content of this boot's last {@link Action.Remember}; empty after a reboot
    */
   public BeaconLoop(Identity self, Map<String, FailureRecord> remembered, long nowNanos) {
     this.self = self;
@@ -70,33 +69,33 @@ public final class BeaconLoop {
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
     isolation = new IsolationGuard(nowNanos);
-    freeze = new PauseDetector(nowNanos);
+    pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
     wake = nowNanos;
     due = nowNanos;
   }
 
   /**
-   * Takes in one event.
+   * Handles one event.
    *
-   * @return what is to be done about it, in this order
+   * @return the actions to run, in order
    */
   public List<Action> handle(Event event, long nowNanos) {
     return handle(List.of(event), nowNanos);
   }
 
   /**
-   * Takes in all that has happened by now, so that nothing that came in time is judged too late for
-   * having waited behind something else.
+   * Handles all pending events together, so that a result does not time out because it waited in
+   * the queue.
    *
-   * @param events in the order in which they happened
-   * @return what is to be done about them, in this order
+   * @param events oldest first
+   * @return the actions to run, in order
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
-    Pause pause = freeze.wake(nowNanos);
-    registry.everyMachine(machine -> machine.stoodStill(pause));
-    if (freeze.isFreeze(pause)) {
-      thaw(pause, nowNanos);
+    Pause pause = pauseDetector.wake(nowNanos);
+    registry.everyMachine(machine -> machine.onPause(pause));
+    if (pauseDetector.isLongPause(pause)) {
+      resume(pause, nowNanos);
     } else if (isOnlyATick(events) && nowNanos < due) {
       sleep(nowNanos);
       return List.of();
@@ -118,10 +117,10 @@ public final class BeaconLoop {
 
   private void sleep(long now) {
     due = nextDue(now);
-    wake = freeze.expect(due, now);
+    wake = pauseDetector.expect(due, now);
   }
 
-  /** When the loop wants to be woken with a {@link Event.Tick} if nothing happens before. */
+  /** Returns when the loop needs a {@link Event.Tick} if no other event arrives. */
   public long nextWake() {
     return wake;
   }
@@ -176,7 +175,7 @@ public final class BeaconLoop {
     peers.follow(plan.watch(), plan.beat());
     isolation.follow(plan.isolation(), plan.beat().timeout());
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
-    freeze.follow(plan);
+    pauseDetector.follow(plan);
     scheduler.follow(plan.beat());
   }
 
@@ -191,7 +190,7 @@ public final class BeaconLoop {
     if (unsureSince <= sentAt) {
       unsureSince = Nanos.NEVER;
     }
-    if (orders.haveOvertaken(found, sentAt)) {
+    if (orders.isStaleReply(found, sentAt)) {
       return;
     }
     if (found == null) {
@@ -201,24 +200,24 @@ public final class BeaconLoop {
       return;
     }
     long before = orders.revision();
-    if (orders.take(found, plans.version(), now, out)) {
+    if (orders.accept(found, plans.version(), now, out)) {
       plans.want(found.planVersion());
       registry.forgive(orders);
       if (orders.revision() != before) {
-        scheduler.calmDown();
+        scheduler.endFastPeriod();
       }
-      isolation.consider(orders, sentAt);
+      isolation.releaseConfirmed(orders, sentAt);
     }
   }
 
-  /** Nothing that was being measured means anything; what is true has to be learned first. */
-  private void thaw(Pause pause, long now) {
+  /** Discards running measurements after a long pause and starts new ones. */
+  private void resume(Pause pause, long now) {
     Duration length = Duration.ofNanos(pause.surely());
-    out.log("this beacon was frozen for " + Nanos.describe(length));
-    registry.everyMachine(machine -> machine.thaw(now, out));
-    probes.beginAnew(now, out);
-    peers.beginAnew(now);
-    scheduler.beginAnew();
+    out.log("this beacon was paused for " + Nanos.describe(length));
+    registry.everyMachine(machine -> machine.resume(now, out));
+    probes.reset(now, out);
+    peers.reset(now);
+    scheduler.reset();
     unsureSince = now;
   }
 
@@ -240,7 +239,7 @@ public final class BeaconLoop {
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }
-    look();
+    refreshStatus();
     beat(now);
   }
 
@@ -265,17 +264,17 @@ public final class BeaconLoop {
     }
   }
 
-  private Group.Steering steering(String group) {
+  private Group.Desired steering(String group) {
     boolean everywhereDown = shutdown.stage() == ShutdownSequence.Stage.CLEARING;
     Order order = orders.of(group);
-    return new Group.Steering(
-        drive(group),
+    return new Group.Desired(
+        targetState(group),
         everywhereDown,
         unsureSince != Nanos.NEVER,
         order == null ? List.of() : order.stopped());
   }
 
-  private TargetState drive(String group) {
+  private TargetState targetState(String group) {
     if (shutdown.isUnderWay() || isolation.holdsDown(group)) {
       return TargetState.FORCED_DOWN;
     }
@@ -318,9 +317,9 @@ public final class BeaconLoop {
   }
 
   private void publishIfDue(long now) {
-    if (scheduler.isDue(news, now)) {
+    if (scheduler.isDue(hasUrgentChange, now)) {
       boolean ordinary = scheduler.isIntervalOver(now);
-      publish(news, false, now);
+      publish(hasUrgentChange, false, now);
       if (ordinary) {
         peers.accompanyBeat(now, out);
       }
@@ -334,8 +333,8 @@ public final class BeaconLoop {
     return sequence;
   }
 
-  /** Looks at what there is to tell. */
-  private void look() {
+  /** Refreshes the status to report. */
+  private void refreshStatus() {
     Status seen =
         new Status(
             plans.version(),
@@ -349,7 +348,7 @@ public final class BeaconLoop {
       BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
       significance = Significance.of(status, registry.serving(), beat.timeout());
     }
-    news = scheduler.isNews(significance);
+    hasUrgentChange = scheduler.isUrgent(significance);
   }
 
   private Map<String, String> attributes() {
@@ -364,7 +363,7 @@ public final class BeaconLoop {
     return attributes;
   }
 
-  /** The moment from which the first beat may go out. */
+  /** Returns the earliest time for the first beat. */
   private long firstBeat(long now) {
     long latest = Nanos.after(began, FIRST_BEAT_WITHIN);
     return now >= latest || (registry.isLearned() && probes.isLearned()) ? began : latest;
@@ -372,7 +371,7 @@ public final class BeaconLoop {
 
   private long nextBeat(long now) {
     return switch (shutdown.stage()) {
-      case STAYING, STOPPING -> Math.max(scheduler.nextWake(news), firstBeat(now));
+      case STAYING, STOPPING -> Math.max(scheduler.nextWake(hasUrgentChange), firstBeat(now));
       case TELLING -> scheduler.nextWake(true);
       case CLEARING, GONE -> Nanos.NEVER;
     };

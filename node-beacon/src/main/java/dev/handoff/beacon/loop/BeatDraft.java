@@ -12,7 +12,7 @@ import java.time.Instant;
 public record BeatDraft(
     Identity self, long sequence, Duration uptime, boolean urgent, boolean leaving, Status status) {
 
-  /** The beat as it goes out. */
+  /** Returns the beat to send. */
   public Beat sentAt(Instant wallClock) {
     return new Beat(
         self.cluster(),

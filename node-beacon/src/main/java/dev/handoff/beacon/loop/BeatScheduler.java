@@ -6,31 +6,31 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * When beats are sent. One at a time: what changes while a beat is under way is told by the next,
- * which follows at once. A beat without an answer for an interval (or {@link #SHORTEST_PATIENCE} if
- * that is longer) is given up; its answer is still welcome if it comes.
+ * Schedules beats, one at a time. A change during a beat is reported by the next, which follows at
+ * once. A beat times out after an interval (at least {@link #MIN_TIMEOUT}), but a late reply is
+ * still accepted.
  *
  * <ul>
- *   <li>An ordinary beat comes an interval after the one before.
- *   <li>An urgent one comes at once.
- *   <li>One that fails is followed by another as soon as when in a hurry (below), {@link
- *       #MOST_RETRIES} times in a row; after that the interval is kept again.
- *   <li>After bad news the beacon waits for orders, which come with the answer to a beat: for
- *       {@link #HURRY_FOR}, or until newer orders have come, it beats every {@link
- *       #HURRY_INTERVAL}, but never more often than ten times in an interval.
+ *   <li>An ordinary beat follows the previous one after an interval.
+ *   <li>An urgent beat is sent at once.
+ *   <li>A failed beat is retried at the fast rate (below) up to {@link #MAX_RETRIES} times, then at
+ *       the normal interval.
+ *   <li>After reporting a failure the beacon expects orders, which arrive in the reply to a beat.
+ *       For {@link #FAST_PERIOD}, or until newer orders arrive, it beats every {@link
+ *       #FAST_INTERVAL}, but at most ten times per interval.
  * </ul>
  */
 final class BeatScheduler {
 
-  static final Duration HURRY_INTERVAL = Duration.ofMillis(200);
-  static final Duration HURRY_FOR = Duration.ofSeconds(5);
-  static final Duration SHORTEST_PATIENCE = Duration.ofMillis(200);
+  static final Duration FAST_INTERVAL = Duration.ofMillis(200);
+  static final Duration FAST_PERIOD = Duration.ofSeconds(5);
+  static final Duration MIN_TIMEOUT = Duration.ofMillis(200);
 
-  /** So many beats at {@link #HURRY_INTERVAL} take {@link #HURRY_FOR}. */
-  static final int MOST_RETRIES = 25;
+  /** {@link #FAST_PERIOD} divided by {@link #FAST_INTERVAL}. */
+  static final int MAX_RETRIES = 25;
 
-  /** Beats that were given up, but whose answer would still be understood. */
-  private static final int REMEMBERED = 16;
+  /** How many timed-out beats can still be acknowledged. */
+  private static final int MAX_UNANSWERED = 16;
 
   /** A beat that was sent. */
   record Sent(long at, Significance told) {}
@@ -38,27 +38,27 @@ final class BeatScheduler {
   private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
   private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
 
-  /** The newest that was sent. */
+  /** Sequence of the last beat sent. */
   private long sequence;
 
-  /** The beat that is under way; zero: none. */
+  /** The beat in flight; zero if none. */
   private long inFlight;
 
-  /** The newest that is known to have been acknowledged. */
+  /** The highest acknowledged sequence. */
   private long acknowledged;
 
   private Significance told = Significance.NOTHING;
-  private boolean toldAnything;
+  private boolean hasReported;
   private boolean dueNow;
   private long lastSent;
   private long failedInARow;
-  private long hurryUntil;
+  private long fastUntil;
 
   /**
-   * Begins a rhythm.
+   * Creates a scheduler.
    *
-   * @param now also where the sequence starts, in milliseconds: it grows by less than one a
-   *     millisecond, so that it goes on growing when the beacon is restarted
+   * @param now also seeds the sequence, in milliseconds. The sequence grows by less than one per
+   *     millisecond, so it keeps growing across beacon restarts
    */
   BeatScheduler(long now) {
     sequence = Duration.ofNanos(now).toMillis();
@@ -70,14 +70,14 @@ final class BeatScheduler {
   }
 
   /** Whether a beat with this content is due. */
-  boolean isDue(boolean news, long now) {
-    return now >= nextWake(news);
+  boolean isDue(boolean urgent, long now) {
+    return now >= nextWake(urgent);
   }
 
-  /** When a beat is due, or the one under way is given up. */
-  long nextWake(boolean news) {
+  /** Returns when a beat is due, or when the one in flight times out. */
+  long nextWake(boolean urgent) {
     if (inFlight != 0) {
-      return Nanos.after(lastSent, Math.max(interval, Nanos.of(SHORTEST_PATIENCE)));
+      return Nanos.after(lastSent, Math.max(interval, Nanos.of(MIN_TIMEOUT)));
     }
     if (dueNow) {
       return 0;
@@ -85,10 +85,10 @@ final class BeatScheduler {
     if (failedInARow > 0) {
       return Nanos.after(lastSent, retryDelay());
     }
-    if (news) {
+    if (urgent) {
       return 0;
     }
-    return Nanos.after(lastSent, lastSent < hurryUntil ? hurryInterval() : interval);
+    return Nanos.after(lastSent, lastSent < fastUntil ? fastInterval() : interval);
   }
 
   /** Whether a whole interval has passed since the last beat was sent. */
@@ -96,12 +96,12 @@ final class BeatScheduler {
     return now >= Nanos.after(lastSent, interval);
   }
 
-  boolean isNews(Significance content) {
-    return !toldAnything || content.isNewsAfter(told);
+  boolean isUrgent(Significance content) {
+    return !hasReported || content.isUrgentAfter(told);
   }
 
-  /** The beacon was frozen: the next beat is due at once, whatever became of the one before. */
-  void beginAnew() {
+  /** Makes the next beat due at once after a pause, even if one is in flight. */
+  void reset() {
     inFlight = 0;
     failedInARow = 0;
     dueNow = true;
@@ -112,7 +112,7 @@ final class BeatScheduler {
     return failedInARow > 0;
   }
 
-  /** Gives up the beat under way if its time is over. */
+  /** Fails the beat in flight if it has timed out. */
   void advance(long now) {
     if (inFlight != 0 && now >= nextWake(false)) {
       inFlight = 0;
@@ -135,14 +135,14 @@ final class BeatScheduler {
     lastSent = now;
     dueNow = false;
     unanswered.put(sequence, new Sent(now, content));
-    if (unanswered.size() > REMEMBERED) {
+    if (unanswered.size() > MAX_UNANSWERED) {
       unanswered.remove(unanswered.keySet().iterator().next());
     }
     return sequence;
   }
 
   /**
-   * Takes an acknowledgement.
+   * Records an acknowledgement.
    *
    * @return when that beat was sent; {@link Nanos#NEVER} if it is not known
    */
@@ -155,11 +155,11 @@ final class BeatScheduler {
     failedInARow = 0;
     if (answered > acknowledged) {
       acknowledged = answered;
-      if (sent.told().isBadNewsAfter(told)) {
-        hurryUntil = Nanos.after(sent.at(), HURRY_FOR);
+      if (sent.told().hasNewFailureAfter(told)) {
+        fastUntil = Nanos.after(sent.at(), FAST_PERIOD);
       }
       told = sent.told();
-      toldAnything = true;
+      hasReported = true;
     }
     return sent.at();
   }
@@ -171,9 +171,9 @@ final class BeatScheduler {
     }
   }
 
-  /** What was waited for has come. */
-  void calmDown() {
-    hurryUntil = 0;
+  /** Returns to the normal interval. */
+  void endFastPeriod() {
+    fastUntil = 0;
   }
 
   private void ended(long answered) {
@@ -182,11 +182,11 @@ final class BeatScheduler {
     }
   }
 
-  private long hurryInterval() {
-    return Math.min(interval, Math.max(Nanos.of(HURRY_INTERVAL), interval / 10));
+  private long fastInterval() {
+    return Math.min(interval, Math.max(Nanos.of(FAST_INTERVAL), interval / 10));
   }
 
   private long retryDelay() {
-    return failedInARow <= MOST_RETRIES ? hurryInterval() : interval;
+    return failedInARow <= MAX_RETRIES ? fastInterval() : interval;
   }
 }

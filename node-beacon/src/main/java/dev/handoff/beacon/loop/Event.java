@@ -6,24 +6,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the loop learns. A task, reading or sequence number is the one that the {@link Action} asked
- * under; an answer to a question that is no longer open is ignored.
+ * An input of the loop. Task, reading and sequence numbers match those of the {@link Action}. A
+ * result that is no longer expected is ignored.
  */
 public sealed interface Event {
 
-  /** Nothing but the time has changed. */
+  /** Only time has passed. */
   record Tick() implements Event {}
 
   /** A plan was fetched, or found in the state directory when the beacon started. */
   record PlanArrived(Plan plan) implements Event {}
 
-  /** The plan could not be fetched; it is asked for again. */
+  /** The plan could not be fetched. The fetch is retried. */
   record PlanUnavailable(String detail) implements Event {}
 
   /**
-   * The store holds a plan that breaks the rules of a spec. The one that is held stays in force.
+   * The stored plan is invalid. The current plan stays in force.
    *
-   * @param why on one line, for people
+   * @param why one human-readable line
    */
   record PlanRefused(String version, String why) implements Event {}
 
@@ -51,10 +51,10 @@ public sealed interface Event {
   /** The peers' beats could not be read, which says nothing about the peers. */
   record PeersUnreadable(long reading, String detail) implements Event {}
 
-  /** It was looked whether a service runs. */
+  /** An inspection has ended. */
   record Inspected(long task, InspectionResult finding) implements Event {}
 
-  /** The start action has ended; whether the service works, its monitors tell. */
+  /** The start action has ended. The monitors decide whether the service works. */
   record StartEnded(long task, TaskResult outcome) implements Event {}
 
   /** The stop action has ended. {@link TaskResult.Ok} means that nothing of the service is left. */
@@ -72,8 +72,8 @@ public sealed interface Event {
   record ProcessExited(long task, String detail) implements Event {}
 
   /**
-   * A service that another supervisor keeps, such as systemd, was seen to go down. Its monitors are
-   * asked at once, so that what they find, and not this sign, is what counts.
+   * A service under another supervisor, such as systemd, went down. Its monitors run at once, and
+   * only their result counts.
    *
    * @param task the start that brought it up, or the inspection that found it
    */
@@ -83,7 +83,7 @@ public sealed interface Event {
   record Probed(long task, Measurement measurement) implements Event {}
 
   /**
-   * The beacon is to end.
+   * A shutdown was requested.
    *
    * @param keepServices only the beacon is replaced: leave everything as it is
    */

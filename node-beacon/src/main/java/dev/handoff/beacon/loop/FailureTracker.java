@@ -5,30 +5,27 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What has gone wrong with one service: how much of it still counts, what it holds up, and when the
- * next attempt may be made.
- */
+/** Tracks one service's fail-count, hold and restart backoff. */
 final class FailureTracker {
 
   private FailureRecord record;
   private long forgiven;
 
-  /** What a failed start counts. */
+  /** Weight of a failed start. */
   private long failedStart = ResourceReport.FATAL;
 
   private final RestartBackoff backoff = new RestartBackoff();
 
-  /** How often in a row something may be removed by others before that counts as a failure. */
-  static final int MOST_REMOVALS = 5;
+  /** Consecutive removals by other programs that do not yet count as a failure. */
+  static final int MAX_REMOVALS = 5;
 
   private int removals;
 
   /** A failed start was not counted, because something else may have been the reason. */
   private boolean excused;
 
-  /** What is wrong now, in words; null: nothing. */
-  private @Nullable String trouble;
+  /** The current problem; null if none. */
+  private @Nullable String problem;
 
   FailureTracker(FailureRecord record) {
     this.record = record;
@@ -38,35 +35,35 @@ final class FailureTracker {
     return record;
   }
 
-  /** The fail-count that counts against the migration-threshold. */
+  /** Returns the fail-count for the migration-threshold. */
   long count() {
     return record.count(forgiven);
   }
 
-  /** The hold that is in force; null: none. */
+  /** Returns the active hold, or null. */
   @Nullable OnFail hold() {
     return record.hold(forgiven);
   }
 
-  /** What the controller has to know of that hold; null: there is none. */
-  @Nullable OnFailAction aftermath() {
-    return record.aftermath(forgiven);
+  /** Returns the active hold as reported to the controller, or null. */
+  @Nullable OnFailAction onFailAction() {
+    return record.onFailAction(forgiven);
   }
 
-  @Nullable String trouble() {
-    return trouble;
+  @Nullable String problem() {
+    return problem;
   }
 
-  /** What people should read: what is wrong now, else the newest failure that still counts. */
+  /** Returns the current problem, or else the latest failure that still counts. */
   @Nullable String detail() {
-    return trouble == null && count() > 0 ? record.last() : trouble;
+    return problem == null && count() > 0 ? record.last() : problem;
   }
 
   boolean mayTry(long now) {
     return now >= backoff.notBefore();
   }
 
-  /** The moment from which {@link #mayTry} will hold; never if it does already. */
+  /** Returns when {@link #mayTry} becomes true; NEVER if it already is. */
   long nextTry(long now) {
     return mayTry(now) ? Nanos.NEVER : backoff.notBefore();
   }
@@ -74,17 +71,17 @@ final class FailureTracker {
   /** Failures up to this counter no longer count. */
   void forgive(long upTo) {
     if (upTo > forgiven) {
-      backoff.forget();
+      backoff.reset();
     }
     forgiven = upTo;
   }
 
-  /** Whether a failed start bans the node, or counts like any other failure. */
+  /** Sets whether a failed start bans the node or counts as a normal failure. */
   void startFailureIsFatal(boolean fatal) {
     failedStart = fatal ? ResourceReport.FATAL : 1;
   }
 
-  /** Whether a failed start may be passed over for once; the next one in a row counts. */
+  /** Returns whether to ignore this failed start. A second one in a row counts. */
   boolean excuse() {
     boolean first = !excused;
     excused = true;
@@ -92,32 +89,31 @@ final class FailureTracker {
   }
 
   /**
-   * It was removed by another program.
+   * Records a removal by another program.
    *
-   * @param ranFor for how long it had run; after {@link RestartBackoff#STABLE} it is the first time
-   *     again
-   * @return whether to put it back uncounted; false after too many removals in a row
+   * @param ranFor how long it had run; {@link RestartBackoff#STABLE} resets the count
+   * @return whether to restore it without a failure; false after too many removals in a row
    */
   boolean removed(String detail, long ranFor) {
     removals = ranFor >= Nanos.of(RestartBackoff.STABLE) ? 1 : removals + 1;
-    if (removals > MOST_REMOVALS) {
+    if (removals > MAX_REMOVALS) {
       return false;
     }
-    trouble = detail;
+    problem = detail;
     return true;
   }
 
   void startFailed(String detail, long now) {
     record = record.startFailed(failedStart, detail);
-    trouble = detail;
+    problem = detail;
     backoff.failed(now, 0);
   }
 
   /**
-   * A running service has failed.
+   * Records a failure of a running service.
    *
-   * @param ranFor for how long it had run
-   * @return whether it has to be brought down
+   * @param ranFor how long it had run
+   * @return whether it must be stopped
    */
   boolean failed(OnFail onFail, String detail, long ranFor, long now) {
     if (hold() == OnFail.BLOCK) {
@@ -133,30 +129,30 @@ final class FailureTracker {
     if (onFail == OnFail.BLOCK) {
       return false;
     }
-    trouble = detail;
+    problem = detail;
     backoff.failed(now, ranFor);
     return true;
   }
 
-  /** One failure of something that this beacon can neither start nor stop. */
+  /** Counts a failure of a service that this beacon cannot start or stop. */
   void counted(String detail) {
     record = record.failed(detail);
   }
 
-  void troubledBy(String detail) {
-    trouble = detail;
+  void setProblem(String detail) {
+    problem = detail;
   }
 
-  /** It works. */
+  /** Marks the service as healthy. */
   void recovered() {
-    trouble = null;
+    problem = null;
     excused = false;
   }
 
-  /** It is stopped on purpose: what went before has no bearing on its next start. */
+  /** Resets the problem and the backoff after a deliberate stop. */
   void settled() {
-    trouble = null;
+    problem = null;
     excused = false;
-    backoff.forget();
+    backoff.reset();
   }
 }

@@ -7,18 +7,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Starts the services of a group in order and stops them in reverse. There is no list of steps to
- * remember: at every event it looks at what each service is and takes the next steps that are
- * possible, so that an order can change at any time. Plain loops, no streams: it looks at every
- * event.
+ * Starts a group's services in order and stops them in reverse. It stores no list of steps. On
+ * every event it derives the next steps from the services' states, so an order can change at any
+ * time. This is a hot path, so it uses plain loops.
  *
  * <ul>
- *   <li>An exclusive service depends on all earlier ones of its group; one that runs everywhere
- *       depends only on earlier ones that run everywhere too.
- *   <li>A service starts once all that it depends on run, and all that depend on it are down; one
- *       that another program has removed is put back without the latter.
- *   <li>A service stops once all that depend on it are down: because it is not wanted, because it
- *       has failed, or because something that it depends on is down.
+ *   <li>An exclusive service depends on all earlier ones in its group. A service that runs
+ *       everywhere depends only on earlier ones that also do.
+ *   <li>A service starts once its dependencies run and its dependents are down. If another program
+ *       removed it, its dependents may keep running.
+ *   <li>A service stops if it is not wanted, has failed or has a dependency down. It waits until
+ *       its dependents are down.
  * </ul>
  */
 final class Group {
@@ -26,7 +25,7 @@ final class Group {
   private final GroupSpec spec;
   private final List<ServiceMachine> members;
 
-  private Steering steering = new Steering(TargetState.LEFT_ALONE, false, false, List.of());
+  private Desired desired = new Desired(TargetState.LEFT_ALONE, false, false, List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
@@ -42,19 +41,17 @@ final class Group {
   }
 
   /**
-   * Where a group is to go.
+   * A group's desired state.
    *
-   * @param everywhereDown what runs everywhere is to go down as well
-   * @param paused nothing exclusive is touched, unless by force, until it is known whether the
-   *     drive still holds
-   * @param stopped resources that are down although the drive is up
+   * @param everywhereDown also stop services that run everywhere
+   * @param paused leave exclusive services alone, unless forced, until the target is confirmed
+   * @param stopped resources that stay down although the target is up
    */
-  record Steering(
-      TargetState drive, boolean everywhereDown, boolean paused, List<String> stopped) {}
+  record Desired(TargetState drive, boolean everywhereDown, boolean paused, List<String> stopped) {}
 
   /** Takes all steps that are possible now. */
-  void advance(Steering to, long now, Outbox out) {
-    steering = to;
+  void advance(Desired to, long now, Outbox out) {
+    desired = to;
     if (!spec.isManaged()) {
       return;
     }
@@ -66,12 +63,12 @@ final class Group {
     }
   }
 
-  /** Nothing of the group that has to go down is left, or what is left does not go. */
+  /** Returns whether every service that must stop is down or stuck. */
   boolean isQuiet() {
     return members.stream().allMatch(m -> !isManaged(m) || wanted(m) || m.isDown() || m.isStuck());
   }
 
-  /** How far the node is with the order for this group. */
+  /** Returns the node's progress on this group's order. */
   Progress progress() {
     if (!spec.isManaged() && !exclusiveAllDown()) {
       return Progress.UNMANAGED;
@@ -98,7 +95,7 @@ final class Group {
     if (anyExclusiveStuck()) {
       return Progress.STOP_FAILED;
     }
-    if (hasGivenUp() || asked().anyMatch(m -> m.faults().hold() == OnFail.STOP)) {
+    if (hasGivenUp() || requested().anyMatch(m -> m.faults().hold() == OnFail.STOP)) {
       boolean atRest =
           members.stream()
               .filter(m -> !m.isEverywhere())
@@ -115,9 +112,9 @@ final class Group {
     }
     boolean wanted = wanted(member);
     if (wanted && member.isStuck()) {
-      member.relearn(now);
+      member.reinspect(now);
     } else if (!wanted && member.isDown()) {
-      acquitUnlessGivenUp(member);
+      clearProblemOnStandby(member);
     } else if ((!wanted || member.mustStop() || aDependencyIsOut(i))
         && dependentsAreDown(i)
         && !isHeldUp(i)) {
@@ -125,9 +122,9 @@ final class Group {
     }
   }
 
-  private void acquitUnlessGivenUp(ServiceMachine member) {
+  private void clearProblemOnStandby(ServiceMachine member) {
     if (drive() == TargetState.DOWN) {
-      member.acquit();
+      member.clearProblem();
     }
   }
 
@@ -153,7 +150,7 @@ final class Group {
     }
     return switch (drive()) {
       case LEFT_ALONE -> !member.isEverywhere();
-      case UP, DOWN -> steering.paused() && !member.isEverywhere();
+      case UP, DOWN -> desired.paused() && !member.isEverywhere();
       case FORCED_DOWN -> false;
     };
   }
@@ -163,43 +160,43 @@ final class Group {
       return false;
     }
     return member.isEverywhere()
-        ? !steering.everywhereDown()
+        ? !desired.everywhereDown()
         : drive() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
   }
 
-  /** What of the group is asked to run here, when the drive is up. */
-  private Stream<ServiceMachine> asked() {
+  /** Returns the services to run here when the target is up. */
+  private Stream<ServiceMachine> requested() {
     return members.stream().filter(member -> !isStoppedAlone(member));
   }
 
   private boolean isStoppedAlone(ServiceMachine member) {
-    return steering.stopped().contains(member.spec().name());
+    return desired.stopped().contains(member.spec().name());
   }
 
   private TargetState drive() {
-    return steering.drive();
+    return desired.drive();
   }
 
   /**
-   * A service has failed too often to be tried again here. Only counters and thresholds decide, so
-   * that a cleanup is all that it takes to begin anew.
+   * Returns whether a service has failed too often to retry here. Only counters and thresholds
+   * decide, so a cleanup is enough to start over.
    */
   private boolean hasGivenUp() {
     for (ServiceMachine member : members) {
-      if (hasFailedForGood(member) && !isStoppedAlone(member) && isManaged(member)) {
+      if (hasFailedPermanently(member) && !isStoppedAlone(member) && isManaged(member)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean hasFailedForGood(ServiceMachine member) {
+  private boolean hasFailedPermanently(ServiceMachine member) {
     FailureTracker faults = member.faults();
     if (faults.hold() == OnFail.STANDBY) {
       return true;
     }
     if (faults.count() == 0) {
-      return false; // Whatever the threshold is.
+      return false; // For any threshold.
     }
     return spec.options(member.spec().name()).meta().isAtThreshold(faults.count());
   }
@@ -236,7 +233,7 @@ final class Group {
     return false;
   }
 
-  /** For safety's sake one that does not stop must not keep the others up. */
+  /** In a forced stop, a stuck service must not keep the others up. */
   private boolean dependentsAreDown(int i) {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
@@ -249,7 +246,7 @@ final class Group {
     return true;
   }
 
-  /** One that is not managed and runs keeps those before it up, as in Pacemaker. */
+  /** A running unmanaged service keeps earlier ones up, as in Pacemaker. */
   private boolean isHeldUp(int i) {
     for (int j = i + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);

@@ -6,13 +6,13 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
 
-/** What is known of a service's health: its monitors, its failures, and the end of its process. */
+/** A service's health: its monitors, failures and process exit. */
 final class Health {
 
   private final MonitorSet monitors = new MonitorSet();
   private final FailureTracker faults;
 
-  /** How its process ended, if it did and nothing was done about it. */
+  /** How the process exited, if no action was taken on it. */
   private @Nullable String exit;
 
   Health(FailureRecord record) {
@@ -31,7 +31,7 @@ final class Health {
     return exit;
   }
 
-  /** It runs and works. */
+  /** Marks the service as healthy. */
   void recovered() {
     faults.recovered();
     exit = null;
@@ -43,14 +43,14 @@ final class Health {
   }
 
   /**
-   * A running service has failed.
+   * Records a failure of a running service.
    *
-   * @param ranFor for how long it had run
-   * @return whether it has to be brought down
+   * @param ranFor how long it had run
+   * @return whether it must be stopped
    */
   boolean failed(Service spec, OnFail onFail, String detail, long ranFor, long now) {
     if (isExternal(spec)) {
-      // Whatever is asked for, there is nothing that could be stopped or started.
+      // An external service cannot be stopped or started, whatever on-fail says.
       if (onFail != OnFail.IGNORE) {
         faults.counted(detail);
       }
@@ -59,7 +59,7 @@ final class Health {
     return faults.failed(onFail, detail, ranFor, now);
   }
 
-  /** The process of a running service has ended by itself; answers as {@link #failed}. */
+  /** Records an unexpected process exit. Returns the same as {@link #failed}. */
   boolean exited(Service spec, String detail, long ranFor, long now) {
     boolean down = failed(spec, onExit(spec), detail, ranFor, now);
     exit = down ? null : detail;
@@ -67,27 +67,27 @@ final class Health {
   }
 
   /**
-   * Failures up to this counter no longer count.
+   * Forgives failures up to this counter.
    *
-   * @return whether the service was left dead until somebody had looked, and somebody has
+   * @return whether this unblocks a service whose process has exited
    */
   boolean forgive(Service spec, long upTo) {
     faults.forgive(upTo);
     return exit != null && faults.hold() == null && onExit(spec) == OnFail.BLOCK;
   }
 
-  /** Why the monitors did not let a start pass. */
+  /** Returns why the monitors did not confirm a start. */
   String whyNotUp() {
     TaskResult.Failed failure = monitors.failure();
     return failure == null ? "no answer" : failure.detail();
   }
 
-  /** Nothing is left of it. */
+  /** Marks the service as stopped. */
   void gone() {
     exit = null;
   }
 
-  /** Nothing that this beacon could not mend is wrong with it. */
+  /** Returns false if the service is external and a monitor fails. */
   boolean isServing(Service spec) {
     return !(isExternal(spec) && monitors.failure() != null);
   }
@@ -101,7 +101,7 @@ final class Health {
     return spec.kind() instanceof Kind.External;
   }
 
-  /** What the exit of its process leads to: its own check speaks for it, if it has one. */
+  /** Returns the action for a process exit: that of the service's own check, if any. */
   private static OnFail onExit(Service spec) {
     return spec.monitors().stream()
         .filter(monitor -> monitor.check() instanceof Check.Own)

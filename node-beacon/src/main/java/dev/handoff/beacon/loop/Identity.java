@@ -1,7 +1,7 @@
 package dev.handoff.beacon.loop;
 
 /**
- * Who this beacon speaks for.
+ * Identifies this beacon's node.
  *
  * @param boot id of the machine's boot; the loop never outlives it
  */

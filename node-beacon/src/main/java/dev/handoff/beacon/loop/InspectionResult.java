@@ -2,14 +2,14 @@ package dev.handoff.beacon.loop;
 
 import org.jspecify.annotations.Nullable;
 
-/** What looking at a service, before anything was done to it, has shown. */
+/** The state of a service before the beacon acts on it. */
 public sealed interface InspectionResult {
 
   /** It runs. */
   record Runs() implements InspectionResult {}
 
   /**
-   * Nothing of it runs.
+   * It is fully stopped.
    *
    * @param obstacle why it could not be started; null: no reason is known
    */
@@ -22,6 +22,6 @@ public sealed interface InspectionResult {
   /** Its supervisor is starting or stopping it, and accepts a start or a stop meanwhile. */
   record InTransition() implements InspectionResult {}
 
-  /** It could not be found out. */
+  /** Its state is unknown. */
   record Unclear(String detail) implements InspectionResult {}
 }

@@ -9,25 +9,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the node does by itself when its beats are no longer acknowledged: the controller may by now
- * believe that the node is dead, and give its groups to others.
+ * Triggers isolation when beats are no longer acknowledged. The controller may then consider the
+ * node dead and move its groups.
  *
- * <p>Silence is measured from the moment the last acknowledged beat was <em>sent</em>, because the
- * controller can have seen nothing newer; before the first one from the beacon's start.
+ * <p>The time counts from when the last acknowledged beat was <em>sent</em>, because the controller
+ * can have seen nothing newer. Before the first one it counts from the beacon's start.
  *
- * <p>A group that was stopped by isolation stays down until the controller wants it here in spite
- * of the silence. An order proves that if it was read with a beat that was sent after the strike,
- * and says active
+ * <p>A group stopped by isolation stays down until the controller confirms it. This takes an active
+ * order, read with a beat sent after isolation triggered,
  *
  * <ul>
- *   <li>with a newer epoch than before: it was decided on anew; or
- *   <li>with the same epoch, {@code beat.timeout} or more after contact was made again. The first
- *       answer after a silence is no proof: an evaluation that read this node's beats just before
- *       may be about to hand the group over. One that began after contact sees the node alive, and
- *       {@code beat.timeout} is longer than an evaluation takes.
+ *   <li>with a newer epoch, which means a new decision; or
+ *   <li>with the same epoch, at least {@code beat.timeout} after contact returned. The first reply
+ *       proves nothing: an evaluation that has just read the old beats may be about to hand the
+ *       group over. A later one sees the node alive, and an evaluation takes less than {@code
+ *       beat.timeout}.
  * </ul>
  *
- * An order to be standby ends the matter as well: only a newer one can make the group active.
+ * A standby order also releases the group: only a newer order can activate it.
  */
 final class IsolationGuard {
 
@@ -35,22 +34,22 @@ final class IsolationGuard {
   private long timeout;
 
   /** When the last acknowledged beat was sent. */
-  private long heard;
+  private long lastAckedSentAt;
 
-  /** When isolation struck; never while it does not last. */
-  private long struck = Nanos.NEVER;
+  /** When isolation triggered; NEVER while the node is not isolated. */
+  private long triggeredAt = Nanos.NEVER;
 
-  /** The send time of the first beat that was acknowledged after the strike. */
+  /** Send time of the first beat acknowledged after isolation triggered. */
   private long contact = Nanos.NEVER;
 
-  /** Nobody gives orders: there is no controller that a silence could deceive. */
+  /** No controller manages this node, so none can mistake it for dead. */
   private boolean suspended;
 
   /** Groups that are held down, with the epoch that they had. */
   private final Map<String, Long> held = new HashMap<>();
 
   IsolationGuard(long now) {
-    heard = now;
+    lastAckedSentAt = now;
   }
 
   void follow(Isolation isolation, Duration beatTimeout) {
@@ -58,21 +57,21 @@ final class IsolationGuard {
     timeout = Nanos.of(beatTimeout);
   }
 
-  /** A beat that was sent at this moment has been acknowledged. */
+  /** Records the acknowledgement of a beat sent at this time. */
   void acknowledged(long sentAt) {
-    heard = Math.max(heard, sentAt);
-    if (struck != Nanos.NEVER && sentAt >= struck && contact == Nanos.NEVER) {
+    lastAckedSentAt = Math.max(lastAckedSentAt, sentAt);
+    if (triggeredAt != Nanos.NEVER && sentAt >= triggeredAt && contact == Nanos.NEVER) {
       contact = sentAt;
     }
   }
 
-  /** The controller has forgotten this node: until it gives orders again, silence means nothing. */
+  /** Disables isolation until new orders arrive: the controller has forgotten this node. */
   void suspend() {
     suspended = true;
   }
 
-  /** Looks whether orders that came with a beat sent at this moment set groups free. */
-  void consider(AcceptedOrders orders, long sentAt) {
+  /** Releases groups confirmed by the orders read with a beat sent at this time. */
+  void releaseConfirmed(AcceptedOrders orders, long sentAt) {
     suspended = false;
     if (contact != Nanos.NEVER && sentAt >= contact) {
       held.entrySet().removeIf(e -> proves(orders.of(e.getKey()), e.getValue(), sentAt));
@@ -80,23 +79,23 @@ final class IsolationGuard {
   }
 
   /**
-   * Strikes when the silence has lasted.
+   * Triggers isolation at the deadline.
    *
-   * @return the rule's action if it is to be carried out now; null: not
+   * @return the action to run now, or null
    */
   Isolation.@Nullable Action advance(Iterable<String> groups, AcceptedOrders orders, long now) {
     if (now < deadline()) {
       if (contact != Nanos.NEVER) {
-        struck = Nanos.NEVER;
+        triggeredAt = Nanos.NEVER;
         contact = held.isEmpty() ? Nanos.NEVER : contact;
       }
       return null;
     }
     contact = Nanos.NEVER;
-    if (struck != Nanos.NEVER || !isArmed()) {
+    if (triggeredAt != Nanos.NEVER || !isArmed()) {
       return null;
     }
-    struck = now;
+    triggeredAt = now;
     for (String group : groups) {
       Order order = orders.of(group);
       held.put(group, order == null ? 0 : order.epoch());
@@ -108,18 +107,18 @@ final class IsolationGuard {
     return held.containsKey(group);
   }
 
-  /** When it strikes unless a beat is acknowledged; never once it has, or if it never does. */
+  /** Returns the deadline; NEVER if isolation has triggered or is disabled. */
   long nextWake() {
-    return struck == Nanos.NEVER && isArmed() ? deadline() : Nanos.NEVER;
+    return triggeredAt == Nanos.NEVER && isArmed() ? deadline() : Nanos.NEVER;
   }
 
-  /** Whether it strikes when the silence lasts. */
+  /** Returns whether isolation is enabled. */
   boolean isArmed() {
     return !suspended && rule.action() != Isolation.Action.IGNORE;
   }
 
   private long deadline() {
-    return Nanos.after(heard, rule.after());
+    return Nanos.after(lastAckedSentAt, rule.after());
   }
 
   private boolean proves(@Nullable Order order, long epochBefore, long sentAt) {

@@ -4,22 +4,21 @@ import dev.handoff.events.spec.Probe;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Levels as node attributes: in steps, because every new value of an attribute makes a beat urgent
- * and has the controller look, and a level is never quite the same twice.
+ * Rounds levels to steps for node attributes. Levels fluctuate, and every new attribute value
+ * causes an urgent beat and an evaluation.
  *
- * <p>For the worse a step is taken as soon as its bound is passed, so that a rule on that bound
- * holds at once; for the better only when the bound is passed by half a step, so that a level that
- * hovers around it does not go to and fro.
+ * <p>A worse step applies as soon as its bound is crossed, so a rule on that bound matches at once.
+ * A better step needs a margin of half a step, to prevent flapping.
  */
 final class LevelBuckets {
 
-  /** Free space, of which less is worse. */
+  /** Step for free space; less is worse. */
   private static final int OF_DISK = 1;
 
-  /** Load, of which more is worse. */
+  /** Step for load; more is worse. */
   private static final int OF_LOAD = 10;
 
-  /** Load beyond what the processors can do, where every process is late anyway. */
+  /** Step for load above CPU capacity, where every process is late anyway. */
   private static final int OF_OVERLOAD = 50;
 
   private static final int FULL = 100;
@@ -27,9 +26,9 @@ final class LevelBuckets {
   private LevelBuckets() {}
 
   /**
-   * What is to be published.
+   * Returns the value to publish.
    *
-   * @param before what is published; null: nothing yet, or something that was measured otherwise
+   * @param before the published value; null if there is none or it was measured differently
    */
   static String attribute(Probe probe, double percent, @Nullable String before) {
     int step = probe instanceof Probe.Load ? stepOfLoad(percent) : OF_DISK;

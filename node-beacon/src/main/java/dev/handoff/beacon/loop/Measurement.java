@@ -1,18 +1,18 @@
 package dev.handoff.beacon.loop;
 
-/** What one round of a probe came to. */
+/** Result of one probe round. */
 public sealed interface Measurement {
 
   /** The node attribute should have this value. */
   record Value(String value) implements Measurement {}
 
   /**
-   * How much there is of something, in percent. The node attribute has it in {@link LevelBuckets}.
+   * A percentage, published in {@link LevelBuckets}.
    *
-   * @param percent 0 or more; what it is a part of may be exceeded, as by a load
+   * @param percent 0 or more; may exceed 100, as a load can
    */
   record Level(double percent) implements Measurement {}
 
-  /** The probe could not be made, which says nothing about what it asks for. */
+  /** The probe could not run. This says nothing about its target. */
   record Unknown(String detail) implements Measurement {}
 }

@@ -8,28 +8,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors of one service: when each runs next, how long it may take, and what it last found.
- * Two runs of one monitor never overlap.
+ * Schedules one service's monitors and keeps their latest results. Runs of one monitor never
+ * overlap.
  *
- * <p>A monitor with a {@code start-delay} waits that long before its first run, and the service
- * counts as up without it: Pacemaker, too, takes a resource for started when its start has ended,
- * and only then hands a delayed monitor to the executor, whether the resource was started or found
- * running.
+ * <p>A {@code start-delay} postpones a monitor's first run, and the service counts as up without
+ * it. Pacemaker also considers a resource started when its start ends, and only then passes a
+ * delayed monitor to the executor, whether the resource was started or found running.
  */
 final class MonitorSet {
 
-  /** How soon a monitor asks again while its service has not yet come up. */
+  /** Monitor interval while the service is coming up. */
   static final Duration PROVING_INTERVAL = Duration.ofMillis(100);
 
-  /** What one run came to. */
+  /** Result of one run. */
   record Verdict(Monitor monitor, TaskResult outcome) {}
 
   private List<Round> rounds = List.of();
   private boolean proving;
 
-  /**
-   * Begins to watch a service that was just started, in quick succession; at once but for delays.
-   */
+  /** Polls a newly started service at a short interval, after any start delay. */
   void beginProving(List<Monitor> monitors, long now) {
     rounds =
         monitors.stream()
@@ -38,13 +35,13 @@ final class MonitorSet {
     proving = true;
   }
 
-  /** Begins to watch a service that runs; at once but for delays. */
+  /** Monitors a running service, after any start delay. */
   void beginWatching(List<Monitor> monitors, long now) {
     beginProving(monitors, now);
     proving = false;
   }
 
-  /** The service has come up: from now on every monitor keeps its own interval. */
+  /** Switches to the normal intervals once the service is up. */
   void proven() {
     proving = false;
     for (Round round : rounds) {
@@ -60,8 +57,8 @@ final class MonitorSet {
     rounds = List.of();
   }
 
-  /** Disregards what is under way, because the beacon itself was frozen, and asks anew. */
-  void beginAnew(long now, Outbox out) {
+  /** Abandons and repeats the checks after the beacon was paused. */
+  void reset(long now, Outbox out) {
     for (Round round : rounds) {
       round.abandon(out);
       if (!round.isWaiting()) {
@@ -71,10 +68,10 @@ final class MonitorSet {
   }
 
   /**
-   * Something has happened to the service that its monitors would only find at their next run: they
-   * ask now. What is being asked may have been answered before it happened, and is asked again.
+   * Runs the monitors now because the service has changed. A check in flight may predate the
+   * change, so it is repeated.
    */
-  void askAtOnce(long now) {
+  void runNow(long now) {
     for (Round round : rounds) {
       if (round.task != 0) {
         round.again = true;
@@ -85,10 +82,10 @@ final class MonitorSet {
   }
 
   /**
-   * The beacon could watch nothing for a while. A failure of what is under way may come from that,
-   * also where the check itself measures its time, so it is asked for a second time.
+   * Accounts for a pause. It can make a running check fail, even one with its own timer, so such a
+   * failure is retried once.
    */
-  void stoodStill(Pause pause) {
+  void onPause(Pause pause) {
     for (Round round : rounds) {
       if (round.task != 0 && pause.matters(round.monitor.timeout())) {
         round.deadline = Nanos.after(round.deadline, pause.atMost());
@@ -98,16 +95,16 @@ final class MonitorSet {
   }
 
   /**
-   * Runs what is due, and gives up what has taken too long.
+   * Runs due monitors and abandons those that timed out.
    *
-   * @return the failures of those that were given up
+   * @return the timeout failures
    */
   List<Verdict> advance(Service service, long now, Outbox out) {
     List<Verdict> late = new ArrayList<>();
     for (Round round : rounds) {
       if (round.task != 0 && now >= round.deadline) {
         round.abandon(out);
-        Verdict verdict = conclude(round, round.tooLate(), now);
+        Verdict verdict = conclude(round, round.timedOut(), now);
         if (verdict != null) {
           late.add(verdict);
         }
@@ -119,7 +116,7 @@ final class MonitorSet {
     return late;
   }
 
-  /** Takes an answer; null if nobody waits for it, or it is asked for a second time. */
+  /** Records a result. Returns null if it is unexpected or the check is retried. */
   @Nullable Verdict finished(long task, TaskResult outcome, long now) {
     for (Round round : rounds) {
       if (round.task == task) {
@@ -130,19 +127,19 @@ final class MonitorSet {
     return null;
   }
 
-  /** Whether the newest run of every monitor was good, but for those that wait for their delay. */
+  /** Returns whether every monitor passed its last run, except those still delayed. */
   boolean allOk() {
     return rounds.stream().allMatch(r -> r.isWaiting() || r.last instanceof TaskResult.Ok);
   }
 
-  /** Whether every monitor that does not wait has an answer, and none of them is a failure. */
+  /** Returns whether every monitor past its delay has a result that is not a failure. */
   boolean noneFailed() {
     return rounds.stream()
         .filter(round -> !round.isWaiting())
         .noneMatch(round -> round.last == null || round.last instanceof TaskResult.Failed);
   }
 
-  /** The newest failure, else the newest check that could not be made; null: neither. */
+  /** Returns the failure of a monitor's last run, or null. */
   TaskResult.@Nullable Failed failure() {
     for (Round round : rounds) {
       if (round.last instanceof TaskResult.Failed failed) {
@@ -161,7 +158,7 @@ final class MonitorSet {
     return null;
   }
 
-  /** The warning of a monitor whose newest run was good; null: none. */
+  /** Returns the warning of a monitor whose last run passed, or null. */
   @Nullable String warning() {
     for (Round round : rounds) {
       if (round.last instanceof TaskResult.Ok(String detail) && !detail.isEmpty()) {
@@ -216,10 +213,10 @@ final class MonitorSet {
     final Monitor monitor;
     long nextRun;
 
-    /** Of the newest run. */
+    /** Start of the last run. */
     long began;
 
-    /** The open run; zero: none. */
+    /** The run in flight; zero if none. */
     long task;
 
     long deadline;
@@ -227,13 +224,13 @@ final class MonitorSet {
     /** It has run at least once: the delay of its first run is over. */
     boolean hasRun;
 
-    /** It is to run again as soon as the open run has ended. */
+    /** Run again as soon as the current run ends. */
     boolean again;
 
-    /** The machine stood still while the open run was under way. */
+    /** The machine was paused during the current run. */
     boolean disturbed;
 
-    /** The run before this one was disturbed, and failed: this one counts. */
+    /** The previous run failed during a pause, so this one counts. */
     boolean repeated;
 
     /** Failed checks in a row since the service came up. */
@@ -246,7 +243,7 @@ final class MonitorSet {
       this.nextRun = firstRun;
     }
 
-    /** It has a delay, which is not over yet. */
+    /** Returns whether its start delay is still running. */
     boolean isWaiting() {
       return !hasRun && !monitor.delay().isZero();
     }
@@ -285,7 +282,7 @@ final class MonitorSet {
       };
     }
 
-    TaskResult tooLate() {
+    TaskResult timedOut() {
       return new TaskResult.Failed("no answer within " + Nanos.describe(monitor.timeout()));
     }
   }

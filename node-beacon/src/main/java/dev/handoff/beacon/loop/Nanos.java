@@ -12,7 +12,7 @@ final class Nanos {
 
   private Nanos() {}
 
-  /** Length of a duration; those beyond 292 years count as endless. */
+  /** Converts a duration. More than 292 years counts as infinite. */
   static long of(Duration duration) {
     try {
       return duration.toNanos();
@@ -21,7 +21,7 @@ final class Nanos {
     }
   }
 
-  /** The moment {@code delay} after {@code moment}; both are zero or more. */
+  /** Adds {@code delay} to {@code moment}. Both must be zero or more. */
   static long after(long moment, long delay) {
     long sum = moment + delay;
     return sum < 0 ? NEVER : sum;
@@ -31,7 +31,7 @@ final class Nanos {
     return after(moment, of(delay));
   }
 
-  /** A duration as the spec would write it, for people: {@code 250ms}, {@code 3s}, {@code 1.5s}. */
+  /** Formats a duration as in a spec: {@code 250ms}, {@code 3s}, {@code 1.5s}. */
   static String describe(Duration duration) {
     long millis = duration.toMillis();
     if (millis % 1000 == 0) {

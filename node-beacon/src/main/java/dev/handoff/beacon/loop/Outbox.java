@@ -17,7 +17,7 @@ final class Outbox {
     actions.add(new Action.Log(text));
   }
 
-  /** A number that no task of this loop has had. */
+  /** Returns a new, unique task number. */
   long nextTask() {
     return ++tasks;
   }

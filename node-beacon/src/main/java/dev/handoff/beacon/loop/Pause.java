@@ -3,26 +3,24 @@ package dev.handoff.beacon.loop;
 import java.time.Duration;
 
 /**
- * A time in which this beacon watched nothing, because the machine or the beacon itself was
- * stopped, suspended or starved: it was woken later than it had asked to be.
+ * A late wake-up, because the machine or the beacon was stopped, suspended or starved.
  *
- * @param surely how much later, in nanoseconds; zero or less: it was in time
- * @param atMost for how long it had not been awake. The standstill may have begun at any moment of
- *     that
+ * @param surely how late, in nanoseconds; zero or less if on time
+ * @param atMost time since the beacon last ran. The pause may have begun at any point in it
  */
 record Pause(long surely, long atMost) {
 
-  /** Below this, lateness is nothing but a busy machine. */
-  static final Duration SHORTEST = Duration.ofMillis(200);
+  /** Shorter delays only mean a busy machine. */
+  static final Duration MIN_LENGTH = Duration.ofMillis(200);
 
-  /** Whether it is too long to be passed over by whoever measures this timeout. */
+  /** Returns whether the pause is significant for this timeout. */
   boolean matters(Duration timeout) {
-    return surely > Math.min(Nanos.of(SHORTEST), Nanos.of(timeout) / 4);
+    return surely > Math.min(Nanos.of(MIN_LENGTH), Nanos.of(timeout) / 4);
   }
 
   /**
-   * Whether it is so long that others, who measure a timeout of that size by a clock that went on,
-   * may have given up because of it.
+   * Returns whether the pause may have made this timeout expire in another program, whose clock
+   * kept running.
    */
   boolean ranOut(Duration timeout) {
     return surely > Nanos.of(timeout) / 4;

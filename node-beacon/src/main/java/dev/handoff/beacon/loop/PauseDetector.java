@@ -9,25 +9,25 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Notices that the beacon itself was frozen (stopped, suspended, starved): it is woken much later
- * than it asked to be. What seemed to last in that time says nothing about anybody else.
+ * Detects from a late wake-up that the beacon was paused (stopped, suspended, starved). Durations
+ * measured across a pause are invalid.
  *
- * <p>It asks to be woken every quarter of the shortest timeout that a monitor, a probe or the
- * silence of a peer is measured by, and takes half of it as proof, so that no freeze that is long
- * enough to make somebody look late goes unnoticed. Shorter ones can still make a start, a stop or
- * one run of a monitor look late: those leave every {@link Pause} out of account by themselves.
+ * <p>It takes the shortest monitor, probe or peer timeout, wakes every quarter of it, and treats a
+ * delay of half of it as a long pause. So it detects every pause that could cause a false timeout.
+ * Shorter pauses can still delay a start, stop or monitor run; these subtract each {@link Pause}
+ * themselves.
  */
 final class PauseDetector {
 
   private long limit = limit(BeatSpec.DEFAULT.timeout());
 
-  /** When the beacon was last awake, and when it had asked to be awake again. */
+  /** The last wake-up, and the requested next one. */
   private long awake;
 
   private long expected;
 
-  /** It was late the last time, too. */
-  private boolean overslept;
+  /** The previous wake-up was late too. */
+  private boolean wasLate;
 
   PauseDetector(long now) {
     awake = now;
@@ -49,18 +49,18 @@ final class PauseDetector {
   }
 
   /**
-   * The beacon is awake. One that is late every time gets nothing but the sure part left out, so
-   * that its time goes on, if slowly.
+   * Records a wake-up. After repeated late wake-ups only the certain delay is subtracted, so
+   * timeouts still expire.
    */
   Pause wake(long now) {
     long late = now - expected;
-    long unwatched = overslept ? late : now - awake;
-    overslept = late > Nanos.of(Pause.SHORTEST);
+    long unwatched = wasLate ? late : now - awake;
+    wasLate = late > Nanos.of(Pause.MIN_LENGTH);
     return new Pause(late, unwatched);
   }
 
-  /** Whether nothing that was being measured means anything any more. */
-  boolean isFreeze(Pause pause) {
+  /** Returns whether the pause invalidates all running measurements. */
+  boolean isLongPause(Pause pause) {
     return pause.surely() > limit;
   }
 
@@ -77,6 +77,6 @@ final class PauseDetector {
   }
 
   private static long limit(Duration timeout) {
-    return Math.max(Nanos.of(timeout) / 2, Nanos.of(Pause.SHORTEST));
+    return Math.max(Nanos.of(timeout) / 2, Nanos.of(Pause.MIN_LENGTH));
   }
 }

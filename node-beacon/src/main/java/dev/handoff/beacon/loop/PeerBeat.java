@@ -1,8 +1,8 @@
 package dev.handoff.beacon.loop;
 
 /**
- * The part of a peer's newest beat that tells whether it moves.
+ * The part of a peer's newest beat that shows progress.
  *
- * @param key under which the store keeps it
+ * @param key its key in the store
  */
 public record PeerBeat(String key, String boot, long sequence) {}

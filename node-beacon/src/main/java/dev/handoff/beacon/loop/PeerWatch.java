@@ -11,32 +11,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches whether the beats of some peers move.
+ * Detects peers that have stopped beating.
  *
- * <p>A peer's silence is measured on this node's own clock, from the <em>arrival</em> of the first
- * reading that showed its newest beat to the <em>asking</em> of the last one: nothing can have been
- * overlooked in between, however slow a reading was. Peers are read once in an interval, and once
- * more at the moment at which one of them may have been silent for long enough. A reading that
- * fails, and a peer that has never been heard, are evidence of nothing.
+ * <p>The gap is measured on this node's clock, from the <em>reply</em> to the first read that
+ * showed the peer's newest beat to the <em>request</em> of the last read. So a slow read cannot
+ * hide a beat. Peers are read once per interval, and again when one may have timed out. A failed
+ * read, or a peer that never sent a beat, proves nothing.
  */
 final class PeerWatch {
 
-  /** A reading that has no answer after an interval, or this if longer, is not waited for. */
-  static final Duration SHORTEST_PATIENCE = Duration.ofMillis(200);
+  /** A read times out after an interval, or after this if it is longer. */
+  static final Duration MIN_READ_TIMEOUT = Duration.ofMillis(200);
 
   private List<Plan.Peer> peers = List.of();
   private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
   private long timeout = Nanos.of(BeatSpec.DEFAULT.timeout());
-  private final Map<String, Sight> sights = new LinkedHashMap<>();
+  private final Map<String, LastSeen> lastSeen = new LinkedHashMap<>();
 
-  /** The open reading; zero: none. */
+  /** The read in flight; zero if none. */
   private long reading;
 
-  private long asked;
+  private long requestedAt;
   private long nextRegular;
 
-  /** What is known of one peer. */
-  private record Sight(String boot, long sequence, long since, long confirmed) {
+  /** The last beat seen from one peer. */
+  private record LastSeen(String boot, long sequence, long since, long confirmed) {
     long silence() {
       return Math.max(0, confirmed - since);
     }
@@ -46,7 +45,7 @@ final class PeerWatch {
     peers = List.copyOf(watched);
     interval = Nanos.of(beat.interval());
     timeout = Nanos.of(beat.timeout());
-    sights.keySet().retainAll(peers.stream().map(Plan.Peer::key).toList());
+    lastSeen.keySet().retainAll(peers.stream().map(Plan.Peer::key).toList());
   }
 
   void advance(long now, Outbox out) {
@@ -56,8 +55,8 @@ final class PeerWatch {
   }
 
   /**
-   * An ordinary beat is sent. A reading that begins at the same moment can share a call with it, so
-   * one begins now unless one is open. The next ones then come with the next beats.
+   * Starts a read with an ordinary beat, so that they can share a call, unless one is in flight.
+   * Later reads stay aligned with the beats.
    */
   void accompanyBeat(long now, Outbox out) {
     if (!peers.isEmpty() && reading == 0) {
@@ -67,7 +66,7 @@ final class PeerWatch {
 
   private void begin(long now, Outbox out) {
     reading = out.nextTask();
-    asked = now;
+    requestedAt = now;
     nextRegular = Nanos.after(now, interval);
     out.add(new Action.ReadPeers(reading, peers));
   }
@@ -80,9 +79,9 @@ final class PeerWatch {
     for (Plan.Peer peer : peers) {
       PeerBeat beat = beatOf(peer, beats);
       if (beat == null) {
-        sights.remove(peer.key());
+        lastSeen.remove(peer.key());
       } else {
-        sights.merge(peer.key(), seenFirst(beat, now), (old, fresh) -> seenAgain(old, fresh));
+        lastSeen.merge(peer.key(), seenFirst(beat, now), (old, fresh) -> seenAgain(old, fresh));
       }
     }
   }
@@ -93,56 +92,56 @@ final class PeerWatch {
     }
   }
 
-  /** The beacon was frozen: forgets what was measured, and looks first. */
-  void beginAnew(long now) {
-    sights.clear();
+  /** Discards measurements after a pause and reads again. */
+  void reset(long now) {
+    lastSeen.clear();
     reading = 0;
     nextRegular = now;
   }
 
-  /** The peers whose beats have stopped. */
+  /** Returns the peers whose beats have stopped. */
   List<MissedBeat> missed() {
     List<MissedBeat> missed = new ArrayList<>();
     for (Plan.Peer peer : peers) {
-      Sight sight = sights.get(peer.key());
-      if (sight != null && sight.silence() >= timeout) {
-        Duration silence = Duration.ofNanos(sight.silence());
-        missed.add(new MissedBeat(peer.node(), sight.boot(), sight.sequence(), silence));
+      LastSeen seen = lastSeen.get(peer.key());
+      if (seen != null && seen.silence() >= timeout) {
+        Duration silence = Duration.ofNanos(seen.silence());
+        missed.add(new MissedBeat(peer.node(), seen.boot(), seen.sequence(), silence));
       }
     }
     return missed;
   }
 
-  /** When the next reading is due. */
+  /** Returns when the next read is due. */
   long nextWake() {
     if (peers.isEmpty()) {
       return Nanos.NEVER;
     }
     if (reading != 0) {
-      return Nanos.after(asked, Math.max(interval, Nanos.of(SHORTEST_PATIENCE)));
+      return Nanos.after(requestedAt, Math.max(interval, Nanos.of(MIN_READ_TIMEOUT)));
     }
     return Math.min(nextRegular, nextProof());
   }
 
-  /** The first moment at which a reading could prove a silence that is not proven yet. */
+  /** Returns the earliest time at which a read could prove a new timeout. */
   private long nextProof() {
     long first = Nanos.NEVER;
-    for (Sight sight : sights.values()) {
-      long moment = Nanos.after(sight.since(), timeout);
-      if (moment > asked) {
+    for (LastSeen seen : lastSeen.values()) {
+      long moment = Nanos.after(seen.since(), timeout);
+      if (moment > requestedAt) {
         first = Math.min(first, moment);
       }
     }
     return first;
   }
 
-  private Sight seenFirst(PeerBeat beat, long now) {
-    return new Sight(beat.boot(), beat.sequence(), now, asked);
+  private LastSeen seenFirst(PeerBeat beat, long now) {
+    return new LastSeen(beat.boot(), beat.sequence(), now, requestedAt);
   }
 
-  private static Sight seenAgain(Sight old, Sight fresh) {
+  private static LastSeen seenAgain(LastSeen old, LastSeen fresh) {
     boolean moved = !old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence();
-    return moved ? fresh : new Sight(old.boot(), old.sequence(), old.since(), fresh.confirmed());
+    return moved ? fresh : new LastSeen(old.boot(), old.sequence(), old.since(), fresh.confirmed());
   }
 
   private static @Nullable PeerBeat beatOf(Plan.Peer peer, List<PeerBeat> beats) {

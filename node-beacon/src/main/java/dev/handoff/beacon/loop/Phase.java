@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a service is in its life. Every moment is in the loop's nanoseconds.
+ * A service's lifecycle state. Times are in the loop's nanoseconds.
  *
  * <pre>
  * Unlearned ⇄ Inspecting ──────────────┐
@@ -30,20 +30,20 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface Phase {
 
-  /** How long the end of something that was killed is waited for. */
+  /** How long to wait for a killed task to end. */
   Duration KILL_LIMIT = Duration.ofSeconds(2);
 
-  /** How long an inspection may take at least, and how long it may delay a stop. */
+  /** The minimum inspection timeout, and how long an inspection may delay a stop. */
   Duration INSPECTION_LIMIT = Duration.ofSeconds(10);
 
   /**
-   * How long something that was {@link Removed} may take to be back: longer than a metadata service
-   * that does not answer is asked whether an address is still this node's.
+   * Timeout for restoring a {@link Removed} service. It exceeds the timeout of the metadata query
+   * that checks whether the node still has the address.
    */
   Duration PUT_BACK_LIMIT = Duration.ofSeconds(8);
 
-  /** How often whatever is under way is looked at, at least. */
-  Duration LOOKS = Duration.ofSeconds(1);
+  /** The longest wake-up interval while a task runs. */
+  Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * How long an inspection may take. It runs the service's own check, so it gets that monitor's
@@ -60,9 +60,9 @@ sealed interface Phase {
   }
 
   /**
-   * Nobody has looked yet whether it runs, or looking did not tell.
+   * The state is not known yet.
    *
-   * @param tried looking did not tell
+   * @param tried an inspection was inconclusive
    */
   record Unlearned(long tryAt, boolean tried) implements Phase {}
 
@@ -86,7 +86,7 @@ sealed interface Phase {
   /** No action and no monitor runs, so a {@link Recheck} observes the service. */
   sealed interface Idle extends Phase {}
 
-  /** Nothing of it runs. */
+  /** It is fully stopped. */
   record Stopped() implements Idle {}
 
   /** It was found while its supervisor starts or stops it. */
@@ -96,11 +96,11 @@ sealed interface Phase {
   record Unresponsive() implements Idle {}
 
   /**
-   * The start action is under way.
+   * The start action is running.
    *
-   * @param killed it was forced to end, and only its end is waited for
-   * @param disturbed the machine stood still for so long meanwhile that the start may have been
-   *     given up by somebody who measured that time as well, such as systemd
+   * @param killed it was killed and has not ended yet
+   * @param disturbed the machine was paused for so long that another program, such as systemd, may
+   *     have timed out the start
    * @param putBack it was {@link Removed}
    */
   record Launching(long task, long deadline, boolean killed, boolean disturbed, boolean putBack)
@@ -122,7 +122,7 @@ sealed interface Phase {
   }
 
   /**
-   * Started, but its monitors have not all agreed yet.
+   * Started, but not all monitors have passed yet.
    *
    * @param instance the start that brought it up
    */
@@ -146,18 +146,18 @@ sealed interface Phase {
   record Running(long instance, long since) implements Phase {}
 
   /**
-   * Another program has taken it away, or the kernel has because its lease ended. As soon as its
-   * group may start it, it is put back; until then nothing that depends on it is stopped.
+   * Another program removed it, or its lease expired. It is restored as soon as its group may start
+   * it. Its dependents keep running meanwhile.
    */
   record Removed() implements Phase {}
 
-  /** It has failed; what may be left of it must be stopped before it is started again. */
+  /** It has failed and must be stopped before it is started again. */
   record Broken() implements Phase {}
 
   /**
-   * The stop action is under way.
+   * The stop action is running.
    *
-   * @param failure why it did not stop when asked, and is being killed; null: it is only asked
+   * @param failure why the graceful stop failed and it is being killed; null before that
    */
   record Stopping(long task, long deadline, @Nullable String failure) implements Timed {
     @Override
@@ -165,7 +165,7 @@ sealed interface Phase {
       return failure != null ? KILL_LIMIT : spec.stopTimeout();
     }
 
-    /** Others may be waiting for the end of a stop, so it gets no more than what is sure. */
+    /** Adds only the certain part of the pause, because others may be waiting for the stop. */
     @Override
     public Stopping without(Pause pause, Service spec) {
       return new Stopping(task, Nanos.after(deadline, pause.surely()), failure);
@@ -175,26 +175,23 @@ sealed interface Phase {
   /** It did not stop, even when killed. */
   record Stuck(long retryAt) implements Phase {}
 
-  /**
-   * Something is under way that may take so long and no longer. Only time in which the beacon could
-   * have watched it counts: a machine that stands still makes nobody late.
-   */
+  /** A phase with a timeout. Time during which the machine was paused does not count. */
   sealed interface Timed extends Phase {
 
     long deadline();
 
-    /** How long it may take. */
+    /** Returns the timeout. */
     Duration limit(Service spec);
 
-    /** The same with the time of the standstill left out. */
+    /** Returns a copy with the deadline extended by the pause. */
     Timed without(Pause pause, Service spec);
 
     /**
-     * When to look again: soon, because the time until then counts even if the machine stands still
-     * in it.
+     * Returns the next wake-up. It is soon, because a pause before it still counts against the
+     * timeout.
      */
-    default long nextLook(Service spec, long now) {
-      long soon = Math.min(Nanos.of(LOOKS), Nanos.of(limit(spec)) / 4);
+    default long nextPoll(Service spec, long now) {
+      long soon = Math.min(Nanos.of(POLL_INTERVAL), Nanos.of(limit(spec)) / 4);
       return Math.min(deadline(), Nanos.after(now, soon));
     }
   }
@@ -218,7 +215,7 @@ sealed interface Phase {
     };
   }
 
-  /** Whether it was looked at since the beacon began. */
+  /** Returns whether it was inspected since the beacon started. */
   default boolean isLearned() {
     return switch (this) {
       case Unlearned p -> p.tried;

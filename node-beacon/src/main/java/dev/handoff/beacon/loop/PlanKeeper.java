@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /** Holds the plan, and fetches the one that the orders name. */
 final class PlanKeeper {
 
-  /** How soon a fetch is repeated that failed, or that brought another version than asked for. */
+  /** Retry delay after a fetch failed or returned the wrong version. */
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  /** How soon a plan is fetched again that was refused: only a new one in its place can help. */
+  /** Retry delay after a plan was refused. Only a new plan can help. */
   static final Duration REFUSED_INTERVAL = Duration.ofSeconds(30);
 
-  /** How long a fetch is waited for. */
-  static final Duration PATIENCE = Duration.ofSeconds(5);
+  /** Timeout of a fetch. */
+  static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
 
   private @Nullable Plan held;
   private @Nullable String wanted;
@@ -35,7 +35,7 @@ final class PlanKeeper {
     return held == null ? "" : held.version();
   }
 
-  /** The orders name this version. */
+  /** Sets the version that the orders name. */
   void want(String version) {
     if (!version.equals(wanted) && !fetching) {
       nextFetch = 0;
@@ -46,15 +46,15 @@ final class PlanKeeper {
   void advance(long now, Outbox out) {
     if (wanted != null && now >= nextWake()) {
       fetching = true;
-      nextFetch = Nanos.after(now, PATIENCE);
+      nextFetch = Nanos.after(now, FETCH_TIMEOUT);
       out.add(new Action.FetchPlan(wanted));
     }
   }
 
   /**
-   * A plan has arrived.
+   * Handles a fetched plan.
    *
-   * @return whether it is one to adopt
+   * @return whether to adopt it
    */
   boolean arrived(Plan plan, Identity self, long now, Outbox out) {
     ended(now);
@@ -74,8 +74,8 @@ final class PlanKeeper {
   }
 
   /**
-   * The plan in the store is not one to adopt, and the one that is held stays. Orders may have
-   * named a newer one while it was fetched: that one is fetched soon.
+   * Handles an invalid plan and keeps the current one. If the orders have named a newer plan
+   * meanwhile, that is fetched soon.
    */
   void refused(String version, String why, long now, Outbox out) {
     ended(now);
@@ -87,7 +87,7 @@ final class PlanKeeper {
     refusal = why;
   }
 
-  /** The plan could not be fetched, or not be read. */
+  /** Handles a plan that could not be fetched or parsed. */
   void unavailable(String why, long now, Outbox out) {
     ended(now);
     log("the plan could not be fetched: " + why, out);
@@ -100,7 +100,7 @@ final class PlanKeeper {
     }
   }
 
-  /** Why the plan that the orders name is not adopted; null: it is, or nothing is wrong with it. */
+  /** Returns why the plan that the orders name was refused, or null. */
   @Nullable String refusal() {
     return version().equals(wanted) ? null : refusal;
   }

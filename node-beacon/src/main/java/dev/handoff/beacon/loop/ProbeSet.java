@@ -9,28 +9,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The probes of the plan: when each runs next, what it measured, and what of that is published as
- * node attributes.
+ * Schedules the plan's probes and publishes their results as node attributes.
  *
  * <ul>
- *   <li>The first value is published at once; every other one only after it has lasted for {@code
- *       dampen}, so that a single lost ping moves nothing.
- *   <li>A probe that could not be made changes nothing: its last value stands for {@link
- *       #HOLD_ROUNDS} more rounds, at least {@link #SHORTEST_HOLD}. Only then is the attribute
- *       withdrawn, because a value that old tells nothing any more.
- *   <li>Two rounds of one probe never overlap.
+ *   <li>The first value is published at once. Later values must last for {@code dampen}, so a
+ *       single lost ping moves nothing.
+ *   <li>If a probe cannot run, its last value stays for {@link #HOLD_ROUNDS} rounds, at least
+ *       {@link #MIN_HOLD}. Then the attribute is removed as stale.
+ *   <li>Rounds of one probe never overlap.
  * </ul>
  */
 final class ProbeSet {
 
   static final int HOLD_ROUNDS = 10;
-  static final Duration SHORTEST_HOLD = Duration.ofMinutes(10);
+  static final Duration MIN_HOLD = Duration.ofMinutes(10);
 
   private List<Round> rounds = List.of();
 
   /**
-   * Takes over the probes of a plan. Those that have not changed go on as they were; one that has
-   * keeps its value until it has measured anew.
+   * Applies a plan's probes. Unchanged probes continue. A changed probe keeps its value until its
+   * next result.
    */
   void adopt(List<Probe> probes, long now, Outbox out) {
     List<Round> former = rounds;
@@ -47,8 +45,8 @@ final class ProbeSet {
     rounds = next;
   }
 
-  /** Disregards what is under way, because the beacon itself was frozen, and asks anew. */
-  void beginAnew(long now, Outbox out) {
+  /** Abandons and repeats the probes after the beacon was paused. */
+  void reset(long now, Outbox out) {
     for (Round round : rounds) {
       round.abandon(out);
       round.nextRun = now;
@@ -56,7 +54,7 @@ final class ProbeSet {
     }
   }
 
-  /** Takes an answer; one that nobody waits for is ignored. */
+  /** Records a result. Ignores unexpected ones. */
   void measured(long task, Measurement measurement, long now, Outbox out) {
     for (Round round : rounds) {
       if (round.task == task) {
@@ -65,14 +63,14 @@ final class ProbeSet {
     }
   }
 
-  /** Runs what is due, gives up what has taken too long, and publishes what has lasted. */
+  /** Runs due probes, abandons those that timed out, and publishes dampened values. */
   void advance(long now, Outbox out) {
     for (Round round : rounds) {
       round.advance(now, out);
     }
   }
 
-  /** What is published. */
+  /** Returns the published attributes. */
   Map<String, String> attributes() {
     Map<String, String> attributes = new TreeMap<>();
     for (Round round : rounds) {
@@ -111,7 +109,7 @@ final class ProbeSet {
     final Probe probe;
     long nextRun;
 
-    /** The open round; zero: none. */
+    /** The round in flight; zero if none. */
     long task;
 
     long deadline;
@@ -119,15 +117,15 @@ final class ProbeSet {
     boolean hasMeasured;
     @Nullable String published;
 
-    /** A value that is to be published if it lasts; null: there is no other than the published. */
+    /** A new value that is published if it lasts; null if none. */
     @Nullable String candidate;
 
     long candidateDue;
 
-    /** When the last value, if no other follows, is too old to tell anything. */
+    /** When the last value becomes stale. */
     long stale = Nanos.NEVER;
 
-    private @Nullable String trouble;
+    private @Nullable String lastError;
 
     Round(Probe probe, @Nullable Round former, long firstRun) {
       this.probe = probe;
@@ -146,8 +144,8 @@ final class ProbeSet {
     void advance(long now, Outbox out) {
       if (task != 0 && now >= deadline) {
         abandon(out);
-        String patience = Nanos.describe(probe.timing().timeout());
-        conclude(new Measurement.Unknown("no result within " + patience), now, out);
+        String roundTimeout = Nanos.describe(probe.timing().timeout());
+        conclude(new Measurement.Unknown("no result within " + roundTimeout), now, out);
       }
       if (candidate != null && now >= candidateDue) {
         published = candidate;
@@ -166,7 +164,7 @@ final class ProbeSet {
 
     private void run(long now, Outbox out) {
       nextRun = Nanos.after(now, probe.timing().interval());
-      deadline = Nanos.after(now, patience(probe));
+      deadline = Nanos.after(now, roundTimeout(probe));
       task = out.nextTask();
       out.add(new Action.RunProbe(task, probe));
     }
@@ -176,31 +174,31 @@ final class ProbeSet {
       hasEnded = true;
       switch (measurement) {
         case Measurement.Value measured -> {
-          trouble = null;
+          lastError = null;
           take(measured.value(), now, true);
         }
         case Measurement.Level level -> {
-          trouble = null;
+          lastError = null;
           String before = hasMeasured ? published : null;
           take(LevelBuckets.attribute(probe, level.percent(), before), now, false);
         }
         case Measurement.Unknown unknown -> {
-          if (!unknown.detail().equals(trouble)) {
-            trouble = unknown.detail();
-            out.log("probe %s could not be made: %s".formatted(probe.name(), trouble));
+          if (!unknown.detail().equals(lastError)) {
+            lastError = unknown.detail();
+            out.log("probe %s could not run: %s".formatted(probe.name(), lastError));
           }
         }
       }
     }
 
     /**
-     * Publishes a value, now or when it has lasted.
+     * Publishes a value, now or after dampening.
      *
-     * @param afresh a value that is neither the published one nor the one that may follow has to
-     *     last by itself; else it is enough that the published one has not come back, because a
-     *     level that sinks step by step is never the same for long
+     * @param restartDampening whether each new value restarts the dampening. If false, it is enough
+     *     that the published value does not return: a steadily falling level never stays the same
+     *     for long
      */
-    private void take(String value, long now, boolean afresh) {
+    private void take(String value, long now, boolean restartDampening) {
       stale = Nanos.after(now, hold(probe.timing().interval()));
       if (published == null || !hasMeasured) {
         published = value;
@@ -208,7 +206,7 @@ final class ProbeSet {
       } else if (value.equals(published)) {
         candidate = null;
       } else if (!value.equals(candidate)) {
-        if (candidate == null || afresh) {
+        if (candidate == null || restartDampening) {
           candidateDue = Nanos.after(now, probe.timing().dampen());
         }
         candidate = value;
@@ -222,15 +220,15 @@ final class ProbeSet {
       }
     }
 
-    /** A host is waited for as long as the probe allows, so its round takes a little longer. */
-    private static Duration patience(Probe probe) {
+    /** Each host gets the probe's full timeout, so the round needs a little longer. */
+    private static Duration roundTimeout(Probe probe) {
       Duration timeout = probe.timing().timeout();
       return probe instanceof Probe.Command ? timeout : timeout.plus(timeout.dividedBy(2));
     }
 
     private static Duration hold(Duration interval) {
       Duration rounds = interval.multipliedBy(HOLD_ROUNDS);
-      return rounds.compareTo(SHORTEST_HOLD) > 0 ? rounds : SHORTEST_HOLD;
+      return rounds.compareTo(MIN_HOLD) > 0 ? rounds : MIN_HOLD;
     }
   }
 }

@@ -22,10 +22,10 @@ final class Recheck {
   /** How long heartbeats mention a start that the beacon did not make. */
   static final Duration REPORTED_FOR = Duration.ofDays(1);
 
-  /** The open inspection; zero: none. */
+  /** The inspection in flight; zero if none. */
   private long task;
 
-  /** When the open inspection is given up, or else when the next one begins. */
+  /** When the current inspection times out, or else when the next one begins. */
   private long due = Nanos.NEVER;
 
   private Duration beatInterval = Duration.ZERO;
@@ -88,7 +88,7 @@ final class Recheck {
     due = Nanos.NEVER;
   }
 
-  /** Takes over what an inspection says about obstacles to a start. */
+  /** Records any obstacle to a start that an inspection found. */
   void note(InspectionResult finding) {
     obstacle = finding instanceof InspectionResult.IsStopped stopped ? stopped.obstacle() : null;
   }
@@ -102,7 +102,7 @@ final class Recheck {
     return due;
   }
 
-  /** Records that somebody else has started the service. */
+  /** Records a start outside the cluster. */
   void foundStarted(Service spec, long now, Outbox out) {
     foreignStarts++;
     reportedUntil = Nanos.after(now, REPORTED_FOR);

@@ -3,14 +3,13 @@ package dev.handoff.beacon.loop;
 import java.time.Duration;
 
 /**
- * Keeps a restart storm slow: the first restart comes at once, each further one waits twice as long
- * as the one before, from {@link #FIRST_DELAY} up to {@link #LONGEST_DELAY}. A service that has run
- * for {@link #STABLE} is back at the beginning.
+ * Exponential restart backoff. The first restart is immediate. Then the delay doubles from {@link
+ * #FIRST_DELAY} up to {@link #MAX_DELAY}. It resets after the service has run for {@link #STABLE}.
  */
 final class RestartBackoff {
 
   static final Duration FIRST_DELAY = Duration.ofSeconds(1);
-  static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+  static final Duration MAX_DELAY = Duration.ofSeconds(30);
   static final Duration STABLE = Duration.ofSeconds(60);
 
   private int inARow;
@@ -26,13 +25,13 @@ final class RestartBackoff {
     notBefore = Nanos.after(now, delay(inARow));
   }
 
-  /** Forgets all: somebody has cleaned up, or the service was stopped on purpose. */
-  void forget() {
+  /** Resets the backoff after a cleanup or a deliberate stop. */
+  void reset() {
     inARow = 0;
     notBefore = 0;
   }
 
-  /** The first moment at which another attempt may be made. */
+  /** Returns the earliest time for the next attempt. */
   long notBefore() {
     return notBefore;
   }
@@ -41,8 +40,8 @@ final class RestartBackoff {
     if (failures <= 1) {
       return 0;
     }
-    // Shifted by 10 at most, which is beyond the longest delay already.
+    // A shift of 10 already exceeds the maximum delay.
     long doubled = Nanos.of(FIRST_DELAY) << Math.min(failures - 2, 10);
-    return Math.min(doubled, Nanos.of(LONGEST_DELAY));
+    return Math.min(doubled, Nanos.of(MAX_DELAY));
   }
 }

@@ -8,23 +8,22 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One service on this node: its {@link Phase}, its monitors, and what is remembered of its
- * failures. It carries out starts and stops and notices how they end; whether and when to start or
- * stop is the business of its {@link Group}.
+ * One service on this node: its {@link Phase}, monitors and failures. It runs starts and stops and
+ * tracks their results. Its {@link Group} decides when to start or stop.
  */
 final class ServiceMachine {
 
-  /** How soon an inspection that did not tell is repeated. */
+  /** Retry delay after an inconclusive inspection. */
   static final Duration INSPECTION_INTERVAL = Duration.ofSeconds(2);
 
-  /** How soon a stop that did not come about is tried again. */
+  /** Retry delay after a failed stop. */
   static final Duration STUCK_INTERVAL = Duration.ofSeconds(5);
 
   private static final String SLOW_START = " (still starting? raise start-timeout)";
 
   private Service spec;
 
-  /** Takes the place of {@link #spec} once the old definition has stopped. */
+  /** Replaces {@link #spec} once the old definition has stopped. */
   private @Nullable Service successor;
 
   private Phase phase;
@@ -45,7 +44,7 @@ final class ServiceMachine {
     return health.faults();
   }
 
-  /** Takes over the settings that a plan has for all services. */
+  /** Applies a plan's settings for all services. */
   void follow(Plan plan) {
     faults().startFailureIsFatal(plan.startFailureIsFatal());
     recheck.follow(plan.beat());
@@ -67,7 +66,7 @@ final class ServiceMachine {
     return phase instanceof Phase.Running;
   }
 
-  /** Runs, and nothing that this beacon could not mend is wrong with it. */
+  /** Returns whether it runs and, if it is external, no monitor fails. */
   boolean isServing() {
     return isRunning() && health.isServing(spec);
   }
@@ -76,7 +75,7 @@ final class ServiceMachine {
     return phase;
   }
 
-  /** Whether it has to go down before it can be of use again. */
+  /** Returns whether it must stop before it can serve again. */
   boolean mustStop() {
     return phase instanceof Phase.Broken
         || phase instanceof Phase.Unresponsive
@@ -87,17 +86,17 @@ final class ServiceMachine {
     return (isDown() || isRemoved() || phase instanceof Phase.InTransition) && faults().mayTry(now);
   }
 
-  /** It only has to be put back, and what depends on it need not stop for that. */
+  /** Returns whether it only needs restoring, while its dependents keep running. */
   boolean isRemoved() {
     return phase instanceof Phase.Removed;
   }
 
-  /** What a beat tells of it. */
+  /** Returns its report for a beat. */
   ResourceReport report() {
     return new ServiceReport(spec, phase, health, recheck).get();
   }
 
-  /** Takes a new definition: at once, unless what runs was started by a different one. */
+  /** Applies a new definition: at once, unless a different one started the running service. */
   void redefine(Service next, long now, Outbox out) {
     if (!next.kind().equals(spec.kind()) && !isDown()) {
       successor = next.equals(successor) ? successor : next;
@@ -107,9 +106,9 @@ final class ServiceMachine {
     if (!next.kind().equals(spec.kind())) {
       recheck.cancel(out);
     }
-    boolean watchAnew = !next.monitors().equals(spec.monitors()) && isRunning();
+    boolean restartMonitors = !next.monitors().equals(spec.monitors()) && isRunning();
     spec = next;
-    if (watchAnew) {
+    if (restartMonitors) {
       health.monitors().end(out);
       health.monitors().beginWatching(spec.monitors(), now);
     }
@@ -122,14 +121,14 @@ final class ServiceMachine {
     }
   }
 
-  /** Its group is not wanted here: that it had failed is of no more interest. */
-  void acquit() {
+  /** Clears the current problem, because the group is not wanted here. */
+  void clearProblem() {
     if (isDown()) {
       faults().settled();
     }
   }
 
-  /** Starts it. Only while it {@link #mayStart}. */
+  /** Starts it. Requires {@link #mayStart}. */
   void start(long now, Outbox out) {
     recheck.cancel(out);
     long task = out.nextTask();
@@ -138,7 +137,7 @@ final class ServiceMachine {
     out.add(new Action.Start(task, spec));
   }
 
-  /** Drives it down by one step, from wherever it is; does nothing while a step is under way. */
+  /** Takes the next step towards stopped. Does nothing while a step is running. */
   void stop(long now, Outbox out) {
     switch (phase) {
       case Phase.Launching p -> {
@@ -171,8 +170,8 @@ final class ServiceMachine {
     }
   }
 
-  /** Looks anew whether it runs, because it is wanted again after a stop that did not succeed. */
-  void relearn(long now) {
+  /** Inspects it again, because it is wanted after a failed stop. */
+  void reinspect(long now) {
     phase = new Phase.Unlearned(now, false);
   }
 
@@ -232,7 +231,7 @@ final class ServiceMachine {
       proveIfAllOk(now);
     } else if (p.disturbed() && faults().excuse()) {
       out.log(
-          "%s did not start (%s), but the machine stood still meanwhile: that is tried again"
+          "%s did not start (%s), but the machine was paused meanwhile: retrying"
               .formatted(spec.name(), outcome.detail()));
       broken();
     } else {
@@ -259,7 +258,7 @@ final class ServiceMachine {
       out.log(spec.name() + ": " + warning);
     }
     if (verdict != null) {
-      judge(verdict, now, out);
+      applyVerdict(verdict, now, out);
     }
   }
 
@@ -283,7 +282,7 @@ final class ServiceMachine {
       }
       case Phase.Inspecting p -> {
         if (p.task() == task) {
-          // It was found, and has ended before that was told.
+          // The process exited before the inspection reported it.
           phase = new Phase.Unlearned(now, false);
         }
       }
@@ -292,14 +291,14 @@ final class ServiceMachine {
     }
   }
 
-  /** Its supervisor has it down: its monitors say whether that is so, and what it leads to. */
+  /** Runs the monitors to confirm that it is down, as its supervisor reports. */
   void wentDown(long task, long now) {
     if (phase.isInstance(task)) {
-      health.monitors().askAtOnce(now);
+      health.monitors().runNow(now);
     }
   }
 
-  /** Does what the time alone asks for. */
+  /** Runs due work and handles timeouts. */
   void advance(long now, Outbox out) {
     switch (phase) {
       case Phase.Unlearned p -> {
@@ -309,17 +308,17 @@ final class ServiceMachine {
           out.add(new Action.Inspect(task, spec, false));
         }
       }
-      case Phase.Proving _, Phase.Running _ -> judgeLate(now, out);
+      case Phase.Proving _, Phase.Running _ -> advanceMonitors(now, out);
       case Phase.Inspecting _, Phase.Launching _, Phase.Stopping _ -> {}
       case Phase.Idle _ -> recheck.advance(spec, now, out);
       case Phase.Removed _, Phase.Broken _, Phase.Stuck _ -> {}
     }
     if (phase instanceof Phase.Timed p && now >= p.deadline()) {
-      tookTooLong(p, now, out);
+      timedOut(p, now, out);
     }
   }
 
-  private void tookTooLong(Phase.Timed late, long now, Outbox out) {
+  private void timedOut(Phase.Timed late, long now, Outbox out) {
     String limit = Nanos.describe(late.limit(spec));
     switch (late) {
       case Phase.Inspecting p -> {
@@ -334,23 +333,23 @@ final class ServiceMachine {
         launchFailed(p, "did not start within " + limit + SLOW_START, now, out);
         kill(p.task(), now, out);
       }
-      case Phase.Proving _ -> provedTooLong(limit, now, out);
+      case Phase.Proving _ -> provingTimedOut(limit, now, out);
       case Phase.Stopping(_, _, String failure) when failure != null -> stuck(failure, now);
       case Phase.Stopping p -> notStopped(p, "did not stop within " + limit, now, out);
     }
   }
 
-  /** The beacon could watch nothing for a while: that time counts for no start, stop or monitor. */
-  void stoodStill(Pause pause) {
+  /** Excludes a pause from start, stop and monitor timeouts. */
+  void onPause(Pause pause) {
     if (phase instanceof Phase.Timed p && pause.matters(p.limit(spec))) {
       phase = p.without(pause, spec);
     }
-    health.monitors().stoodStill(pause);
+    health.monitors().onPause(pause);
   }
 
-  /** The beacon was frozen: what is true has to be learned anew, and that takes its time. */
-  void thaw(long now, Outbox out) {
-    health.monitors().beginAnew(now, out);
+  /** Repeats the checks after a long pause, and allows time for them. */
+  void resume(long now, Outbox out) {
+    health.monitors().reset(now, out);
     if (phase instanceof Phase.Proving p) {
       phase = new Phase.Proving(p.instance(), Nanos.after(now, spec.startTimeout()));
     }
@@ -362,21 +361,21 @@ final class ServiceMachine {
       case Phase.Unlearned p -> p.tryAt();
       case Phase.Idle _ -> Math.min(faults().nextTry(now), recheck.nextWake());
       case Phase.Removed _ -> faults().nextTry(now);
-      case Phase.Proving p -> Math.min(p.nextLook(spec, now), health.monitors().nextWake());
+      case Phase.Proving p -> Math.min(p.nextPoll(spec, now), health.monitors().nextWake());
       case Phase.Running _ -> health.monitors().nextWake();
       case Phase.Broken _ -> Nanos.NEVER;
-      case Phase.Timed p -> p.nextLook(spec, now);
+      case Phase.Timed p -> p.nextPoll(spec, now);
       case Phase.Stuck p -> p.retryAt() > now ? p.retryAt() : Nanos.NEVER;
     };
   }
 
-  private void judgeLate(long now, Outbox out) {
+  private void advanceMonitors(long now, Outbox out) {
     for (MonitorSet.Verdict late : health.monitors().advance(spec, now, out)) {
-      judge(late, now, out);
+      applyVerdict(late, now, out);
     }
   }
 
-  private void judge(MonitorSet.Verdict verdict, long now, Outbox out) {
+  private void applyVerdict(MonitorSet.Verdict verdict, long now, Outbox out) {
     if (phase instanceof Phase.Proving) {
       proveIfAllOk(now);
     } else if (phase instanceof Phase.Running p
@@ -407,9 +406,10 @@ final class ServiceMachine {
     }
   }
 
-  private void provedTooLong(String limit, long now, Outbox out) {
+  private void provingTimedOut(String limit, long now, Outbox out) {
     if (health.monitors().noneFailed()) {
-      // Some check cannot be made. That is no failure: it counts as up, and is shown as unknown.
+      // A check cannot run. This is not a failure: the service counts as up and shows as
+      // unknown.
       proven(now);
       return;
     }
@@ -423,11 +423,11 @@ final class ServiceMachine {
   }
 
   private void unclear(String detail, long now) {
-    faults().troubledBy(detail);
+    faults().setProblem(detail);
     phase = new Phase.Unlearned(Nanos.after(now, INSPECTION_INTERVAL), true);
   }
 
-  /** What ran, and cannot be put back, has failed once; it may well start after a stop. */
+  /** Counts a failed restore as one normal failure: a start after a stop may still work. */
   private void launchFailed(Phase.Launching p, String detail, long now, Outbox out) {
     if (p.putBack()) {
       health.failed(spec, OnFail.RESTART, detail, 0, now);
@@ -456,7 +456,7 @@ final class ServiceMachine {
   }
 
   private void stuck(String detail, long now) {
-    faults().troubledBy(detail);
+    faults().setProblem(detail);
     phase = new Phase.Stuck(Nanos.after(now, STUCK_INTERVAL));
   }
 

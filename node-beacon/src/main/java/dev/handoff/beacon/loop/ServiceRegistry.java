@@ -20,28 +20,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups of the plan and their services. A new plan keeps the services that it shares with the
- * old one; what it no longer names is stopped in reverse order and then forgotten.
+ * The plan's groups and services. A new plan keeps the services that it shares with the old one.
+ * The rest are stopped in reverse order and dropped.
  */
 final class ServiceRegistry {
 
-  private static final Group.Steering RETIRING =
-      new Group.Steering(TargetState.DOWN, true, false, List.of());
+  private static final Group.Desired RETIRING =
+      new Group.Desired(TargetState.DOWN, true, false, List.of());
 
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
   private List<Group> groups = List.of();
 
-  /** What former plans named, until it is down. */
+  /** Services of earlier plans that are not down yet. */
   private List<Group> retired = List.of();
 
-  /** Of every service that ever failed in this boot, also of those that no plan names any more. */
+  /** All failures of this boot, including those of services that left the plan. */
   private final Map<String, FailureRecord> records;
 
   ServiceRegistry(Map<String, FailureRecord> records) {
     this.records = new HashMap<>(records);
   }
 
-  /** Takes over a plan. */
+  /** Applies a plan. */
   void adopt(Plan plan, long now, Outbox out) {
     Map<String, ServiceMachine> spare = new LinkedHashMap<>(machines);
     retired.forEach(group -> group.members().forEach(m -> spare.put(m.spec().name(), m)));
@@ -56,17 +56,17 @@ final class ServiceRegistry {
             .toList();
   }
 
-  /** Takes all steps that the time and the drives allow. */
-  void advance(Function<String, Group.Steering> steering, long now, Outbox out) {
+  /** Takes all steps that are possible now. */
+  void advance(Function<String, Group.Desired> desired, long now, Outbox out) {
     everyMachine(machine -> machine.advance(now, out));
     for (Group group : groups) {
-      group.advance(steering.apply(group.spec().name()), now, out);
+      group.advance(desired.apply(group.spec().name()), now, out);
     }
     for (Group group : retired) {
       group.advance(RETIRING, now, out);
     }
     retired = retired.stream().filter(group -> !allDown(group)).toList();
-    // Relearning and new monitors are due at the moment that they were decided on.
+    // New inspections and monitors are due immediately.
     everyMachine(machine -> machine.advance(now, out));
   }
 
@@ -88,17 +88,17 @@ final class ServiceRegistry {
     return groups;
   }
 
-  /** Whether nothing that has to go down is left, or what is left does not go. */
+  /** Returns whether every service that must stop is down or stuck. */
   boolean isQuiet() {
     return Stream.concat(groups.stream(), retired.stream()).allMatch(Group::isQuiet);
   }
 
-  /** Whether it is known of every service whether it ran when the beacon began. */
+  /** Returns whether every service was inspected since the beacon started. */
   boolean isLearned() {
     return machines.values().stream().allMatch(machine -> machine.phase().isLearned());
   }
 
-  /** The failures of all services that have any. */
+  /** Returns the records of all services that have failed. */
   Map<String, FailureRecord> records() {
     everyMachine(machine -> records.put(name(machine), machine.faults().record()));
     records.values().removeIf(FailureRecord.NONE::equals);
@@ -111,7 +111,7 @@ final class ServiceRegistry {
     return reports;
   }
 
-  /** Services that run everywhere, and do. */
+  /** Returns the run-everywhere services that are running. */
   Set<String> serving() {
     return machines.values().stream()
         .filter(machine -> machine.spec().runs() == Service.Runs.EVERYWHERE)

@@ -5,10 +5,10 @@ import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Service;
 import org.jspecify.annotations.Nullable;
 
-/** What a beat tells of one service. */
+/** Builds one service's report for a beat. */
 record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) {
 
-  /** A beat should stay below the kilobyte that one write to the store costs. */
+  /** A beat should fit into one billed write unit of 1 KB. */
   static final int DETAIL_LENGTH = 160;
 
   ResourceReport get() {
@@ -22,14 +22,14 @@ record ServiceReport(Service spec, Phase phase, Health health, Recheck recheck) 
         state(),
         health.faults().record().failures(),
         brief,
-        health.faults().aftermath(),
+        health.faults().onFailAction(),
         phase instanceof Phase.Stopped ? recheck.obstacle() : null);
   }
 
   private State state() {
     return switch (phase) {
       case Phase.Unlearned _, Phase.Inspecting _, Phase.Unresponsive _ -> State.UNKNOWN;
-      case Phase.Stopped _ -> health.faults().trouble() == null ? State.STOPPED : State.FAILED;
+      case Phase.Stopped _ -> health.faults().problem() == null ? State.STOPPED : State.FAILED;
       case Phase.Launching _, Phase.Proving _, Phase.InTransition _ -> State.STARTING;
       case Phase.Running _ -> runningState();
       case Phase.Stopping _ -> State.STOPPING;

@@ -1,13 +1,12 @@
 package dev.handoff.beacon.loop;
 
 /**
- * The way out: stop the active groups in reverse order, tell it with the last beat, stop what runs
- * everywhere, end. The last beat comes before that, so that addresses can move away while those
- * services still answer.
+ * Shutdown stages: stop the active groups in reverse order, send the last beat, stop services that
+ * run everywhere, exit. This order lets addresses move away while those services still answer.
  */
 final class ShutdownSequence {
 
-  /** How often the last beat is tried. */
+  /** Maximum attempts to send the last beat. */
   static final int LAST_BEAT_ATTEMPTS = 3;
 
   private Stage stage = Stage.STAYING;
@@ -20,7 +19,7 @@ final class ShutdownSequence {
     STOPPING,
     /** The last beat is sent. */
     TELLING,
-    /** What runs everywhere goes down. */
+    /** Services that run everywhere go down. */
     CLEARING,
     GONE
   }
@@ -39,12 +38,12 @@ final class ShutdownSequence {
     }
   }
 
-  /** Everything is left as it is. */
+  /** Exits without stopping anything. */
   void atOnce() {
     stage = Stage.GONE;
   }
 
-  /** Nothing that has to go down at this stage is left. */
+  /** Advances once this stage has nothing left to stop. */
   void quiet() {
     switch (stage) {
       case STOPPING -> stage = Stage.TELLING;
@@ -53,7 +52,7 @@ final class ShutdownSequence {
     }
   }
 
-  /** The last beat is sent, or sent once more, under this sequence. */
+  /** Records an attempt to send the last beat. */
   void attempted(long sequence) {
     if (attempts == 0) {
       firstAttempt = sequence;

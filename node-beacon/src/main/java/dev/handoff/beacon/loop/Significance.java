@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a status that the controller may have to decide on: what has changed of it since the
- * newest acknowledged beat makes a beat urgent.
+ * The part of a status that the controller may need to act on. A change since the last acknowledged
+ * beat makes a beat urgent.
  *
- * @param settled groups that have arrived somewhere; one that is on its way is of no interest yet
+ * @param settled groups that are neither starting nor stopping
  * @param failures counters by resource
- * @param serving services that run everywhere, and do: only then may the address come here
- * @param silences of peers, by node
+ * @param serving run-everywhere services that are running; only then may the address move here
+ * @param silences unreachable peers, by node
  */
 record Significance(
     Map<String, GroupReport> settled,
@@ -29,13 +29,13 @@ record Significance(
     Map<String, String> attributes,
     Map<String, Silence> silences) {
 
-  /** Nothing has been told yet. */
+  /** The state before the first report. */
   static final Significance NOTHING =
       new Significance(Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
   /**
-   * A peer's silence. It is worth an urgent beat when it is first seen, and again each time that it
-   * has lasted for another whole timeout.
+   * An unreachable peer. It causes an urgent beat when first seen, and again after each further
+   * timeout.
    */
   record Silence(String boot, long sequence, long timeouts) {
     boolean isOfSameBeat(@Nullable Silence other) {
@@ -64,25 +64,25 @@ record Significance(
             .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))));
   }
 
-  /** Whether something is new that the controller may have to decide on. */
-  boolean isNewsAfter(Significance told) {
-    if (equals(told)) {
-      return false; // Most of the time: nothing has changed since the last beat.
+  /** Returns whether the controller may need to act on a change. */
+  boolean isUrgentAfter(Significance reported) {
+    if (equals(reported)) {
+      return false; // The common case: no change since the last beat.
     }
-    return isBadNewsAfter(told)
-        || hasMore(settled, told.settled)
-        || hasMore(silences, told.silences)
-        || !told.serving.containsAll(serving)
-        || !attributes.equals(told.attributes);
+    return hasNewFailureAfter(reported)
+        || hasMore(settled, reported.settled)
+        || hasMore(silences, reported.silences)
+        || !reported.serving.containsAll(serving)
+        || !attributes.equals(reported.attributes);
   }
 
-  /** Whether something has failed, stopped working or gone quiet: orders are likely to follow. */
-  boolean isBadNewsAfter(Significance told) {
+  /** Returns whether something has failed or become unreachable, so orders are likely. */
+  boolean hasNewFailureAfter(Significance reported) {
     return failures.entrySet().stream()
-            .anyMatch(e -> e.getValue() > told.failures.getOrDefault(e.getKey(), 0L))
-        || hasMore(failedGroups(settled), told.settled)
+            .anyMatch(e -> e.getValue() > reported.failures.getOrDefault(e.getKey(), 0L))
+        || hasMore(failedGroups(settled), reported.settled)
         || silences.entrySet().stream()
-            .anyMatch(e -> !e.getValue().isOfSameBeat(told.silences.get(e.getKey())));
+            .anyMatch(e -> !e.getValue().isOfSameBeat(reported.silences.get(e.getKey())));
   }
 
   private static Map<String, GroupReport> failedGroups(Map<String, GroupReport> groups) {

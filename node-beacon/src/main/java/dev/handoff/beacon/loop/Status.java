@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a beat tells of the node's state.
+ * The node state that a beat reports.
  *
  * @param planVersion of the plan that the node holds; empty before the first
  */

@@ -1,16 +1,16 @@
 package dev.handoff.beacon.loop;
 
-/** Where a group is driven to on this node. */
+/** A group's target state on this node. */
 enum TargetState {
-  /** No order is known yet: what runs may well be wanted, so nothing exclusive is touched. */
+  /** No order is known yet. Exclusive services may be wanted, so they are left alone. */
   LEFT_ALONE,
   /** Standby. */
   DOWN,
   /** Active. */
   UP,
   /**
-   * Down for safety's sake, by isolation or because the machine goes down: a failed service that
-   * should be left as it is ({@code on-fail: block}) is stopped as well.
+   * Down for safety, on isolation or shutdown. This also stops a failed service with {@code
+   * on-fail: block}.
    */
   FORCED_DOWN
 }

@@ -1,25 +1,25 @@
 package dev.handoff.beacon.loop;
 
-/** What a monitor, a start or a stop came to. Details are for people. */
+/** Result of a monitor, start or stop. Details are human-readable. */
 public sealed interface TaskResult {
 
   TaskResult OK = new Ok("");
 
-  /** Why it was not good; if it was, a warning or empty. */
+  /** Returns the error; on success a warning or an empty string. */
   String detail();
 
   /**
-   * It did what it should.
+   * The task succeeded.
    *
    * @param detail a warning, for example that the check cannot see a crash; empty: none
    */
   record Ok(String detail) implements TaskResult {}
 
   /**
-   * It was carried out and the answer is no.
+   * The task ran and failed.
    *
-   * @param removed the service was taken away by another program, without a fault of its own, and
-   *     can be put back while all that uses it runs on
+   * @param removed another program removed the healthy service. It can be restored while its
+   *     dependents keep running
    */
   record Failed(String detail, boolean removed) implements TaskResult {
 
@@ -29,6 +29,6 @@ public sealed interface TaskResult {
     }
   }
 
-  /** It could not be carried out, which says nothing about the service. */
+  /** The task could not run. This says nothing about the service. */
   record Unknown(String detail) implements TaskResult {}
 }

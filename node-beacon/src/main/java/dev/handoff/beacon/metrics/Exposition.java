@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a meter has counted, in words and numbers. */
+/** Formats a meter's values as OpenMetrics text. */
 final class Exposition {
 
   private final Meter meter;
@@ -44,9 +44,9 @@ final class Exposition {
   }
 
   private void info() {
-    out.gauge("handoff_beacon_info", "Who this node is, and which version of the beacon runs.")
+    out.gauge("handoff_beacon_info", "Node identity and beacon version.")
         .value(1, "cluster", meter.self.cluster(), "node", meter.self.node(), "version", version);
-    out.gauge("handoff_plan_info", "The plan that this node holds; none before the first.");
+    out.gauge("handoff_plan_info", "Current plan of this node; absent before the first.");
     if (meter.status != null && !meter.status.planVersion().isEmpty()) {
       out.value(1, "version", meter.status.planVersion());
     }
@@ -54,10 +54,9 @@ final class Exposition {
 
   private void beats() {
     out.counter("handoff_beats_sent", "Beats that were sent.").value(meter.sent);
-    out.counter("handoff_beats_acknowledged", "Beats that the store is known to hold.")
+    out.counter("handoff_beats_acknowledged", "Beats that the store acknowledged.")
         .value(meter.acknowledged);
-    out.counter(
-            "handoff_beats_failed", "Beats of which it is not known whether the store has them.")
+    out.counter("handoff_beats_failed", "Beats that the store did not acknowledge.")
         .value(meter.failed);
     out.gauge(
             "handoff_acknowledged_beat_age_seconds",
@@ -68,9 +67,10 @@ final class Exposition {
   private void peers() {
     out.gauge(
         "handoff_peer_beat_age_seconds",
-        "Time since the newest beat of a watched peer was first seen; none for one never heard.");
+        "Time since a watched peer's newest beat was first seen; absent if it never "
+            + "sent one.");
     meter.peers.forEach((peer, sight) -> out.seconds(since(sight.since()), "peer", peer));
-    out.counter("handoff_peer_readings", "Looks at the peers' beats.")
+    out.counter("handoff_peer_readings", "Reads of the peers' beats.")
         .value(meter.peersRead, "result", "ok")
         .value(meter.peersUnreadable, "result", "failed");
   }
@@ -86,7 +86,7 @@ final class Exposition {
 
   private void services() {
     List<ResourceReport> reports = meter.status == null ? List.of() : meter.status.resources();
-    out.gauge("handoff_service_state", "1 for the state in which a service is, 0 for all others.");
+    out.gauge("handoff_service_state", "1 for the service's current state, 0 for all others.");
     for (ResourceReport report : reports) {
       for (State state : State.values()) {
         out.value(
@@ -105,7 +105,7 @@ final class Exposition {
     reports.forEach(report -> count(report.failures() / ResourceReport.FATAL, report.resource()));
     out.counter("handoff_service_starts", "Starts of a service by this beacon.");
     meter.services.forEach((name, count) -> count(count.starts, name));
-    out.counter("handoff_service_restarts", "Those that came after a failure of the service here.");
+    out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");
     meter.services.forEach((name, count) -> count(count.restarts, name));
   }
 
@@ -114,7 +114,7 @@ final class Exposition {
   }
 
   private void monitors() {
-    out.counter("handoff_monitor_runs", "Runs of a service's monitor, by what they found.");
+    out.counter("handoff_monitor_runs", "Runs of a service's monitor, by result.");
     everyMonitor((labels, count) -> {
       out.value(count.ok, with(labels, "ok"));
       out.value(count.failed, with(labels, "failed"));
@@ -152,7 +152,7 @@ final class Exposition {
     return more;
   }
 
-  /** The names that processes usually have for these would clash with those of an exporter. */
+  /** Avoids the standard process metric names, which would clash with an exporter's. */
   private void process() {
     if (use != null) {
       out.gauge("handoff_beacon_resident_memory_bytes", "Memory of the beacon's own process.")
@@ -162,7 +162,7 @@ final class Exposition {
     }
   }
 
-  /** The loop may have gone on since the time was read. */
+  /** The loop may have advanced since the time was read. */
   private long since(long moment) {
     return Math.max(0, now - moment);
   }

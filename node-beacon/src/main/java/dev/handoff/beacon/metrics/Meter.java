@@ -18,11 +18,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a beacon learns and does, by looking at the events that its loop takes in and the
- * actions that it gives out. It changes neither, and measures nothing of its own: each turn of the
- * loop costs some additions. What can be found out when somebody asks is found out then.
+ * Counts the loop's events and actions without changing them. Each iteration costs only a few
+ * additions. Everything else is computed on request.
  *
- * <p>The loop's thread counts, any other may ask. Time is the loop's, in nanoseconds.
+ * <p>The loop's thread writes; any thread may read. Times are loop time in nanoseconds.
  */
 public final class Meter {
 
@@ -31,43 +30,43 @@ public final class Meter {
   long acknowledged;
   long failed;
 
-  /** When the newest beat that was acknowledged was sent; before the first, when this began. */
+  /** When the last acknowledged beat was sent; initially the start time. */
   long heardAt;
 
   long peersRead;
   long peersUnreadable;
 
-  /** What the newest beat told; null: there was none yet. */
+  /** Status in the last beat; null before the first. */
   @Nullable Status status;
 
-  /** What the store told this boot last; null: nothing yet. */
+  /** The latest orders for this boot; null before the first. */
   @Nullable Orders orders;
 
-  /** When they came. */
+  /** When the orders arrived. */
   private long orderedAt;
 
   final Map<String, ServiceCount> services = new TreeMap<>();
   final Map<String, String> groups = new HashMap<>();
-  final Map<String, PeerSight> peers = new TreeMap<>();
+  final Map<String, PeerLastSeen> peers = new TreeMap<>();
 
   private Map<String, FailureRecord> failures;
   private final Map<Long, Long> beats = new HashMap<>();
   private final Map<Long, Run> runs = new HashMap<>();
   private final Map<String, String> peerNames = new HashMap<>();
 
-  /** The newest look at the peers: an answer to an earlier one is older than what is known. */
+  /** The latest peer read. Replies to earlier reads are stale. */
   private long reading;
 
   /** A monitor that has not answered yet. */
   private record Run(MonitorCount count, long began, long timeout) {}
 
   /** The newest beat of a peer, and when it was first seen. */
-  record PeerSight(String boot, long sequence, long since) {}
+  record PeerLastSeen(String boot, long sequence, long since) {}
 
   /**
-   * Begins to count.
+   * Creates a meter.
    *
-   * @param failures of this boot, from before this beacon
+   * @param failures earlier failures of this boot
    */
   public Meter(Identity self, Map<String, FailureRecord> failures, long now) {
     this.self = self;
@@ -76,34 +75,34 @@ public final class Meter {
   }
 
   /**
-   * Takes note of one turn of the loop.
+   * Records one loop iteration.
    *
-   * @param events what it took in
-   * @param actions what it wants done about them
+   * @param events its input
+   * @param actions its output
    */
   public synchronized void note(List<Event> events, List<Action> actions, long now) {
-    events.forEach(event -> took(event, now));
+    events.forEach(event -> onEvent(event, now));
     for (Action action : actions) {
       if (action instanceof Action.Remember remember) {
-        failures = remember.failures(); // of the failure that a start of the same turn follows
+        failures = remember.failures(); // needed by a restart in the same iteration
       }
     }
-    actions.forEach(action -> gave(action, now));
+    actions.forEach(action -> onAction(action, now));
   }
 
   /**
-   * All figures as OpenMetrics text.
+   * Returns all metrics as OpenMetrics text.
    *
    * @param version of the beacon
    */
   public String text(String version, long now) {
-    ProcessUse use = ProcessUse.now(); // reads files, for which the loop must not wait
+    ProcessUse use = ProcessUse.now(); // reads files, so it must not block the loop
     synchronized (this) {
       return new Exposition(this, version, use, now).text();
     }
   }
 
-  private void took(Event event, long now) {
+  private void onEvent(Event event, long now) {
     switch (event) {
       case Event.PlanArrived e -> planned(e.plan());
       case Event.BeatAcknowledged e -> {
@@ -119,7 +118,7 @@ public final class Meter {
       case Event.PeersRead e -> {
         peersRead++;
         if (e.reading() == reading) {
-          saw(e.beats(), now);
+          onPeersRead(e.beats(), now);
         }
       }
       case Event.PeersUnreadable _ -> peersUnreadable++;
@@ -137,7 +136,7 @@ public final class Meter {
     }
   }
 
-  private void gave(Action action, long now) {
+  private void onAction(Action action, long now) {
     switch (action) {
       case Action.Publish a -> {
         sent++;
@@ -176,7 +175,7 @@ public final class Meter {
     }
   }
 
-  /** What the plan does not name any more is not counted any more. */
+  /** Drops the counters of services that left the plan. */
   private void planned(Plan plan) {
     groups.clear();
     plan.groups()
@@ -185,7 +184,7 @@ public final class Meter {
     services.keySet().retainAll(groups.keySet());
   }
 
-  /** Answers may overtake each other, and what was told to an earlier boot is void. */
+  /** Ignores out-of-order replies and orders for an earlier boot. */
   private void ordered(@Nullable Orders found, @Nullable Long sentAt, long now) {
     if (found == null || sentAt == null || !found.boot().equals(self.boot())) {
       return;
@@ -196,15 +195,15 @@ public final class Meter {
     }
   }
 
-  private void saw(List<PeerBeat> newest, long now) {
-    Map<String, PeerSight> seen = new HashMap<>();
+  private void onPeersRead(List<PeerBeat> newest, long now) {
+    Map<String, PeerLastSeen> seen = new HashMap<>();
     for (PeerBeat beat : newest) {
       String peer = peerNames.get(beat.key());
       if (peer != null) {
-        PeerSight old = peers.get(peer);
+        PeerLastSeen old = peers.get(peer);
         boolean same =
             old != null && old.boot().equals(beat.boot()) && old.sequence() == beat.sequence();
-        seen.put(peer, same ? old : new PeerSight(beat.boot(), beat.sequence(), now));
+        seen.put(peer, same ? old : new PeerLastSeen(beat.boot(), beat.sequence(), now));
       }
     }
     peers.clear();
@@ -218,7 +217,7 @@ public final class Meter {
     }
   }
 
-  /** Given up: too late, which is a failure, or because nobody needs the answer any more. */
+  /** Counts an abandoned run as failed only if it timed out. */
   private void abandoned(long task, long now) {
     Run run = runs.remove(task);
     if (run != null && now - run.began() >= run.timeout()) {

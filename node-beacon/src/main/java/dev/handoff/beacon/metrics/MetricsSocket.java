@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Unix socket in the state directory, which only the beacon's own user may enter. Whoever
- * connects gets the text as it is at that moment, and the end of it; nothing is read from him.
- * Nothing that goes wrong here is any trouble of the beacon's.
+ * A Unix socket in the state directory, which only the beacon's user can access. Sends the current
+ * metrics to each client and closes the connection without reading. Errors here never affect the
+ * beacon.
  */
 public final class MetricsSocket implements AutoCloseable {
 
-  /** Too many open files, for example: it may be over by then. */
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  /** Delay after a failed accept, such as too many open files. */
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final Path path;
   private final ServerSocketChannel server;
@@ -38,17 +38,17 @@ public final class MetricsSocket implements AutoCloseable {
     this.log = log;
   }
 
-  /** Where the beacon of a state directory answers. */
+  /** Returns the socket path for a state directory. */
   public static Path of(Path stateDirectory) {
     return stateDirectory.resolve("metrics.sock");
   }
 
   /**
-   * Begins to answer, in place of a beacon that was killed and may have left its socket there.
+   * Starts serving. Replaces a socket left by a killed beacon.
    *
-   * @param text asked once for each who connects, from a thread of its own
-   * @param log hears why nobody can be answered
-   * @return null: nobody can be
+   * @param text called once per client, on its own thread
+   * @param log receives errors
+   * @return null if the socket cannot be opened
    */
   public static @Nullable MetricsSocket open(
       Path path, Supplier<String> text, Consumer<String> log) {
@@ -58,17 +58,17 @@ public final class MetricsSocket implements AutoCloseable {
       Thread.startVirtualThread(socket::serve);
       return socket;
     } catch (IOException e) {
-      log.accept("no metrics can be asked for at " + path + ": " + e.getMessage());
+      log.accept("cannot serve metrics at " + path + ": " + e.getMessage());
       return null;
     }
   }
 
   /**
-   * Asks the beacon that answers there.
+   * Reads the metrics from a socket.
    *
-   * @throws IOException if none does
+   * @throws IOException if no beacon answers
    */
-  public static byte[] ask(Path path) throws IOException {
+  public static byte[] fetch(Path path) throws IOException {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(path));
         InputStream in = Channels.newInputStream(channel)) {
       return in.readAllBytes();
@@ -101,7 +101,7 @@ public final class MetricsSocket implements AutoCloseable {
   private boolean paused() {
     try {
       if (server.isOpen()) {
-        Thread.sleep(PAUSE);
+        Thread.sleep(RETRY_DELAY);
       }
       return true;
     } catch (InterruptedException _) {
@@ -117,7 +117,7 @@ public final class MetricsSocket implements AutoCloseable {
         client.write(bytes);
       }
     } catch (IOException _) {
-      // He did not wait for it.
+      // The client disconnected.
     }
   }
 
@@ -127,7 +127,7 @@ public final class MetricsSocket implements AutoCloseable {
       server.close();
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      log.accept(path + " stays behind: " + e.getMessage());
+      log.accept(path + " cannot be removed: " + e.getMessage());
     }
   }
 }

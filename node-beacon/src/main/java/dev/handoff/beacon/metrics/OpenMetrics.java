@@ -3,9 +3,9 @@ package dev.handoff.beacon.metrics;
 import java.math.BigDecimal;
 
 /**
- * Writes the text format of OpenMetrics 1.0. Only counters and gauges: node_exporter's collector of
- * text files reads Prometheus' older format, which knows both, takes units for comments, and
- * refuses the newer types.
+ * Writes OpenMetrics 1.0 text, with counters and gauges only. node_exporter's textfile collector
+ * reads the older Prometheus format, which supports both, treats units as comments and rejects the
+ * newer types.
  *
  * @see <a
  *     href="https://github.com/prometheus/OpenMetrics/blob/main/specification/OpenMetrics.md">the
@@ -17,17 +17,17 @@ final class OpenMetrics {
 
   private final StringBuilder text = new StringBuilder();
 
-  /** The name of the samples of the family that is being written. */
+  /** Sample name of the current family. */
   private String sample = "";
 
-  /** Begins a family of numbers that only grow; {@code _total} comes by itself. */
+  /** Begins a counter family. Appends {@code _total} to its samples. */
   OpenMetrics counter(String name, String help) {
     begin(name, "counter", help);
     sample = name + "_total";
     return this;
   }
 
-  /** Begins a family of numbers that go up and down. */
+  /** Begins a gauge family. */
   OpenMetrics gauge(String name, String help) {
     begin(name, "gauge", help);
     sample = name;
@@ -44,12 +44,12 @@ final class OpenMetrics {
     text.append("# HELP ").append(name).append(' ').append(help).append('\n');
   }
 
-  /** A value of the family; {@code labels} are names and values in turn. */
+  /** Adds a sample. {@code labels} alternates names and values. */
   OpenMetrics value(long value, String... labels) {
     return line(Long.toString(value), labels);
   }
 
-  /** A value in seconds. */
+  /** Adds a sample in seconds. */
   OpenMetrics seconds(long nanos, String... labels) {
     String plain = BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString();
     return line(plain, labels);
@@ -78,7 +78,7 @@ final class OpenMetrics {
     }
   }
 
-  /** All of it; nothing may follow. */
+  /** Ends the text and returns it. */
   String end() {
     return text.append("# EOF\n").toString();
   }

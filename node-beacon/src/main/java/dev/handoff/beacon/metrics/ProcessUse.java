@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this process takes of its machine.
+ * Resource usage of this process.
  *
  * @param residentBytes memory that is in use now
  * @param cpuNanos processor time since its start, user and system together
@@ -18,7 +18,7 @@ record ProcessUse(long residentBytes, long cpuNanos) {
 
   private static final String KEY = "VmRSS:";
 
-  /** Looks; null without Linux's /proc. */
+  /** Returns the current usage, or null without Linux's /proc. */
   static @Nullable ProcessUse now() {
     try {
       String status = Files.readString(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1);
@@ -29,7 +29,7 @@ record ProcessUse(long residentBytes, long cpuNanos) {
     }
   }
 
-  /** Of {@code VmRSS: 57344 kB} among other lines: 58720256; zero if it is not there. */
+  /** Parses the line {@code VmRSS: 57344 kB} as 58720256. Returns zero if it is absent. */
   static long resident(String status) {
     return status
         .lines()

@@ -4,7 +4,7 @@ import dev.handoff.beacon.loop.TaskResult;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What has been done to one service, and asked of it, since the beacon started. */
+/** Starts and monitor runs of one service since the beacon started. */
 final class ServiceCount {
 
   long starts;
@@ -13,7 +13,7 @@ final class ServiceCount {
   /** The failure counter at the last start, or when the beacon started. */
   long failuresBefore;
 
-  /** By their place in the spec, counted from one. */
+  /** Keyed by 1-based position in the spec. */
   final Map<Integer, MonitorCount> monitors = new TreeMap<>();
 
   ServiceCount(long failuresBefore) {

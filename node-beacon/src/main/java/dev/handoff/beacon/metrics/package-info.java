@@ -1,4 +1,4 @@
-/** What the beacon counts of itself, and how it tells that when it is asked. */
+/** Collects and serves the beacon's metrics. */
 @NullMarked
 package dev.handoff.beacon.metrics;
 

@@ -11,9 +11,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * TLS sockets that leave from an interface's own address. Which way they then take is for the
- * machine's routing: it needs a rule for that address, which cloud images with several interfaces
- * have.
+ * TLS sockets bound to an interface's own address. The machine needs a routing rule for that source
+ * address. Cloud images with several interfaces have one.
  */
 final class BoundSockets extends PreparedSockets {
 
@@ -31,7 +30,7 @@ final class BoundSockets extends PreparedSockets {
     }
   }
 
-  /** One that stays; the order in which Java lists them says nothing about that. */
+  /** Returns a non-floating address. Java lists addresses in no useful order. */
   private InetAddress address() throws SocketException {
     NetworkInterface found = NetworkInterface.getByName(networkInterface);
     if (found == null) {

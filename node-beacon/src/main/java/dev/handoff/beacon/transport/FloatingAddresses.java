@@ -8,9 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Addresses that may be on an interface of this machine and that the cloud assigns to another one
- * at any moment. What leaves from such an address gets no answer from then on, so calls to a store
- * never do. A process has one set of them, as it has one set of interfaces.
+ * Addresses that the cloud can move to another machine at any time. Requests to the store never use
+ * them as the source, because replies would be lost. The set is process-wide, like the interfaces.
  */
 public final class FloatingAddresses {
 

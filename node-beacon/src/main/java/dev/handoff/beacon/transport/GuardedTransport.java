@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Turns a fault of the program on the way to the store into an answer. The loop waits for one, and
- * a thread that dies gives none.
+ * Converts internal transport errors into failed results. Otherwise the thread would die while the
+ * loop waits for it.
  */
 public final class GuardedTransport implements Transport {
 
@@ -17,7 +17,7 @@ public final class GuardedTransport implements Transport {
   private final Consumer<Throwable> log;
 
   /**
-   * @param log hears of each fault, with the place in the program
+   * @param log receives each error with its stack trace
    */
   public GuardedTransport(Transport transport, Consumer<Throwable> log) {
     this.transport = transport;
@@ -52,13 +52,13 @@ public final class GuardedTransport implements Transport {
     return guarded(() -> transport.plan(version));
   }
 
-  /** What is wrong with a class or a library comes as an error, and no sooner than it is used. */
+  /** A broken class or library throws a linkage error on first use. */
   private <T> T guarded(Call<T> call) throws StoreUnavailable {
     try {
       return call.run();
     } catch (RuntimeException | LinkageError e) {
       log.accept(e);
-      throw new StoreUnavailable("a fault of the beacon: " + e, e);
+      throw new StoreUnavailable("internal beacon error: " + e, e);
     }
   }
 

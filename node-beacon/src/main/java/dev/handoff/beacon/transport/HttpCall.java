@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HttpCall {
 
-  /** Nothing that a beacon reads is larger: a DynamoDB item ends at 400 KB. */
-  private static final int MOST_BYTES = 1 << 20;
+  /** Larger than any valid response: a DynamoDB item is at most 400 KB. */
+  private static final int MAX_BYTES = 1 << 20;
 
   private HttpCall() {}
 
-  /** An answer that nobody means to read. */
+  /** The response exceeds the size limit. */
   public static final class TooLarge extends IOException {
     private static final long serialVersionUID = 1L;
 
     TooLarge() {
-      super("an answer of more than " + MOST_BYTES + " bytes");
+      super("an answer of more than " + MAX_BYTES + " bytes");
     }
   }
 
@@ -47,7 +47,7 @@ public final class HttpCall {
       return status == 200;
     }
 
-    /** The first value of a header, however its name is spelt; null: there is none. */
+    /** Returns the first value of a header, ignoring case, or null. */
     public @Nullable String header(String name) {
       return headers.entrySet().stream()
           .filter(header -> name.equalsIgnoreCase(header.getKey()) && !header.getValue().isEmpty())
@@ -58,11 +58,11 @@ public final class HttpCall {
   }
 
   /**
-   * Makes one call.
+   * Sends a request.
    *
-   * @param body empty: none is sent
-   * @param timeout of the connection, and again of each read
-   * @throws IOException if no complete answer came
+   * @param body empty: no body
+   * @param timeout connect and read timeout
+   * @throws IOException if no complete response arrived
    */
   public static Answer send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
@@ -71,9 +71,9 @@ public final class HttpCall {
   }
 
   /**
-   * The same.
+   * Sends a request with custom sockets.
    *
-   * @param sockets makes the connections to an {@code https} URL; null: the JDK's own
+   * @param sockets used for {@code https} URLs; null: the JDK's default
    */
   static Answer send(
       String method,
@@ -97,13 +97,13 @@ public final class HttpCall {
         (name, values) -> values.forEach(value -> connection.addRequestProperty(name, value)));
     if (!body.isEmpty()) {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      connection.setDoOutput(true); // Not streamed: then nobody could read why a 401 is one.
+      connection.setDoOutput(true); // Not streamed, because the body of a 401 would be unreadable.
       connection.getOutputStream().write(bytes);
     }
     return answer(connection);
   }
 
-  /** The header {@code Host} as a call to this URL sends it, for who has to sign it. */
+  /** Returns the {@code Host} header for this URL, for signing. */
   public static String host(URI url) {
     int usual = "https".equals(url.getScheme()) ? 443 : 80;
     boolean implied = url.getPort() == -1 || url.getPort() == usual;
@@ -118,8 +118,8 @@ public final class HttpCall {
       return new Answer(status, "", connection.getHeaderFields());
     }
     try (stream) {
-      byte[] bytes = stream.readNBytes(MOST_BYTES + 1);
-      if (bytes.length > MOST_BYTES) {
+      byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
         connection.disconnect();
         throw new TooLarge();
       }

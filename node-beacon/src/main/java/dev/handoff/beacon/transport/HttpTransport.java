@@ -35,8 +35,8 @@ public final class HttpTransport implements Transport {
   private final Map<String, List<String>> headers;
 
   /**
-   * @param base without a slash at its end
-   * @param key under which the store keeps this node
+   * @param base without a trailing slash
+   * @param key this node's key in the store
    */
   public HttpTransport(URI base, String token, String key) {
     this.base = base;

@@ -8,21 +8,20 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The interfaces by which a store is tried, in order, so that a flooded or broken network does not
- * cost the heartbeat. The one that has worked last is tried first, and the first of all again after
- * a while. What is sent must do no harm when it arrives twice.
+ * Tries several interfaces in order, so that heartbeats survive a congested or broken network.
+ * Prefers the last working one, and retries the primary after a while. Requests must be idempotent.
  */
 final class InterfaceFailover {
 
-  /** How long a path that has helped out is kept before the better one is tried again. */
-  static final Duration DETOUR = Duration.ofSeconds(30);
+  /** How long a fallback is used before the primary is retried. */
+  static final Duration FAILBACK_DELAY = Duration.ofSeconds(30);
 
   private final List<String> interfaces;
   private final LongSupplier nanos;
   private int preferred;
   private long since;
 
-  /** Makes a call by one interface. */
+  /** Sends a request over one interface. */
   interface Attempt {
     Answer by(String networkInterface) throws IOException;
   }
@@ -41,10 +40,9 @@ final class InterfaceFailover {
   }
 
   /**
-   * Makes a call by the first interface that brings an answer.
+   * Tries each interface until one gets a response.
    *
-   * @throws IOException if none does: why the one that was tried first did not, the others being
-   *     suppressed
+   * @throws IOException if all fail: the first error, with the others suppressed
    */
   Answer send(Attempt attempt) throws IOException {
     IOException failure = null;
@@ -65,7 +63,7 @@ final class InterfaceFailover {
   }
 
   private synchronized List<Integer> order() {
-    if (preferred != 0 && nanos.getAsLong() - since > DETOUR.toNanos()) {
+    if (preferred != 0 && nanos.getAsLong() - since > FAILBACK_DELAY.toNanos()) {
       preferred = 0;
     }
     List<Integer> order = new ArrayList<>(List.of(preferred));

@@ -3,15 +3,15 @@ package dev.handoff.beacon.transport;
 import java.io.IOException;
 import java.util.List;
 
-/** Which addresses the cloud leads to this machine. */
+/** The addresses that the cloud assigns to this machine. */
 @FunctionalInterface
 public interface LocalAddresses {
 
   /**
-   * The private IPv4 addresses of an interface.
+   * Returns the private IPv4 addresses of an interface.
    *
    * @param mac six bytes in hexadecimal, with colons
-   * @throws IOException if nobody tells
+   * @throws IOException if the lookup fails
    */
   List<String> of(String mac) throws IOException;
 }

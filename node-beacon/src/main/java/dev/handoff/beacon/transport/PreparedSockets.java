@@ -9,28 +9,27 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** TLS sockets of somebody else's making, with something done to each before its handshake. */
+/** Wraps a TLS socket factory and configures each socket before its handshake. */
 abstract class PreparedSockets extends SSLSocketFactory {
 
   private final Supplier<SSLSocketFactory> sockets;
 
   /**
-   * @param sockets asked for when the first socket is: the JDK's own reads all the certificates
-   *     that this machine trusts
+   * @param sockets called lazily, because the JDK's default loads the whole trust store
    */
   PreparedSockets(Supplier<SSLSocketFactory> sockets) {
     this.sockets = sockets;
   }
 
   /**
-   * Does what is to be done to a new socket.
+   * Configures a new socket before its handshake.
    *
-   * @param socket not connected, or laid over one that is; its handshake has not begun
-   * @throws IOException if this socket cannot be used; it is closed then
+   * @param socket unconnected, or layered over a connected one
+   * @throws IOException if the socket is unusable; it is then closed
    */
   abstract void prepare(SSLSocket socket) throws IOException;
 
-  /** The way in which the JDK's HTTP connections make theirs; connecting comes after. */
+  /** The JDK's HTTP connections call this overload and connect later. */
   @Override
   public final Socket createSocket() throws IOException {
     return prepared(sockets.get().createSocket());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerClock implements InstantSource {
 
-  /** A date has whole seconds, and an answer takes some time: less than this is no difference. */
+  /** Smaller differences are ignored: dates have whole seconds, and responses take time. */
   static final Duration TOLERANCE = Duration.ofSeconds(5);
 
   private final InstantSource machine;
@@ -34,24 +34,25 @@ public final class ServerClock implements InstantSource {
   }
 
   /**
-   * Takes in the header {@code Date} of an answer that has just come.
+   * Adjusts the clock to the {@code Date} header of a new response.
    *
-   * @return whether this clock was wrong, and has been set
+   * @return whether the clock was corrected
    */
-  public boolean hear(@Nullable String date) {
+  public boolean adjust(@Nullable String date) {
     if (date == null) {
       return false;
     }
     try {
-      Instant told = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
-      Duration difference = Duration.between(instant(), told);
+      Instant serverTime =
+          ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+      Duration difference = Duration.between(instant(), serverTime);
       if (difference.abs().compareTo(TOLERANCE) <= 0) {
         return false;
       }
       ahead = ahead.plus(difference);
       return true;
     } catch (DateTimeParseException _) {
-      return false; // Not a time; what the answer itself says is what counts.
+      return false; // Ignore an invalid date. The response still counts.
     }
   }
 }

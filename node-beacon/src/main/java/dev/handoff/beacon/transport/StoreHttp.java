@@ -10,13 +10,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP to a store, by the interfaces that it is to be tried by. */
+/** HTTP client for a store, with interface failover. */
 public final class StoreHttp {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** Where there is another way, the first one has less time. */
-  private static final Duration TIMEOUT_OF_SEVERAL = Duration.ofSeconds(1);
+  /** Shorter timeout when a fallback interface exists. */
+  private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(1);
 
   private final @Nullable InterfaceFailover paths;
   private final X25519FirstSocketFactory tls =
@@ -24,7 +24,7 @@ public final class StoreHttp {
   private final Map<String, SSLSocketFactory> sockets = new ConcurrentHashMap<>();
 
   /**
-   * @param interfaces by which calls are tried, in order; none: as the machine's routing has it
+   * @param interfaces the interfaces to try, in order; empty: use the machine's routing
    */
   public StoreHttp(List<String> interfaces) {
     this.paths = interfaces.isEmpty() ? null : new InterfaceFailover(interfaces, System::nanoTime);
@@ -38,14 +38,14 @@ public final class StoreHttp {
    */
   public Answer send(String method, URI url, Map<String, List<String>> headers, String body)
       throws IOException {
-    Duration timeout = paths != null && paths.count() > 1 ? TIMEOUT_OF_SEVERAL : TIMEOUT;
+    Duration timeout = paths != null && paths.count() > 1 ? FAILOVER_TIMEOUT : TIMEOUT;
     return send(method, url, headers, body, timeout);
   }
 
   /**
-   * The same.
+   * Makes a call with a custom timeout.
    *
-   * @param timeout of the connection, and again of each read, by each interface
+   * @param timeout connect and read timeout per interface
    */
   public Answer send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)

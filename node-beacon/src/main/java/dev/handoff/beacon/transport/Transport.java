@@ -8,30 +8,27 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The store that beats go to. Every call blocks, is bounded in time by the implementation, and may
- * run side by side with others.
- */
+/** The store that receives beats. Calls block, have a timeout, and may run concurrently. */
 public interface Transport {
 
-  /** Stores a beat in place of the one before, then reads this node's orders. */
+  /** Replaces this node's beat, then reads its orders. */
   Reply publish(Beat beat);
 
   /**
-   * The same, and reads the peers' newest beats in the same call as the orders.
+   * Publishes a beat, then reads the orders and the peers' latest beats in one call.
    *
-   * @return empty, and nothing is done, if the store has no such call: the caller then publishes
-   *     the beat and reads the {@link #peers} side by side
+   * @return empty, without doing anything, if the store cannot do that. The caller then publishes
+   *     and reads the {@link #peers} concurrently
    */
   default Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
     return Optional.empty();
   }
 
   /**
-   * Reads the newest beats of these peers, strongly consistently.
+   * Reads the peers' latest beats with strong consistency.
    *
-   * @return of those that have a readable one, in any order
-   * @throws StoreUnavailable if it cannot be said what the peers' newest beats are
+   * @return the readable beats, in any order
+   * @throws StoreUnavailable if the latest beats cannot be determined
    */
   List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable;
 
@@ -43,7 +40,7 @@ public interface Transport {
    */
   Plan plan(String version) throws StoreUnavailable;
 
-  /** What publishing came to. */
+  /** Result of publishing a beat. */
   sealed interface Reply {
 
     /**
@@ -60,7 +57,7 @@ public interface Transport {
       }
     }
 
-    /** Refused, or not known; or the orders could not be read. */
+    /** The write was rejected or its result is unknown, or the orders could not be read. */
     record Failed(String detail) implements Reply {}
   }
 }

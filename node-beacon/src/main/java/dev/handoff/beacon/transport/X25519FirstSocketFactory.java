@@ -9,13 +9,11 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * TLS sockets that offer X25519 alone until a handshake fails, and from then on all that the JDK
- * offers.
+ * TLS sockets that offer only X25519 until a handshake fails, and then all of the JDK's groups.
  *
- * <p>The JDK begins a handshake with two keys, of X25519 and of secp256r1, of which the server
- * takes one. The second takes a beacon that has just been started 100 ms, a fifth of its start.
- * Servers must know secp256r1 and should know X25519 (RFC 8446, section 9.1): one that does not
- * costs a second handshake, once.
+ * <p>By default the JDK sends key shares for X25519 and secp256r1. The second costs a new beacon
+ * 100 ms, a fifth of its startup time. Servers must support secp256r1 and should support X25519
+ * (RFC 8446, section 9.1). One without it costs one extra handshake.
  */
 final class X25519FirstSocketFactory extends PreparedSockets {
 
@@ -27,7 +25,7 @@ final class X25519FirstSocketFactory extends PreparedSockets {
     super(sockets);
   }
 
-  /** One call by these sockets, whatever other sockets may have been made of them. */
+  /** A call that uses these sockets, directly or wrapped. */
   interface Call {
     Answer send() throws IOException;
   }
@@ -42,12 +40,12 @@ final class X25519FirstSocketFactory extends PreparedSockets {
   }
 
   /**
-   * Makes a call, and makes it again where TLS failed with the one group. What servers say that
-   * know no such group differs, and the reason may be another, as a certificate that has run out;
-   * it is found again then.
+   * Makes a call, and retries with all groups after any TLS error, because servers report an
+   * unsupported group in different ways. Other errors, such as an expired certificate, recur in the
+   * retry.
    *
-   * @param call sends what does no harm when it arrives twice
-   * @throws IOException if no complete answer came
+   * @param call must be idempotent
+   * @throws IOException if no complete response arrived
    */
   Answer send(Call call) throws IOException {
     if (all) {

@@ -1,4 +1,4 @@
-/** How beats leave the node and orders come in. */
+/** Sends beats and receives orders. */
 @NullMarked
 package dev.handoff.beacon.transport;
 

@@ -40,7 +40,7 @@ class CheckCommandTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void ends0WhenAllIsWell() throws Exception {
+  void exitsWith0WhenAllChecksPass() throws Exception {
     keep(Plans.of("1", service("web", "/bin/true")));
 
     assertEquals(0, check());
@@ -53,7 +53,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void tellsAFailureFromACheckThatCannotBeMade() throws Exception {
+  void distinguishesFailedFromUnknown() throws Exception {
     keep(Plans.of("1", service("web", "/bin/false"), service("db", "/no/such")));
 
     assertEquals(1, check());
@@ -85,7 +85,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void killsWhatTakesTooLong() throws Exception {
+  void killsCheckThatTimesOut() throws Exception {
     Monitor slow =
         new Monitor(
             new Command(List.of("sleep", "1000")),
@@ -101,7 +101,7 @@ class CheckCommandTest {
   @Test
   void worksBesideABeaconAndChangesNothing() throws Exception {
     try (StateDirectory beacon = StateDirectory.open(folder)) {
-      beacon.keep(Plans.of("1", Plans.process("httpd", List.of("sleep", "1"), own())));
+      beacon.savePlan(Plans.of("1", Plans.process("httpd", List.of("sleep", "1"), own())));
       Map<String, Long> before = files();
 
       assertEquals(1, check());
@@ -134,7 +134,7 @@ class CheckCommandTest {
 
   private void keep(Plan plan) throws IOException {
     try (StateDirectory state = StateDirectory.open(folder)) {
-      state.keep(plan);
+      state.savePlan(plan);
     }
   }
 

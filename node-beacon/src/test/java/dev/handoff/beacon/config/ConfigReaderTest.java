@@ -94,7 +94,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void wantsTlsForPaths() throws Exception {
+  void requiresTlsForPaths() throws Exception {
     assertEquals(
         List.of("beacon.yaml:4:89: 'paths' to a store without TLS"),
         heads(
@@ -133,7 +133,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void saysWhereAndWhatIsWrong() throws Exception {
+  void reportsErrorsWithTheirLocation() throws Exception {
     assertEquals(
         List.of("beacon.yaml:4:1: unknown key 'nod' in the beacon configuration"),
         heads(WHO + "nod: a\ntransport: {type: http, url: 'https://h', token: t}"));
@@ -143,12 +143,12 @@ class ConfigReaderTest {
         List.of("beacon.yaml:4:19: 'type' of the transport cannot be 'smoke'"),
         heads(WHO + "transport: {type: smoke}"));
     assertEquals(
-        List.of("beacon.yaml:4:30: 'url' of the transport is no URL"),
+        List.of("beacon.yaml:4:30: 'url' of the transport is not a URL"),
         heads(WHO + "transport: {type: http, url: 'nowhere', token: t}"));
   }
 
   @Test
-  void wantsAnAbsoluteStateDirectory() throws Exception {
+  void requiresAbsoluteStateDirectory() throws Exception {
     assertEquals(
         List.of("beacon.yaml:3:18: 'state-directory' is not absolute"),
         heads(
@@ -157,7 +157,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void wantsKeysWithStaticCredentials() throws Exception {
+  void requiresKeysWithStaticCredentials() throws Exception {
     assertEquals(
         List.of("beacon.yaml:4:95: static credentials without keys"),
         heads(
@@ -167,7 +167,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void refusesStaticCredentialsForAStoreElsewhere() throws Exception {
+  void rejectsStaticCredentialsForRemoteStore() throws Exception {
     assertEquals(
         List.of("beacon.yaml:4:63: static credentials for a store that is not on this machine"),
         heads(
@@ -177,14 +177,14 @@ class ConfigReaderTest {
   }
 
   @Test
-  void allowsNothingUnlessItIsSaid() throws Exception {
+  void allowsNothingByDefault() throws Exception {
     BeaconConfig config = valid(WHO + "transport: {type: http, url: 'https://h', token: t}");
 
     assertEquals(Allowed.NOTHING, config.allowed());
   }
 
   @Test
-  void allowsAnythingWhereThatIsSaid() throws Exception {
+  void allowsEverythingWithAny() throws Exception {
     BeaconConfig config =
         valid(
             WHO
@@ -216,12 +216,12 @@ class ConfigReaderTest {
         assertInstanceOf(ConfigResult.Invalid.class, ConfigReader.read(link, Map.of()));
 
     assertEquals(
-        List.of(link + ":1:1: others than its owner may write it; chmod go-w " + link),
+        List.of(link + ":1:1: the file is writable by other users; chmod go-w " + link),
         invalid.problems().stream().map(Object::toString).toList());
   }
 
   @Test
-  void wantsProgramsByTheirWholePath() throws Exception {
+  void requiresAbsoluteProgramPaths() throws Exception {
     assertEquals(
         List.of("beacon.yaml:4:20: an element of 'commands' of 'allow' cannot be 'check-web'"),
         heads(
@@ -231,7 +231,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void wantsNoKeysWithoutStaticCredentials() throws Exception {
+  void rejectsKeysWithoutStaticCredentials() throws Exception {
     assertEquals(
         List.of(
             "beacon.yaml:4:12: the transport has fixed keys, but its credentials are the"
@@ -240,7 +240,7 @@ class ConfigReaderTest {
   }
 
   @Test
-  void saysThatThereIsNoFile() {
+  void reportsMissingFile() {
     ConfigResult.Invalid invalid =
         assertInstanceOf(
             ConfigResult.Invalid.class, ConfigReader.read(folder.resolve("absent.yaml"), Map.of()));
@@ -257,7 +257,7 @@ class ConfigReaderTest {
     return assertInstanceOf(TransportConfig.DynamoDb.class, config.transport()).credentials();
   }
 
-  /** What is wrong and where, without what is allowed. */
+  /** Returns the errors and their locations, without hints. */
   private List<String> heads(String yaml) throws IOException {
     return assertInstanceOf(ConfigResult.Invalid.class, read(yaml, Map.of())).problems().stream()
         .map(p -> "beacon.yaml:" + p.line() + ":" + p.column() + ": " + p.wrong())

@@ -70,7 +70,7 @@ class OciReaderTest {
   }
 
   @Test
-  void everyEndpointCanBeSaid() throws Exception {
+  void everyEndpointIsConfigurable() throws Exception {
     OciConfig config =
         valid(
             WHO
@@ -96,7 +96,7 @@ class OciReaderTest {
   }
 
   @Test
-  void refusesAnApiKeyForAStoreElsewhere() throws Exception {
+  void rejectsApiKeyForRemoteStore() throws Exception {
     Path key = Files.writeString(folder.resolve("key.pem"), "key");
 
     assertEquals(
@@ -105,21 +105,21 @@ class OciReaderTest {
   }
 
   @Test
-  void saysThatTheKeyCannotBeRead() throws Exception {
+  void reportsUnreadableKeyFile() throws Exception {
     assertEquals(
         List.of("18:13: 'key-file' of the transport cannot be read"),
         heads(WHO + LAB + user(folder.resolve("absent.pem"))));
   }
 
   @Test
-  void wantsNoKeyWithoutApiKey() throws Exception {
+  void rejectsKeyWithoutApiKeyCredentials() throws Exception {
     assertEquals(
         List.of("5:3: the transport has an API key, but its credentials are the instance's"),
         heads(WHO + CLOUD + "  fingerprint: aa:bb\n"));
   }
 
   @Test
-  void wantsOcidsOfTheRightKind() throws Exception {
+  void requiresOcidsOfTheRightType() throws Exception {
     assertEquals(
         List.of(
             "7:11: 'stream' of the transport cannot be 'ocid1.streampool.oc1.a'",
@@ -132,7 +132,7 @@ class OciReaderTest {
   }
 
   @Test
-  void saysWhatIsMissingAndWhatNobodyUnderstands() throws Exception {
+  void reportsMissingAndUnknownKeys() throws Exception {
     assertEquals(
         List.of(
             "5:3: the transport has no 'invoke'",
@@ -145,13 +145,13 @@ class OciReaderTest {
   }
 
   @Test
-  void wantsNoKeyOfTheNode() throws Exception {
+  void rejectsNodeKey() throws Exception {
     assertEquals(
         List.of("1:6: 'key' with a transport of type oci"), heads("key: me\n" + WHO + CLOUD));
   }
 
   @Test
-  void wantsTlsForPaths() throws Exception {
+  void requiresTlsForPaths() throws Exception {
     assertEquals(
         List.of("14:10: 'paths' to a store without TLS"), heads(WHO + LAB + "  paths: [ens6]\n"));
   }

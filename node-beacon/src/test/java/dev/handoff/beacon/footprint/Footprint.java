@@ -37,15 +37,15 @@ public final class Footprint {
   private static final Duration BEAT = Duration.ofSeconds(1);
   private static final Duration WARM_UP = Duration.ofSeconds(20);
 
-  /** Seconds: a long run is told in parts, for code gets faster while it runs. */
+  /** Seconds per reporting window, because code gets faster during a long run. */
   private static final int WINDOW = 300;
 
-  /** Beats of a run that measures the start only: by then every monitor has run, and the rhythm. */
+  /** Beats in a startup-only run: enough for every monitor and the scheduler to run. */
   private static final int SHORTEST = 4;
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** Clock ticks a second, as Linux counts CPU time on every machine of today. */
+  /** Clock ticks per second in CPU times on current Linux. */
   private static final double TICKS = 100;
 
   private Footprint() {}
@@ -65,7 +65,7 @@ public final class Footprint {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     if (tls) {
       builder.environment().put("JDK_JAVA_OPTIONS", trusting(keys, args[2]));
-      Stores.greet(keys, PASSWORD, store.getAddress().getPort());
+      Stores.warmUp(keys, PASSWORD, store.getAddress().getPort());
     }
     long launched = System.nanoTime();
     Process beacon = builder.start();
@@ -80,7 +80,7 @@ public final class Footprint {
     }
   }
 
-  /** All authorities that the beacon's runtime trusts, as in the cloud, and the store's besides. */
+  /** Trusts the runtime's default CAs, as in the cloud, plus the store's. */
   private static String trusting(Path keys, String java)
       throws IOException, GeneralSecurityException {
     Path authorities = Path.of(java).resolveSibling("../lib/security/cacerts").normalize();

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Whether a beacon at ten beats a second grows: {@code Soak SECONDS COMMAND...}. Ends with 1 if the
- * last third of the time shows more memory, threads or open files than the middle one.
+ * Checks a beacon for leaks at ten beats per second: {@code Soak SECONDS COMMAND...}. Exits with 1
+ * if the last third of the run uses more memory, threads or open files than the middle third.
  */
 public final class Soak {
 
   private static final Duration BEAT = Duration.ofMillis(100);
   private static final int SAMPLES = 60;
 
-  /** Pages that are touched for the first time are no growth; what grows with beats is more. */
+  /** Tolerance for pages touched for the first time. A leak per beat exceeds it. */
   private static final long KILOBYTES = 1024;
 
   private static final int FEW = 2;

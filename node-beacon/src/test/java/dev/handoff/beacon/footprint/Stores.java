@@ -41,8 +41,8 @@ final class Stores {
   /** The boot that the orders are for. */
   static final String BOOT = "boot-1";
 
-  /** Handshakes after which the next one takes the store hardly longer than any later one. */
-  private static final int GREETINGS = 100;
+  /** Handshakes needed to warm up the store. */
+  private static final int WARM_UP_HANDSHAKES = 100;
 
   private final Plan plan;
   private final AtomicLong beats = new AtomicLong();
@@ -124,17 +124,17 @@ final class Stores {
   }
 
   /**
-   * Greets the store as often as it takes until its side of a handshake is compiled: a beacon's
-   * start is not charged with that of its store, which in the cloud has served others before.
+   * Repeats handshakes until the store's side is compiled, so its warm-up does not count as beacon
+   * startup. A cloud store is already warm.
    */
-  static void greet(Path keyStore, String password, int port)
+  static void warmUp(Path keyStore, String password, int port)
       throws IOException, GeneralSecurityException {
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(KeyStore.getInstance(keyStore.toFile(), password.toCharArray()));
     URI store = URI.create("https://localhost:" + port + "/");
-    for (int greeted = 0; greeted < GREETINGS; greeted++) {
-      // One of its own each time: a session that is resumed spares the store the most of it.
+    for (int greeted = 0; greeted < WARM_UP_HANDSHAKES; greeted++) {
+      // Use a new context each time: a resumed session skips most of the work.
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, trust.getTrustManagers(), null);
       HttpsURLConnection call = (HttpsURLConnection) store.toURL().openConnection();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Real addresses, on loopback. What needs interfaces is tested in network namespaces. */
+/** Uses real addresses on loopback. Other interfaces are tested in network namespaces. */
 class AddressDriverTest {
 
   private static final Service VIP =
@@ -43,7 +43,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void anAddressIsPutOnLoopbackAndTakenAway() throws Exception {
+  void addsAndRemovesLoopbackAddress() throws Exception {
     assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(1)));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
@@ -55,19 +55,19 @@ class AddressDriverTest {
   }
 
   @Test
-  void anAddressThatIsThereAlreadyIsLeftThere() throws Exception {
+  void keepsExistingAddress() throws Exception {
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(1)));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
   }
 
   @Test
-  void anAddressThatIsGoneNeedNotBeTakenAway() throws Exception {
+  void stopSucceedsIfAddressIsMissing() throws Exception {
     assertEquals(TaskResult.OK, driver.stop(VIP, new Task(1)));
   }
 
   @Test
-  void anAddressThatSomebodyTookAwayHasFailed() throws Exception {
+  void externalRemovalFailsTheCheck() throws Exception {
     driver.start(VIP, new Task(1));
 
     CommandRun.run(List.of("ip", "addr", "del", "127.77.0.2/32", "dev", "lo"), new Task(2));
@@ -78,7 +78,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void anAddressThatSomebodyTakesAwayIsNoticedAtOnce() throws Exception {
+  void detectsExternalRemovalImmediately() throws Exception {
     BlockingQueue<Long> removed = new LinkedBlockingQueue<>();
     AddressDriver watching = new AddressDriver(null, null, removed::add);
     watching.start(VIP, new Task(7));
@@ -89,7 +89,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void anAddressThatTheDriverItselfTakesAwayIsNotMissed() throws Exception {
+  void ignoresItsOwnRemoval() throws Exception {
     BlockingQueue<Long> removed = new LinkedBlockingQueue<>();
     AddressDriver watching = new AddressDriver(null, null, removed::add);
     watching.start(VIP, new Task(7));
@@ -103,7 +103,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void anAddressThatAToolHasAddedASecondTimeIsTakenAwayAltogether() throws Exception {
+  void removesDuplicateAddressCompletely() throws Exception {
     driver.start(VIP, new Task(1));
     CommandRun.run(List.of("ip", "addr", "add", "127.77.0.2/24", "dev", "lo"), new Task(2));
 
@@ -111,9 +111,9 @@ class AddressDriverTest {
     assertEquals(new InspectionResult.IsStopped(), driver.inspect(VIP, new Task(4)));
   }
 
-  /** As those of containers do. The name and the address are of this test only. */
+  /** Container interfaces do this. The name and address are unique to this test. */
   @Test
-  void anInterfaceThatGoesAwayWhileItIsLookedAtIsLeftOut() throws Exception {
+  void skipsInterfaceThatDisappearsDuringListing() throws Exception {
     String name = "handoff-gone0";
     ip("link", "add", name, "type", "veth", "peer", "name", "handoff-gone1");
     NetworkInterface gone;
@@ -135,7 +135,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void theInterfaceThatIsConfiguredIsTaken() throws Exception {
+  void usesConfiguredInterface() throws Exception {
     Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
 
     assertEquals(TaskResult.OK, new AddressDriver("lo", null, _ -> {}).start(other, new Task(1)));
@@ -143,7 +143,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void anInterfaceThatIsNotThereIsToldAsSuch() throws Exception {
+  void reportsMissingInterface() throws Exception {
     Service other = onMachine(new Address.PrivateIp("vip", "127.77.0.2", 32));
 
     assertEquals(
@@ -154,7 +154,7 @@ class AddressDriverTest {
   }
 
   @Test
-  void whatTheCloudHasNotBroughtYetIsWaitedFor() throws Exception {
+  void waitsForCloudAssignment() throws Exception {
     AtomicInteger asked = new AtomicInteger();
     AddressDriver waiting =
         new AddressDriver(
@@ -162,12 +162,12 @@ class AddressDriverTest {
             mac -> asked.incrementAndGet() < 3 ? List.of("10.0.0.7") : List.of("10.0.0.9"),
             _ -> {});
 
-    assertTrue(waiting.arrives("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
+    assertTrue(waiting.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
     assertEquals(3, asked.get());
   }
 
   @Test
-  void whatTheCloudNeverBringsIsWaitedForUntilTheStartIsGivenUp() throws Exception {
+  void waitsForAssignmentUntilCancelled() throws Exception {
     Task given = new Task(1);
     AddressDriver waiting =
         new AddressDriver(
@@ -178,11 +178,11 @@ class AddressDriverTest {
             },
             _ -> {});
 
-    assertFalse(waiting.arrives("02:00:00:00:00:01", "10.0.0.9", given));
+    assertFalse(waiting.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", given));
   }
 
   @Test
-  void anAnswerThatComesAfterTheStartWasGivenUpPutsNothingOnAnInterface() throws Exception {
+  void addsNoAddressAfterCancellation() throws Exception {
     Task given = new Task(1);
     AddressDriver late =
         new AddressDriver(
@@ -193,11 +193,11 @@ class AddressDriverTest {
             },
             _ -> {});
 
-    assertFalse(late.arrives("02:00:00:00:00:01", "10.0.0.9", given));
+    assertFalse(late.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", given));
   }
 
   @Test
-  void aMetadataServiceThatDoesNotAnswerIsNoReasonNotToServe() throws Exception {
+  void unreachableMetadataServiceDoesNotBlockStart() throws Exception {
     AddressDriver blind =
         new AddressDriver(
             null,
@@ -206,7 +206,7 @@ class AddressDriverTest {
             },
             _ -> {});
 
-    assertTrue(blind.arrives("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
+    assertTrue(blind.awaitAssignment("02:00:00:00:00:01", "10.0.0.9", new Task(1)));
   }
 
   private static Service onMachine(Address address) {

@@ -44,61 +44,61 @@ class AddressLifetimesTest {
   }
 
   @Test
-  void anAddressThatIsNotLentAgainIsTakenAwayByTheKernel() throws Exception {
+  void kernelRemovesAddressWhenLeaseExpires() throws Exception {
     lifetimes.set(lend(Duration.ofMillis(1900)));
-    assertTrue(displayName().contains("valid_lft 1sec"), this::displayName);
+    assertTrue(ipOutput().contains("valid_lft 1sec"), this::ipOutput);
 
     while (driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs) {
       Thread.sleep(20);
     }
 
-    assertEquals("", displayName());
+    assertEquals("", ipOutput());
   }
 
   @Test
-  void aLoanCanGoOn() throws Exception {
+  void leaseCanBeRenewed() throws Exception {
     lifetimes.set(lend(Duration.ofSeconds(2)));
 
     lifetimes.set(lend(Duration.ofMinutes(10)));
 
-    assertTrue(displayName().contains("valid_lft 600sec preferred_lft 600sec"), this::displayName);
+    assertTrue(ipOutput().contains("valid_lft 600sec preferred_lft 600sec"), this::ipOutput);
   }
 
   @Test
-  void anAddressCanBeThereForGoodAgain() throws Exception {
+  void addressCanBecomePermanentAgain() throws Exception {
     lifetimes.set(lend(Duration.ofMinutes(10)));
 
     lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
-    assertTrue(displayName().contains("valid_lft forever"), this::displayName);
+    assertTrue(ipOutput().contains("valid_lft forever"), this::ipOutput);
   }
 
   @Test
-  void anAddressThatIsNotThereIsNotPutThere() throws Exception {
+  void doesNotAddMissingAddress() throws Exception {
     driver.stop(VIP, new Task(2));
 
     lifetimes.set(lend(Duration.ofMinutes(10)));
     lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
-    assertEquals("", displayName());
+    assertEquals("", ipOutput());
   }
 
   @Test
-  void aLoanThatIsAsGoodAsOverIsLeftToEnd() throws Exception {
+  void skipsAlmostExpiredLease() throws Exception {
     lifetimes.set(lend(Duration.ofMinutes(10)));
 
     lifetimes.set(lend(Duration.ofMillis(900)));
     lifetimes.set(lend(Duration.ofHours(-1)));
 
-    assertTrue(displayName().contains("valid_lft 600sec"), this::displayName);
+    assertTrue(ipOutput().contains("valid_lft 600sec"), this::ipOutput);
   }
 
   private static Action.RenewLease lend(Duration left) {
     return new Action.RenewLease(VIP, NOW + left.toNanos());
   }
 
-  /** What ip(8) tells of the address; nothing: it is not there. */
-  private String displayName() {
+  /** Returns the ip(8) output for the address; empty if it is missing. */
+  private String ipOutput() {
     try {
       Process ip =
           new ProcessBuilder(List.of("ip", "addr", "show", "to", "127.77.0.3/32"))

@@ -21,14 +21,14 @@ class AllowedCommandsTest {
   @TempDir Path folder;
 
   @Test
-  void aProgramThatIsNamedRuns() throws Exception {
+  void runsAllowedProgram() throws Exception {
     assertEquals(
         new Result.Exited(0, "hello"),
         allowing("/bin/echo").run(List.of("/bin/echo", "hello"), new Task(1)));
   }
 
   @Test
-  void aProgramThatIsNotNamedDoesNot() throws Exception {
+  void rejectsUnlistedProgram() throws Exception {
     assertEquals(
         new Result.NotRun(
             "the beacon.yaml of this machine does not allow /bin/sh: add it to 'commands' of"
@@ -37,7 +37,7 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void nothingIsWrittenByAProgramThatIsNotNamed() throws Exception {
+  void unlistedProgramWritesNothing() throws Exception {
     Path log = folder.resolve("log");
 
     Result result = allowing("/bin/true").runLogged(List.of("/bin/echo", "x"), log, new Task(1));
@@ -47,7 +47,7 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void aNameWithoutAPathIsTheProgramThatWouldRun() {
+  void resolvesBareNameBeforeChecking() {
     String found = Programs.find("echo", null).orElseThrow().toString();
 
     assertNull(allowing(found).refusal(List.of("echo"), null));
@@ -61,13 +61,13 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void noPathLeadsOutOfAFolderThatIsAllowed() {
+  void pathCannotEscapeAllowedFolder() {
     assertNotNull(allowing("/usr/lib/").refusal(List.of("/usr/lib/../bin/env"), null));
   }
 
   /** The text of the path says {@code tool}; the system runs {@code other/tool}. */
   @Test
-  void noLinkLeadsToAnotherProgramOfTheSameName() throws Exception {
+  void linkCannotSubstituteAnotherProgram() throws Exception {
     Path inner = Files.createDirectories(folder.resolve("other/inner"));
     Files.createSymbolicLink(folder.resolve("link"), inner);
     Path tool = Files.writeString(folder.resolve("tool"), "#!/bin/sh\n");
@@ -85,7 +85,7 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void aVariableThatIsNotNamedIsRefusedBeforeTheProgramStarts() {
+  void rejectsUnlistedVariableBeforeStart() {
     assertEquals(
         "the beacon.yaml of this machine does not let web set BASH_ENV: add BASH_ENV to"
             + " 'environment' of 'allow'",
@@ -93,12 +93,12 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void aVariableThatIsNamedMayHaveAnyValue() {
+  void allowedVariableAcceptsAnyValue() {
     assertNull(allowing(Names.of("PORT"), "/bin/echo").refusal("web", echo("PORT", "80")));
   }
 
   @Test
-  void aVariableThatIsNamedWithAValueMayHaveNoOther() {
+  void variableWithFixedValueRejectsOthers() {
     AllowedCommands commands = allowing(Names.of("MODE=live"), "/bin/echo");
 
     assertNull(commands.refusal("web", echo("MODE", "live")));
@@ -110,7 +110,7 @@ class AllowedCommandsTest {
   }
 
   @Test
-  void aProgramThatIsNotThereIsToldAsSuch() {
+  void reportsMissingProgram() {
     assertEquals(
         "there is no program /no/such", allowing("/no/such").refusal(List.of("/no/such"), null));
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files that tell systemd which units are the cluster's. */
+/** Tests the drop-ins for managed units. */
 class ClusterUnitsTest {
 
   @TempDir Path run;
@@ -71,7 +71,7 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void saysNothingOfServicesToAMountPoint() throws Exception {
+  void omitsServiceSectionForMountUnit() throws Exception {
     unitsIn(run).mark(exclusive("srv-data.mount"));
 
     String text = Files.readString(folder.resolve("srv-data.mount.d/zz-handoff-beacon.conf"));
@@ -79,14 +79,14 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void hasNothingToTellTheSecondTime() throws Exception {
+  void secondMarkNeedsNoReload() throws Exception {
     unitsIn(run).mark(exclusive("a", "b.service"));
 
     assertFalse(unitsIn(run).mark(exclusive("b", "a.service")));
   }
 
   @Test
-  void givesBackWhatAPlanNoLongerNamesAndLeavesTheFilesOfOthersAlone() throws Exception {
+  void releasesRemovedUnitsAndKeepsForeignFiles() throws Exception {
     Path other = Files.createDirectories(folder.resolve("a.service.d")).resolve("override.conf");
     Files.writeString(other, "");
     ClusterUnits units = unitsIn(run);
@@ -98,7 +98,7 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void writesNowhereElseWhateverAUnitIsCalled() throws Exception {
+  void unitNameCannotEscapeFolder() throws Exception {
     unitsIn(run).mark(exclusive("../../etc/passwd"));
 
     assertTrue(files().stream().allMatch(file -> file.startsWith(folder)), files()::toString);
@@ -112,7 +112,7 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void writesNothingForABeaconThatSystemdHasNotStartedAsThatOfALab() throws Exception {
+  void writesNothingUnlessStartedBySystemd() throws Exception {
     ClusterUnits lab = new ClusterUnits(run, Map.of());
     unitsIn(run).mark(exclusive("a"));
 
@@ -138,7 +138,7 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void marksNoneThatALatePlanNamesOnceTheBeaconIsAboutToLeave() throws Exception {
+  void marksNoUnitsDuringShutdown() throws Exception {
     ClusterUnits units = unitsIn(run);
     units.leave();
 

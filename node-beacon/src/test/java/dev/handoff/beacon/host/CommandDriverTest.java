@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Services by the operator's own commands: here a flag file is the service. */
+/** Tests command services. A flag file stands in for the service. */
 class CommandDriverTest {
 
   @TempDir Path folder;
@@ -66,7 +66,7 @@ class CommandDriverTest {
   }
 
   @Test
-  void tellsTheLastWordsOfAFailedStart() throws Exception {
+  void reportsOutputOfFailedStart() throws Exception {
     Service service = commands("echo no licence; exit 5", "true", "true");
 
     assertEquals(
@@ -74,7 +74,7 @@ class CommandDriverTest {
   }
 
   @Test
-  void believesTheCheckWhenTheStopCommandFails() throws Exception {
+  void checkDecidesWhenStopFails() throws Exception {
     Service stopped = commands("true", "exit 1", "exit 7");
     Service running = commands("true", "exit 1", "exit 0");
 
@@ -83,7 +83,7 @@ class CommandDriverTest {
   }
 
   @Test
-  void cannotTellWithoutTheMonitorCommand() throws Exception {
+  void missingMonitorCommandIsUnknown() throws Exception {
     Service service =
         Plans.service(
             "web", new Kind.Command(List.of("true"), List.of("true"), List.of("/no/such/monitor")));

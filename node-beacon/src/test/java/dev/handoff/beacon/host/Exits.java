@@ -4,7 +4,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The ends of processes, as they are told. */
+/** Records reported process exits. */
 final class Exits implements SupervisedDriver.Exits {
 
   /** One process that has ended by itself. */

@@ -23,17 +23,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the loop hears of its tasks. */
+/** Tests the task results that the loop receives. */
 final class HostTest {
 
-  /** No reader of specs lets it pass, so no check expects it. */
+  /** Spec validation rejects this, so no check expects it. */
   private static final Monitor IMPOSSIBLE =
       Plans.monitor(new Monitor.Check.Tcp("127.0.0.1", 70_000));
 
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aTaskThatMeetsAFaultOfTheProgramIsAnsweredAllTheSame() throws Exception {
+  void reportsResultAfterInternalError() throws Exception {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
     Service service = Plans.service("port", new Kind.External(), IMPOSSIBLE);
@@ -45,14 +45,14 @@ final class HostTest {
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
       assertEquals(7, monitored.task());
       var unknown = assertInstanceOf(TaskResult.Unknown.class, monitored.outcome());
-      assertTrue(unknown.detail().startsWith("a fault of the beacon: "), unknown::detail);
+      assertTrue(unknown.detail().startsWith("internal beacon error: "), unknown::detail);
       assertInstanceOf(IllegalArgumentException.class, faults.poll(10, TimeUnit.SECONDS));
     }
   }
 
-  /** As where a class is missing that nothing before has needed. */
+  /** For example, a lazily loaded class is missing. */
   @Test
-  void aTaskWhoseAnswerCannotBeTakenIsAnsweredAgain() throws Exception {
+  void reportsAgainIfResultDeliveryFails() throws Exception {
     BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
     AtomicBoolean failed = new AtomicBoolean();
@@ -76,7 +76,7 @@ final class HostTest {
       var monitored = assertInstanceOf(Event.Monitored.class, events.poll(10, TimeUnit.SECONDS));
       assertEquals(
           new TaskResult.Unknown(
-              "a fault of the beacon: java.lang.NoClassDefFoundError: javax/Missing"),
+              "internal beacon error: java.lang.NoClassDefFoundError: javax/Missing"),
           monitored.outcome());
       assertInstanceOf(NoClassDefFoundError.class, faults.poll(10, TimeUnit.SECONDS));
     }

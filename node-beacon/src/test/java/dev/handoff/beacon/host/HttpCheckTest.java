@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an answer of a real web server is worth. */
+/** Runs checks against a real web server. */
 class HttpCheckTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** As the OCF agent looks for the end of Apache's status page. */
+  /** The OCF agent's pattern for the end of Apache's status page. */
   private static final String STATUS_PAGE = "(?i)</ *html *>";
 
   private final HttpServer server;
@@ -63,7 +63,7 @@ class HttpCheckTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 204, 299, 304})
-  void isContentWithAStatusThatIsAskedFor(int answered) {
+  void acceptsExpectedStatus(int answered) {
     status = answered;
 
     assertEquals(TaskResult.OK, run(http(statuses(200, 299, 304, 304), null)));
@@ -71,7 +71,7 @@ class HttpCheckTest {
 
   @ParameterizedTest
   @ValueSource(ints = {302, 404, 503})
-  void isNotContentWithAnyOtherStatus(int answered) {
+  void rejectsOtherStatus(int answered) {
     status = answered;
 
     assertEquals(
@@ -80,7 +80,7 @@ class HttpCheckTest {
   }
 
   @Test
-  void followsNoRedirectButTakesItForTheAnswer() {
+  void doesNotFollowRedirects() {
     status = 302;
 
     assertEquals(TaskResult.OK, run(http(statuses(302, 302), null)));
@@ -95,14 +95,14 @@ class HttpCheckTest {
   }
 
   @Test
-  void findsTheScoreboardOfTheStatusForPrograms() {
+  void findsScoreboardInMachineReadableStatus() {
     body = "Total Accesses: 1\nBusyWorkers: 1\nScoreboard: _W__....\n";
 
     assertEquals(TaskResult.OK, run(http(List.of(), "(?m)^Scoreboard:")));
   }
 
   @Test
-  void tellsWhatItDidNotFind() {
+  void reportsUnmatchedPattern() {
     body = "It works!";
 
     assertEquals(
@@ -112,7 +112,7 @@ class HttpCheckTest {
   }
 
   @Test
-  void searchesTheBodyOfAnErrorThatIsAskedFor() {
+  void searchesBodyOfExpectedError() {
     status = 503;
     body = "down for maintenance";
 
@@ -121,14 +121,14 @@ class HttpCheckTest {
 
   @Test
   void searchesNoFurtherThanTheBeginningOfALargeBody() {
-    body = "x".repeat(HttpCheck.MOST_BODY - 3) + "end" + "beyond";
+    body = "x".repeat(HttpCheck.MAX_BODY_BYTES - 3) + "end" + "beyond";
 
     assertEquals(TaskResult.OK, run(http(List.of(), "end")));
     assertInstanceOf(TaskResult.Failed.class, run(http(List.of(), "beyond")));
   }
 
   @Test
-  void cannotTellWhereTheSearchWouldTakeForEver() {
+  void searchTimeoutIsUnknown() {
     body = "a".repeat(60) + "!";
 
     TaskResult outcome =
@@ -139,12 +139,12 @@ class HttpCheckTest {
   }
 
   @Test
-  void cannotTellWithAPatternThatIsNone() {
+  void invalidPatternIsUnknown() {
     assertInstanceOf(TaskResult.Unknown.class, run(http(List.of(), "(")));
   }
 
   @Test
-  void givesUpASearchThatNobodyWaitsFor() {
+  void abortsCancelledSearch() {
     Task task = new Task(1);
     task.kill();
 
@@ -161,7 +161,7 @@ class HttpCheckTest {
   }
 
   @Test
-  void asksForTheHostThatTheSpecNames() {
+  void sendsConfiguredHost() {
     assertEquals(
         TaskResult.OK, run(new Check.Http(url(), List.of(), null, "www.example.com:81", null)));
 
@@ -169,7 +169,7 @@ class HttpCheckTest {
   }
 
   @Test
-  void asksForTheHostOfTheUrlOtherwise() {
+  void hostDefaultsToUrl() {
     assertEquals(TaskResult.OK, run(new Check.Http(url())));
 
     assertTrue(url().contains("//" + askedFor + "/"), () -> "asked for " + askedFor);

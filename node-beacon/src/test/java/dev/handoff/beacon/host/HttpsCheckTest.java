@@ -69,7 +69,7 @@ class HttpsCheckTest {
   }
 
   @Test
-  void cannotTellWhereTheCertificateIsNotTrusted() {
+  void untrustedCertificateIsUnknown() {
     TaskResult.Unknown unknown =
         assertInstanceOf(
             TaskResult.Unknown.class, new HttpCheck(check(null, null), TIMEOUT, new Task(1)).run());
@@ -78,14 +78,14 @@ class HttpsCheckTest {
   }
 
   @Test
-  void takesAnyCertificateWhereTheSpecSaysSo() {
+  void acceptsAnyCertificateIfConfigured() {
     assertEquals(
         TaskResult.OK,
         new HttpCheck(check(null, new Tls(false, null)), TIMEOUT, new Task(1)).run());
   }
 
   @Test
-  void cannotTellWhereTheCertificateIsForAnotherName() throws Exception {
+  void certificateNameMismatchIsUnknown() throws Exception {
     TaskResult.Unknown unknown =
         assertInstanceOf(TaskResult.Unknown.class, trusting(null, new Tls(true, null)));
 
@@ -94,13 +94,13 @@ class HttpsCheckTest {
   }
 
   @Test
-  void asksForTheNameOfTheServerThatTheSpecGives() throws Exception {
+  void sendsConfiguredServerName() throws Exception {
     assertEquals(TaskResult.OK, trusting(null, new Tls(true, NAME)));
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }
 
   @Test
-  void asksForTheHostOfTheRequestOtherwise() throws Exception {
+  void serverNameDefaultsToHost() throws Exception {
     assertEquals(TaskResult.OK, trusting(NAME + ":443", null));
     assertTrue(askedFor.contains(NAME), () -> "asked for " + askedFor);
   }

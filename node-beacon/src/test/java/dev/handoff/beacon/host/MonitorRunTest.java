@@ -31,18 +31,18 @@ class MonitorRunTest {
 
   @ParameterizedTest
   @ValueSource(ints = {200, 204, 301, 399})
-  void isContentWithASuccessOrARedirect(int status) throws Exception {
+  void acceptsSuccessOrRedirect(int status) throws Exception {
     assertEquals(TaskResult.OK, answering(status));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 500, 503})
-  void isNotContentWithAnError(int status) throws Exception {
+  void failsOnErrorStatus(int status) throws Exception {
     assertEquals(new TaskResult.Failed("answered status " + status), answering(status));
   }
 
   @Test
-  void takesARefusedConnectionForAFailure() throws Exception {
+  void failsOnRefusedConnection() throws Exception {
     int port = freePort();
 
     TaskResult.Failed http =
@@ -55,7 +55,7 @@ class MonitorRunTest {
   }
 
   @Test
-  void takesAServerThatAcceptsAndSaysNothingForAFailure() throws Exception {
+  void failsOnUnresponsiveServer() throws Exception {
     try (ServerSocket mute = listen()) {
       Check check = new Check.Http(local(mute.getLocalPort()));
 
@@ -64,7 +64,7 @@ class MonitorRunTest {
   }
 
   @Test
-  void takesAServerThatDoesNotSpeakHttpForAFailure() throws Exception {
+  void failsOnNonHttpResponse() throws Exception {
     try (ServerSocket rude = listen()) {
       Thread.startVirtualThread(() -> hangUp(rude));
 
@@ -75,21 +75,21 @@ class MonitorRunTest {
   }
 
   @Test
-  void isContentWithAnAcceptedTcpConnection() throws Exception {
+  void passesOnAcceptedTcpConnection() throws Exception {
     try (ServerSocket server = listen()) {
       assertEquals(TaskResult.OK, run(new Check.Tcp("127.0.0.1", server.getLocalPort()), TIMEOUT));
     }
   }
 
   @Test
-  void cannotTellWhereANameDoesNotResolve() throws Exception {
+  void unresolvedNameIsUnknown() throws Exception {
     assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http("http://no..name/"), TIMEOUT));
     assertInstanceOf(TaskResult.Unknown.class, run(new Check.Tcp("no..name", 80), TIMEOUT));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ftp://127.0.0.1/", "not a url", "http//127.0.0.1"})
-  void cannotTellWithoutAWebAddress(String url) throws Exception {
+  void nonHttpUrlIsUnknown(String url) throws Exception {
     assertInstanceOf(TaskResult.Unknown.class, run(new Check.Http(url), TIMEOUT));
   }
 
@@ -103,7 +103,7 @@ class MonitorRunTest {
   }
 
   @Test
-  void cannotTellWhenTheCommandCannotBeRun() throws Exception {
+  void unrunnableCommandIsUnknown() throws Exception {
     TaskResult.Unknown unknown =
         assertInstanceOf(
             TaskResult.Unknown.class, run(new Check.Command(List.of("/no/such/check")), TIMEOUT));
@@ -129,7 +129,7 @@ class MonitorRunTest {
   }
 
   @Test
-  void killsWhatHasLostItsParentToo() throws Exception {
+  void killsOrphansToo() throws Exception {
     Path child = folder.resolve("child");
 
     killsWithItsCommand(child, "(sleep 1000 & echo $! > " + child + "); sleep 1000");
@@ -154,7 +154,7 @@ class MonitorRunTest {
   }
 
   @Test
-  void asksTheKindForItsOwnCheck() throws Exception {
+  void delegatesOwnCheckToDriver() throws Exception {
     TaskResult odd = new TaskResult.Unknown("odd");
     Monitor monitor = monitor(new Check.Own(), TIMEOUT);
 

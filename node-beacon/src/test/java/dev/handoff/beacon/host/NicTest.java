@@ -35,7 +35,7 @@ class NicTest {
     Nic front = nic("ens5", false, "10.0.1.7/24");
     Nic back = nic("ens6", false, "10.0.2.7/24");
 
-    assertEquals(Optional.of(back), Nic.inWhoseNetwork(at("10.0.2.200"), List.of(LO, front, back)));
+    assertEquals(Optional.of(back), Nic.forAddress(at("10.0.2.200"), List.of(LO, front, back)));
   }
 
   @Test
@@ -43,27 +43,27 @@ class NicTest {
     Nic wide = nic("ens5", false, "10.0.0.7/16");
     Nic narrow = nic("ens6", false, "10.0.2.7/24");
 
-    assertEquals(Optional.of(narrow), Nic.inWhoseNetwork(at("10.0.2.200"), List.of(narrow, wide)));
+    assertEquals(Optional.of(narrow), Nic.forAddress(at("10.0.2.200"), List.of(narrow, wide)));
   }
 
   @Test
-  void theAddressItselfMakesNoNetwork() {
+  void ignoresTheAddressItself() {
     Nic left = nic("ens5", false, "10.0.2.200/32");
 
-    assertEquals(Optional.empty(), Nic.inWhoseNetwork(at("10.0.2.200"), List.of(left)));
+    assertEquals(Optional.empty(), Nic.forAddress(at("10.0.2.200"), List.of(left)));
   }
 
   @Test
-  void loopbackIsNobodysNetwork() {
-    assertEquals(Optional.empty(), Nic.inWhoseNetwork(at("127.0.0.2"), List.of(LO)));
+  void ignoresLoopback() {
+    assertEquals(Optional.empty(), Nic.forAddress(at("127.0.0.2"), List.of(LO)));
   }
 
   @Test
-  void whatEveryInterfaceHasIsNoOtherAddress() {
+  void ignoresLinkLocalAddresses() {
     Nic nic = nic("ens5", false, "2001:db8::7/64", "fe80::1/64", "10.0.1.7/24");
 
-    assertEquals(List.of(), nic.beside(at("2001:db8::7")));
-    assertEquals(List.of(network("10.0.1.7/24")), nic.beside(at("10.0.1.200")));
+    assertEquals(List.of(), nic.otherAddresses(at("2001:db8::7")));
+    assertEquals(List.of(network("10.0.1.7/24")), nic.otherAddresses(at("10.0.1.200")));
   }
 
   private static Nic nic(String name, boolean loopback, String... addresses) {

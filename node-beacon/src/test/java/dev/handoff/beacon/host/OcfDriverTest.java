@@ -27,12 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Resource agents: one of ours that answers as it is told. */
+/** Uses a scripted resource agent. */
 class OcfDriverTest {
 
   private static final String AGENT = "test:agent";
 
-  /** Writes down its environment, says what it is told to, and exits as it is told to. */
+  /** Records its environment, then prints and exits as configured. */
   private static final String SCRIPT =
       """
       #!/bin/sh
@@ -63,7 +63,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void theAgentFindsWhatTheStandardPromises() throws Exception {
+  void agentGetsStandardEnvironment() throws Exception {
     driver.check(service(), new Task(1));
 
     List<String> environment = environment("monitor");
@@ -84,7 +84,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void theAgentFindsNothingOfTheBeaconsOwnEnvironment() throws Exception {
+  void agentDoesNotInheritBeaconEnvironment() throws Exception {
     driver.check(service(), new Task(1));
 
     assertFalse(environment("monitor").stream().anyMatch(line -> line.startsWith("HOME=")));
@@ -98,7 +98,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void anActionHasTheTimeOfItsOwn() throws Exception {
+  void eachActionHasItsOwnTimeout() throws Exception {
     driver.start(service(), new Task(1));
     driver.stop(service(), new Task(2));
 
@@ -137,7 +137,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void anAgentsNameLeadsNowhereElse() {
+  void agentNameCannotEscapeRoot() {
     OcfAgent outside = new OcfAgent("test:../../../bin/true", folder.resolve("ocf"));
 
     assertThrows(IllegalArgumentException.class, outside::program);
@@ -164,7 +164,7 @@ class OcfDriverTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 7})
-  void whatIsNotRunningOrNotInstalledIsStopped(int code) throws Exception {
+  void notRunningOrNotInstalledCountsAsStopped(int code) throws Exception {
     exits("monitor", code);
 
     assertEquals(new InspectionResult.IsStopped(), driver.inspect(service(), new Task(1)));
@@ -172,7 +172,7 @@ class OcfDriverTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 9, 42})
-  void whatHasFailedMayRunAllTheSame(int code) throws Exception {
+  void failedServiceCountsAsRunning(int code) throws Exception {
     exits("monitor", code);
 
     assertEquals(new InspectionResult.Runs(), driver.inspect(service(), new Task(1)));
@@ -180,14 +180,14 @@ class OcfDriverTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 6})
-  void anAgentThatCannotDoItsWorkSaysNothing(int code) throws Exception {
+  void agentErrorIsInconclusive(int code) throws Exception {
     exits("monitor", code);
 
     assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(service(), new Task(1)));
   }
 
   @Test
-  void aStopThatFailsOfWhatDoesNotRunHasStopped() throws Exception {
+  void failedStopSucceedsIfServiceIsDown() throws Exception {
     exits("stop", 1);
     exits("monitor", 7);
 
@@ -195,7 +195,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void aStopThatFailsOfWhatRunsHasFailed() throws Exception {
+  void failedStopFailsIfServiceRuns() throws Exception {
     exits("stop", 1);
     Files.writeString(folder.resolve("words-stop"), "it holds on\n");
 
@@ -205,7 +205,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void theReasonThatTheAgentGivesIsWhatPeopleSee() throws Exception {
+  void reportsAgentExitReason() throws Exception {
     exits("monitor", 7);
     String words = "INFO: looking\nocf-exit-reason:No process state file found\n";
     Files.writeString(folder.resolve("words-monitor"), words);
@@ -217,7 +217,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void aStartTellsItsReasonFromTheLog() throws Exception {
+  void startReportsReasonFromLog() throws Exception {
     exits("start", 6);
     Files.writeString(folder.resolve("words-start"), "ocf-exit-reason:no configfile\n");
 
@@ -227,7 +227,7 @@ class OcfDriverTest {
   }
 
   @Test
-  void anAgentThatIsNotThereSaysNothingOfTheService() throws Exception {
+  void missingAgentIsInconclusive() throws Exception {
     Files.delete(folder.resolve("ocf/resource.d/test/agent"));
 
     assertInstanceOf(TaskResult.Unknown.class, driver.check(service(), new Task(1)));

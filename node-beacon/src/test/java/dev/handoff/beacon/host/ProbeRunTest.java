@@ -38,7 +38,7 @@ class ProbeRunTest {
   }
 
   @Test
-  void countsNothingWhereNobodyAccepts() throws Exception {
+  void countsZeroIfNoEndpointAccepts() throws Exception {
     assertEquals(new Measurement.Value("0"), run(tcp(closedPort())));
   }
 
@@ -56,12 +56,12 @@ class ProbeRunTest {
   }
 
   @Test
-  void publishesTheWordThatACommandPrints() throws Exception {
+  void publishesCommandOutput() throws Exception {
     assertEquals(new Measurement.Value("17"), run(command("echo", " 17 ")));
   }
 
   @Test
-  void aCommandThatFailsOrSaysTooMuchIsUnknown() throws Exception {
+  void failedCommandOrInvalidOutputIsUnknown() throws Exception {
     for (Probe probe :
         List.of(
             command("false"),
@@ -75,13 +75,13 @@ class ProbeRunTest {
   }
 
   @Test
-  void oneLostPacketIsNoSilentHost() throws Exception {
+  void toleratesOneLostPacket() throws Exception {
     assertEquals(new Measurement.Value("1000"), answering(3, new ArrayList<>()));
     assertEquals(new Measurement.Value("0"), answering(4, new ArrayList<>()));
   }
 
   @Test
-  void allAttemptsTogetherKeepTheTimeOfARound() throws Exception {
+  void attemptsShareTheTimeout() throws Exception {
     List<Integer> patience = new ArrayList<>();
 
     answering(4, patience);

@@ -42,7 +42,7 @@ class ProcessCheckTest {
   }
 
   @Test
-  void isContentWithALiveProcess() throws Exception {
+  void passesWithLiveProcess() throws Exception {
     assertEquals(TaskResult.OK, pidFile(sleeper().pid() + "\n", null));
     assertEquals(TaskResult.OK, pidFile(" " + sleeper().pid() + "\nand more\n/run/x\n", null));
   }
@@ -87,7 +87,7 @@ class ProcessCheckTest {
   }
 
   @Test
-  void failsWhereTheNumberBelongsToAYoungerProcess() throws Exception {
+  void failsIfPidWasReused() throws Exception {
     long pid = sleeper().pid();
     Files.writeString(file(), pid + "\n");
     Files.setLastModifiedTime(file(), FileTime.from(Instant.now().minusSeconds(3600)));
@@ -113,7 +113,7 @@ class ProcessCheckTest {
   }
 
   @Test
-  void asksNoClockWhereTheNameTells() throws Exception {
+  void ignoresStartTimeIfNameMatches() throws Exception {
     Files.writeString(file(), sleeper().pid() + "\n");
     Files.setLastModifiedTime(file(), FileTime.from(Instant.now().minusSeconds(3600)));
 
@@ -121,7 +121,7 @@ class ProcessCheckTest {
   }
 
   @Test
-  void cannotTellWhereTheFileCannotBeRead() {
+  void unreadableFileIsUnknown() {
     assertInstanceOf(
         TaskResult.Unknown.class,
         ProcessCheck.pidFile(new Check.PidFile(folder.toString(), null)),
@@ -145,14 +145,14 @@ class ProcessCheckTest {
   }
 
   @Test
-  void knowsALongNameByTheProgram() throws Exception {
+  void matchesLongNameByExecutable() throws Exception {
     run(program("hf-a-name-longer-than-the-kernel-keeps"));
 
     assertEquals(TaskResult.OK, processes("hf-a-name-longer-than-the-kernel-keeps", 1));
   }
 
   @Test
-  void knowsAProgramThatWasReplacedMeanwhile() throws Exception {
+  void matchesReplacedExecutable() throws Exception {
     Path program = program("hf-a-name-that-is-upgraded");
     run(program);
     Files.delete(program);
@@ -237,7 +237,7 @@ class ProcessCheckTest {
     awaitName(start(program.toString(), "1000"), name.substring(0, Math.min(15, name.length())));
   }
 
-  /** The virtual machine's own helper starts a process under its own name. */
+  /** A new process briefly has the name of the JVM's spawn helper. */
   private static void awaitName(Process process, String name) throws InterruptedException {
     while (ProcessStat.of(process.pid()).filter(s -> s.name().equals(name)).isEmpty()) {
       Thread.sleep(5);
@@ -250,7 +250,7 @@ class ProcessCheckTest {
     return process;
   }
 
-  /** A process whose parent never asks how it ended. */
+  /** Creates a process that its parent never reaps. */
   private long zombie() throws IOException, InterruptedException {
     Process parent = start("sh", "-c", "true & exec sleep 1000");
     long child = dead(parent);

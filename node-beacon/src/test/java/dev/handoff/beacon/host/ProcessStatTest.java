@@ -16,7 +16,7 @@ class ProcessStatTest {
   }
 
   @Test
-  void knowsNothingOfAProcessThatIsNotThere() {
+  void returnsEmptyForMissingProcess() {
     assertTrue(ProcessStat.of(Integer.MAX_VALUE).isEmpty());
   }
 }

@@ -45,7 +45,7 @@ class StateDirectoryTest {
   }
 
   @Test
-  void aServicesNameLeadsOutOfNoFolder() throws Exception {
+  void serviceNameCannotEscapeFolder() throws Exception {
     try (StateDirectory state = StateDirectory.open(folder.resolve("named"))) {
       assertThrows(IllegalArgumentException.class, () -> state.log("../../escaped"));
       assertThrows(IllegalArgumentException.class, () -> state.running("../../escaped"));
@@ -57,32 +57,32 @@ class StateDirectoryTest {
 
   @Test
   void remembersTheFailuresOfABoot() throws Exception {
-    state.remember("boot-1", FAILURES);
+    state.saveFailures("boot-1", FAILURES);
 
     assertEquals(FAILURES, state.failures("boot-1"));
   }
 
   @Test
-  void forgetsThemWithTheBoot() throws Exception {
-    state.remember("boot-1", FAILURES);
+  void discardsFailuresAfterReboot() throws Exception {
+    state.saveFailures("boot-1", FAILURES);
 
     assertEquals(Map.of(), state.failures("boot-2"));
   }
 
   @Test
-  void knowsOfNoFailuresAtFirst() throws Exception {
+  void startsWithoutFailures() throws Exception {
     assertEquals(Map.of(), state.failures("boot-1"));
   }
 
   @Test
-  void takesDamagedFailuresForNone() throws Exception {
+  void ignoresCorruptFailures() throws Exception {
     Files.writeString(root.resolve("failures.json"), "{\"boot\"");
 
     assertEquals(Map.of(), state.failures("boot-1"));
   }
 
   @Test
-  void takesAPidFileOfAnotherBootForNone() throws Exception {
+  void ignoresPidFileOfAnotherBoot() throws Exception {
     Files.writeString(root.resolve("services/web.pid"), "12 34 another-boot\n");
 
     assertEquals(Optional.empty(), state.running("web"));
@@ -90,8 +90,8 @@ class StateDirectoryTest {
 
   @Test
   void leavesNoHalfWrittenFileBehind() throws Exception {
-    state.remember("boot-1", FAILURES);
-    state.remember("boot-1", Map.of());
+    state.saveFailures("boot-1", FAILURES);
+    state.saveFailures("boot-1", Map.of());
 
     assertEquals(Map.of(), state.failures("boot-1"));
     assertFalse(Files.exists(root.resolve("failures.json.next")));
@@ -102,20 +102,20 @@ class StateDirectoryTest {
     Plan plan = Plans.of("v1", Plans.process("web", List.of("web")));
     assertEquals(Optional.empty(), state.plan());
 
-    state.keep(plan);
+    state.savePlan(plan);
 
     assertEquals(Optional.of(plan), state.plan());
   }
 
   @Test
-  void doesWithoutAPlanThatItCannotRead() throws Exception {
+  void ignoresUnreadablePlan() throws Exception {
     Files.writeString(root.resolve("plan.json"), "{}");
 
     assertEquals(Optional.empty(), state.plan());
   }
 
   @Test
-  void takesTheWishToKeepServicesOnlyOnce() throws Exception {
+  void consumesKeepServicesFlag() throws Exception {
     assertFalse(state.takeKeepServices());
     Files.createFile(root.resolve("keep-services"));
 
@@ -136,7 +136,7 @@ class StateDirectoryTest {
   }
 
   @Test
-  void takesADamagedPidFileForNone() throws Exception {
+  void ignoresCorruptPidFile() throws Exception {
     Files.writeString(root.resolve("services/web.pid"), "12 abc\n");
 
     assertEquals(Optional.empty(), state.running("web"));

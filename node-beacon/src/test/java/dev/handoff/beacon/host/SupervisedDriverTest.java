@@ -68,7 +68,7 @@ class SupervisedDriverTest {
   }
 
   @Test
-  void tellsOfACrashWithTheLastLinesOfItsOutput() throws Exception {
+  void reportsCrashWithLogTail() throws Exception {
     start(sh("echo one; echo two >&2; echo three; echo four; exit 3"));
 
     assertEquals(new Exits.Exit(1, "exited with 3: two | three | four"), exits.await());
@@ -76,7 +76,7 @@ class SupervisedDriverTest {
   }
 
   @Test
-  void tellsOfAKill() throws Exception {
+  void reportsKill() throws Exception {
     start(sh("exec sleep 1000"));
 
     kill("KILL", state.running("web").orElseThrow().pid());
@@ -104,7 +104,7 @@ class SupervisedDriverTest {
   }
 
   @Test
-  void stopsAProcessPolitely() throws Exception {
+  void stopsProcessGracefully() throws Exception {
     Path farewell = folder.resolve("farewell");
     start(sh("trap 'echo bye > " + farewell + "; exit 0' TERM; while :; do sleep 0.05; done"));
     waitUntil("the trap is set", () -> hasStarted(1));
@@ -186,7 +186,7 @@ class SupervisedDriverTest {
   }
 
   @Test
-  void doesNotTakeAStrangerWithTheSamePidForTheService() throws Exception {
+  void ignoresReusedPid() throws Exception {
     long own = ProcessHandle.current().pid();
     state.running("web", new SupervisedPid(own, 1));
 
@@ -198,18 +198,18 @@ class SupervisedDriverTest {
   @Test
   void keepsTheLogSmall() throws Exception {
     Path log = state.log("web");
-    Files.writeString(log, "x".repeat((int) ServiceLog.MOST_BYTES + 1));
+    Files.writeString(log, "x".repeat((int) ServiceLog.MAX_BYTES + 1));
 
     start(sh("echo fresh; exit 1"));
 
     assertEquals("exited with 1: fresh", exits.await().detail());
     assertEquals("fresh\n", Files.readString(log));
     assertEquals(
-        ServiceLog.MOST_BYTES + 1, Files.size(log.resolveSibling(log.getFileName() + ".1")));
+        ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling(log.getFileName() + ".1")));
   }
 
   @Test
-  void stopsNothingThatNeverRan() throws Exception {
+  void stopIsNoOpIfNeverStarted() throws Exception {
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(1)));
     assertInstanceOf(InspectionResult.IsStopped.class, driver.inspect(sh(""), new Task(2)));
   }

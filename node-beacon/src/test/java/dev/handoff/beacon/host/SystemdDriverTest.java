@@ -37,7 +37,7 @@ class SystemdDriverTest {
 
   @ParameterizedTest
   @CsvSource({"active", "reloading", "refreshing"})
-  void takesAnActiveUnitForRunning(String state) throws Exception {
+  void activeUnitCountsAsRunning(String state) throws Exception {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
     assertEquals(TaskResult.OK, driver.check(HTTPD, new Task(1)));
@@ -46,7 +46,7 @@ class SystemdDriverTest {
 
   @ParameterizedTest
   @CsvSource({"inactive,true", "failed,true", "activating,false", "deactivating,false"})
-  void takesAnyOtherStateForAFailure(String state, boolean down) throws Exception {
+  void otherStatesCountAsFailed(String state, boolean down) throws Exception {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
     assertEquals(new TaskResult.Failed("unit is " + state), driver.check(HTTPD, new Task(1)));
@@ -56,7 +56,7 @@ class SystemdDriverTest {
   }
 
   @Test
-  void tellsHowTheLastRunEnded() throws Exception {
+  void reportsHowLastRunEnded() throws Exception {
     SystemdDriver driver =
         systemctl(
             "case $1 in show) printf 'ActiveState=failed\\nResult=signal\\nExecMainCode=2\\nExecMainStatus=9\\n';;"
@@ -90,7 +90,7 @@ class SystemdDriverTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void tellsOfAUnitThatWasStartedOrFoundAndWentDown(boolean started) throws Exception {
+  void reportsWatchedUnitGoingDown(boolean started) throws Exception {
     Process main = new ProcessBuilder("sleep", "1000").start();
     LinkedBlockingQueue<Long> told = new LinkedBlockingQueue<>();
     SystemdDriver driver = unitOf(main, told::add);
@@ -106,7 +106,7 @@ class SystemdDriverTest {
   }
 
   @Test
-  void saysNothingOfAUnitThatItStopsItself() throws Exception {
+  void doesNotReportItsOwnStop() throws Exception {
     Process main = new ProcessBuilder("sleep", "1000").start();
     LinkedBlockingQueue<Long> told = new LinkedBlockingQueue<>();
     SystemdDriver driver = unitOf(main, told::add);
@@ -135,7 +135,7 @@ class SystemdDriverTest {
   }
 
   @Test
-  void cannotTellWithoutTheBus() throws Exception {
+  void missingBusIsUnknown() throws Exception {
     SystemdDriver driver = systemctl("echo Failed to connect to bus >&2; exit 1");
 
     assertEquals(
@@ -145,7 +145,7 @@ class SystemdDriverTest {
   }
 
   @Test
-  void cannotTellWithoutSystemctl() throws Exception {
+  void missingSystemctlIsUnknown() throws Exception {
     SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), task -> {});
 
     assertInstanceOf(TaskResult.Unknown.class, driver.check(HTTPD, new Task(1)));
@@ -153,7 +153,7 @@ class SystemdDriverTest {
 
   @Test
   void startsAndStopsTheUnit() throws Exception {
-    // Whoever watches the unit only asks.
+    // The unit watch only reads.
     SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
 
     assertEquals(TaskResult.OK, driver.start(HTTPD, new Task(1)));
@@ -163,7 +163,7 @@ class SystemdDriverTest {
   }
 
   @Test
-  void tellsWhyAStartFailed() throws Exception {
+  void reportsWhyStartFailed() throws Exception {
     SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
 
     assertEquals(
@@ -186,28 +186,28 @@ class SystemdDriverTest {
   }
 
   @Test
-  void tellsSystemdOnceWhichUnitsAreOurs() throws Exception {
+  void marksManagedUnitsOnce() throws Exception {
     SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
 
-    assertNull(driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
-    assertNull(driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+    assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+    assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
 
     assertEquals("daemon-reload\n", Files.readString(folder.resolve("calls")));
   }
 
   @Test
-  void tellsWhySystemdDoesNotKnow() throws Exception {
+  void reportsWhyMarkingFailed() throws Exception {
     SystemdDriver driver = systemctl("echo Access denied >&2; exit 1");
 
     assertEquals(
         "systemctl daemon-reload exited with 1: Access denied",
-        driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+        driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
   }
 
   @Test
-  void givesAUnitBackBeforeItStopsItForTheLastTime() throws Exception {
+  void releasesUnitBeforeFinalStop() throws Exception {
     SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
-    driver.lookAfter(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
 
     driver.leave();
     driver.stop(HTTPD, new Task(1));

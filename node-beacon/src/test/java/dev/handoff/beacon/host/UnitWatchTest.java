@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** With real processes, and a systemd that says what the test has it say. */
+/** Uses real processes and a fake systemd. */
 class UnitWatchTest {
 
   private final List<Process> started = new ArrayList<>();
@@ -49,7 +49,7 @@ class UnitWatchTest {
   }
 
   @Test
-  void tellsWhenTheMainProcessHasEndedAndTheUnitIsDown() throws Exception {
+  void reportsUnitDownAfterMainProcessExits() throws Exception {
     Process main = sleeper();
     unit.set(state("active", main.pid()));
     Thread.startVirtualThread(watch);
@@ -62,7 +62,7 @@ class UnitWatchTest {
   }
 
   @Test
-  void asksSystemdNothingAsLongAsTheProcessLives() throws Exception {
+  void doesNotQuerySystemdWhileProcessLives() throws Exception {
     unit.set(state("active", sleeper().pid()));
     Thread.startVirtualThread(watch);
     awaitQuestions(1);
@@ -73,7 +73,7 @@ class UnitWatchTest {
   }
 
   @Test
-  void followsTheProcessThatTakesThePlaceOfTheFirst() throws Exception {
+  void followsReplacementProcess() throws Exception {
     Process first = sleeper();
     Process second = sleeper();
     unit.set(state("active", first.pid()));
@@ -91,7 +91,7 @@ class UnitWatchTest {
   }
 
   @Test
-  void saysNothingWhileSystemdItselfIsAtWork() throws Exception {
+  void reportsNothingDuringTransition() throws Exception {
     Process first = sleeper();
     unit.set(state("active", first.pid()));
     Thread.startVirtualThread(watch);
@@ -120,7 +120,7 @@ class UnitWatchTest {
   }
 
   @Test
-  void saysNothingOnceNobodyWantsToKnow() throws Exception {
+  void reportsNothingAfterWatchEnds() throws Exception {
     Process main = sleeper();
     unit.set(state("active", main.pid()));
     Thread thread = Thread.startVirtualThread(watch);

@@ -58,7 +58,7 @@ class UpstreamAgentsTest {
   }
 
   @Test
-  void dummyTellsWhyItFailed() throws Exception {
+  void dummyReportsWhyItFailed() throws Exception {
     needs("Dummy");
     Service dummy = dummy();
     assertEquals(TaskResult.OK, driver.start(dummy, task()));
@@ -104,7 +104,7 @@ class UpstreamAgentsTest {
   }
 
   @Test
-  void addressIsPutOnTheInterfaceAndTakenAway() throws Exception {
+  void addressIsAddedAndRemoved() throws Exception {
     needs("IPaddr2", "ip");
     Map<String, String> parameters =
         Map.of("ip", "127.77.0.1", "cidr_netmask", "32", "nic", "lo", "arp_bg", "false");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the kernel refuses; what it does is tested with addresses. */
+/** Tests kernel errors. The address tests cover successful calls. */
 class RtnetlinkTest {
 
   private static final int NO_SUCH_DEVICE = 19;

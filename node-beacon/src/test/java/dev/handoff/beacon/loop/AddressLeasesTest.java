@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Addresses that the kernel takes away when nobody asks it to leave them any more. */
+/** Tests addresses that the kernel removes unless their lease is renewed. */
 class AddressLeasesTest {
 
   private static final BeatSpec BEAT =
       new BeatSpec(Duration.ofMillis(500), Duration.ofMillis(5500));
 
   /** Of the 5.5 s after a beat, a tenth is for drift, and a second for a kernel that is late. */
-  private static final Duration LOAN = Duration.ofSeconds(4);
+  private static final Duration LEASE = Duration.ofSeconds(4);
 
   @Test
-  void anAddressIsLentWithEveryBeatOrTwoThatIsAcknowledged() {
+  void renewsLeaseEveryOneOrTwoAcknowledgedBeats() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.done.clear();
 
@@ -36,11 +36,11 @@ class AddressLeasesTest {
 
     List<World.Done> loans = loans(world);
     assertTrue(loans.size() >= 9, "only " + loans.size());
-    loans.forEach(loan -> assertTrue(LOAN.toNanos() - left(loan) < BEAT.interval().toNanos()));
+    loans.forEach(loan -> assertTrue(LEASE.toNanos() - left(loan) < BEAT.interval().toNanos()));
   }
 
   @Test
-  void aLoanEndsBeforeTheControllerGivesUpTheNode() {
+  void leaseExpiresBeforeControllerTimeout() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofSeconds(10));
@@ -49,11 +49,11 @@ class AddressLeasesTest {
 
     world.run(Duration.ofSeconds(10));
 
-    assertEquals(LOAN, Duration.ofNanos(until(loans(world).getLast()) - last));
+    assertEquals(LEASE, Duration.ofNanos(until(loans(world).getLast()) - last));
   }
 
   @Test
-  void aNewAddressIsLentAsSoonAsItIsThere() {
+  void leasesNewAddressImmediately() {
     World world = World.standby(plan(Isolation.Action.STOP));
     world.order(1, Role.ACTIVE);
 
@@ -64,7 +64,7 @@ class AddressLeasesTest {
   }
 
   @Test
-  void aBeaconThatIsNewLendsNothingBeforeABeatOfItsOwnIsAcknowledged() {
+  void newBeaconRenewsNothingBeforeFirstAcknowledgement() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.storeAway = true;
     world.done.clear();
@@ -76,7 +76,7 @@ class AddressLeasesTest {
   }
 
   @Test
-  void nothingIsLentOnceIsolationHasStruck() {
+  void renewsNothingAfterIsolation() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.service("web").ignoresStop = true; // So that the address is still there after contact.
     world.storeAway = true;
@@ -90,25 +90,25 @@ class AddressLeasesTest {
   }
 
   @Test
-  void whereSilenceMeansNothingAddressesAreThereForGood() {
+  void addressIsPermanentWithoutIsolation() {
     World world = World.active(plan(Isolation.Action.IGNORE));
 
     world.run(Duration.ofMinutes(1));
 
     assertEquals(1, loans(world).size());
-    assertTrue(lend(loans(world).getFirst()).isForGood());
+    assertTrue(lend(loans(world).getFirst()).isPermanent());
   }
 
   @Test
-  void aGroupInMaintenanceKeepsItsAddressWhateverBecomesOfTheBeacon() {
-    assertTrue(afterwards(group().unmanaged()).isForGood());
+  void addressIsPermanentInMaintenance() {
+    assertTrue(afterwards(group().unmanaged()).isPermanent());
   }
 
   @Test
-  void anAddressThatIsNotManagedIsThereForGoodThoughItsGroupIsManaged() {
+  void unmanagedAddressInManagedGroupIsPermanent() {
     GroupSpec byHand = Plans.with(group(), "vip", Plans::watched);
 
-    assertTrue(afterwards(byHand).isForGood());
+    assertTrue(afterwards(byHand).isPermanent());
   }
 
   @Test
@@ -118,20 +118,20 @@ class AddressLeasesTest {
 
     world.run(Duration.ofSeconds(5));
 
-    assertTrue(lend(loans(world).getLast()).isForGood());
+    assertTrue(lend(loans(world).getLast()).isPermanent());
   }
 
   @Test
-  void aTimeoutThatLeavesNoTimeForALoanLeavesTheAddressForGood() {
+  void addressIsPermanentIfTimeoutIsTooShortForLease() {
     BeatSpec quick = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(3));
 
     World world = World.active(plan("1", Isolation.Action.STOP, quick, group()));
 
-    assertTrue(lend(loans(world).getLast()).isForGood());
+    assertTrue(lend(loans(world).getLast()).isPermanent());
   }
 
   @Test
-  void whatIsOnLoopbackIsNotLent() {
+  void loopbackAddressIsNotLeased() {
     GroupSpec loopback =
         Plans.group("front", 3, new Address.Route("vip", "10.9.9.9/32", List.of("rtb-1"), true));
 
@@ -142,7 +142,7 @@ class AddressLeasesTest {
 
   /** The kernel takes an address away at a full second of its own, and up to a second later. */
   @Test
-  void theKernelNeverTakesAnAddressBeforeIsolationStrikesNorAfterTheTimeout() {
+  void leaseExpiresBetweenIsolationAndTimeout() {
     Random random = new Random(4711);
     for (int i = 0; i < 300; i++) {
       int interval = random.nextInt(100, 1_000);
@@ -168,12 +168,12 @@ class AddressLeasesTest {
     long earliest = loan.at() + left(loan) / 1_000_000_000 * 1_000_000_000;
     long latest = earliest + 1_000_000_000;
 
-    assertFalse(lend(loan).isForGood());
+    assertFalse(lend(loan).isPermanent());
     assertTrue(earliest >= last + isolation.after().toNanos(), "before isolation strikes");
     assertTrue(latest <= last + timeout.toNanos(), "after the timeout");
   }
 
-  /** What the kernel is told in the end of an address that was lent, once its group is this one. */
+  /** Returns the last renewal of a leased address after its group changes to this one. */
   private static Action.RenewLease afterwards(GroupSpec changed) {
     World world = World.active(plan(Isolation.Action.STOP));
     world.done.clear();
@@ -217,7 +217,7 @@ class AddressLeasesTest {
     return until(done) - done.at();
   }
 
-  /** When the last beat was sent that the store has. */
+  /** Returns when the last acknowledged beat was sent. */
   private static long lastAcknowledged(World world) {
     return done(world, Action.Publish.class).stream()
         .mapToLong(World.Done::at)

@@ -50,7 +50,7 @@ class BeatTest {
   }
 
   @Test
-  void looksAtTheServicesOfAKnownPlanBeforeTheFirstBeat() {
+  void inspectsServicesOfKnownPlanBeforeFirstBeat() {
     World world = new World();
     world.service("web").runs = true;
     world.feed(new Event.PlanArrived(PLAN));
@@ -61,7 +61,7 @@ class BeatTest {
   }
 
   @Test
-  void doesNotWaitLongForThatLook() {
+  void limitsWaitForFirstInspection() {
     World world = new World();
     world.feed(new Event.PlanArrived(PLAN));
 
@@ -101,7 +101,7 @@ class BeatTest {
   }
 
   @Test
-  void tellsTheUptimeAtWhichItWasMade() {
+  void reportsUptime() {
     World world = new World();
 
     world.run(Duration.ofMillis(1));
@@ -110,7 +110,7 @@ class BeatTest {
   }
 
   @Test
-  void isUrgentWhenAGroupHasArrived() {
+  void isUrgentWhenGroupSettles() {
     World world = World.standby(PLAN);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(4));
@@ -170,7 +170,7 @@ class BeatTest {
   }
 
   @Test
-  void sendsOneBeatAtATimeAndTellsTheRestInTheNext() {
+  void sendsOneBeatAtATimeAndDefersChanges() {
     World world = World.standby(Plans.probing(ENDLESS, "a", "b", "c"));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofMillis(900));
@@ -188,7 +188,7 @@ class BeatTest {
   }
 
   @Test
-  void repeatsABeatThatFailedQuicklyAndThenOnceAnInterval() {
+  void retriesFailedBeatQuicklyThenOncePerInterval() {
     World world = World.standby(Plans.probing(ENDLESS, "a"));
     world.run(Duration.ofMillis(2300));
     world.done.clear();
@@ -222,7 +222,7 @@ class BeatTest {
   }
 
   @Test
-  void hurriesAfterBadNewsUntilNewOrdersCome() {
+  void beatsFastAfterFailureUntilNewOrders() {
     World world = World.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
@@ -240,7 +240,7 @@ class BeatTest {
   }
 
   @Test
-  void hurriesForFiveSecondsOnly() {
+  void beatsFastForFiveSecondsOnly() {
     World world = World.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.crash("web");
@@ -253,7 +253,7 @@ class BeatTest {
   }
 
   @Test
-  void doesNotHurryAfterGoodNews() {
+  void doesNotBeatFastWithoutFailure() {
     World world = World.standby(PLAN);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));

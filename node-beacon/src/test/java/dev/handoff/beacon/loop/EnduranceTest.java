@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A day of virtual time: a beacon that runs for years must not keep what has passed. */
+/** Runs a day of virtual time: a beacon runs for years and must not leak memory. */
 class EnduranceTest {
 
   private static final int HOURS = 24;
@@ -17,7 +17,7 @@ class EnduranceTest {
   /** By then everything has happened once. */
   private static final int WARM = 2;
 
-  /** A field here and there may be filled later; what is kept of every beat or check is more. */
+  /** Allows for fields that are set late. A leak per beat or check exceeds it. */
   private static final long TOLERANCE = 256 * 1024;
 
   @Test

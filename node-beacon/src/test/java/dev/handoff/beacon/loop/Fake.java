@@ -3,14 +3,14 @@ package dev.handoff.beacon.loop;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A service that does as a test tells it. */
+/** A service that the test controls. */
 final class Fake {
 
   boolean runs;
   TaskResult start = TaskResult.OK;
   TaskResult health = TaskResult.OK;
 
-  /** What a check says when it does not run. */
+  /** The check result while it is down. */
   TaskResult down = new TaskResult.Failed("connection refused");
 
   @Nullable InspectionResult finding;

@@ -75,7 +75,7 @@ class GroupTest {
   }
 
   @Test
-  void doesNotSayThatItStandsByBeforeTheLastMemberIsDown() {
+  void reportsStandbyOnlyAfterLastMemberStops() {
     World world = World.active(THREE);
     world.service("web").stopDelay = Duration.ofMillis(2900);
     world.order(2, Role.STANDBY);
@@ -88,7 +88,7 @@ class GroupTest {
   }
 
   @Test
-  void turnsRoundInTheMiddleOfAStart() {
+  void reversesDuringStart() {
     World world = World.standby(THREE);
     world.service("app").startDelay = Duration.ofSeconds(5);
     world.order(1, Role.ACTIVE);
@@ -104,7 +104,7 @@ class GroupTest {
   }
 
   @Test
-  void turnsRoundInTheMiddleOfAStop() {
+  void reversesDuringStop() {
     World world = World.active(THREE);
     world.done.clear();
     world.service("web").stopDelay = Duration.ofMillis(2900);
@@ -147,7 +147,7 @@ class GroupTest {
   }
 
   @Test
-  void goesOnStoppingWhatDidNotStop() {
+  void retriesFailedStop() {
     World world = World.active(THREE);
     world.service("web").immortal = true;
     world.order(2, Role.STANDBY);
@@ -269,7 +269,7 @@ class GroupTest {
   }
 
   @Test
-  void looksAgainWhileItCannotTellWhetherAServiceRuns() {
+  void repeatsInconclusiveInspection() {
     World world = new World();
     world.plan = THREE;
     world.service("db").finding = new InspectionResult.Unclear("no such command");
@@ -286,7 +286,7 @@ class GroupTest {
   }
 
   @Test
-  void stopsOnStandbyWhatItCannotTellTheStateOf() {
+  void stopsServiceInUnknownStateOnStandby() {
     World world = new World();
     world.plan = Plans.of("1", DB);
     world.service("db").finding = new InspectionResult.Unclear("no such command");

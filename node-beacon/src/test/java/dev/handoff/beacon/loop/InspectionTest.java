@@ -14,7 +14,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
 import org.junit.jupiter.api.Test;
 
-/** Services that somebody else starts, that are found half way, or that answer slowly. */
+/** Tests services that are started outside the cluster, in transition or slow to answer. */
 class InspectionTest {
 
   private static final Service DB = unit(OnFail.RESTART);
@@ -33,7 +33,7 @@ class InspectionTest {
   }
 
   @Test
-  void stopsAndReportsWhatSomebodyStartsOnAStandby() {
+  void stopsAndReportsForeignStartOnStandby() {
     World world = World.standby(PLAN);
 
     world.service("db").runs = true;
@@ -55,7 +55,7 @@ class InspectionTest {
   }
 
   @Test
-  void onlyReportsAnUnmanagedServiceThatSomebodyStarts() {
+  void onlyReportsForeignStartOfUnmanagedService() {
     World world = World.standby(Plans.of("1", "db", Plans::watched, DB));
 
     world.service("db").runs = true;

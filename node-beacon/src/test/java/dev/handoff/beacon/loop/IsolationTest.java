@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node does when nobody hears it: isolation after two seconds, lost after four. */
+/** Tests a node that is cut off: isolated after two seconds, lost after four. */
 class IsolationTest {
 
   private static final Service DB = process("db", List.of("db"));
@@ -128,7 +128,7 @@ class IsolationTest {
   }
 
   @Test
-  void startsAtOnceWhenItIsOrderedAnew() {
+  void startsImmediatelyOnNewOrder() {
     World world = cutOff();
     world.storeAway = false;
     world.order(2, Role.ACTIVE);
@@ -166,10 +166,10 @@ class IsolationTest {
   }
 
   @Test
-  void takesNoOrderFromBeforeTheStrikeForAProof() {
+  void orderFromBeforeIsolationConfirmsNothing() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.done.clear();
-    // Answers arrive, but only to beats that were sent before the strike.
+    // Replies arrive, but only to beats sent before isolation.
     world.storeDelay = Duration.ofSeconds(3);
     world.run(Duration.ofSeconds(4));
     world.storeAway = true;
@@ -191,7 +191,7 @@ class IsolationTest {
   }
 
   @Test
-  void stopsABlockedGroupAllTheSame() {
+  void alsoStopsBlockedGroup() {
     Service blocked = process("web", List.of(), Plans.http(OnFail.BLOCK));
     World world = World.active(plan(Isolation.Action.STOP, DB, blocked));
     world.service("web").health = new TaskResult.Failed("status 500");
@@ -230,7 +230,7 @@ class IsolationTest {
   }
 
   @Test
-  void strikesWhenANewPlanSaysSo() {
+  void isolatesWhenNewPlanEnablesIt() {
     World world = World.active(plan(Isolation.Action.IGNORE));
     world.storeAway = true;
     world.run(Duration.ofSeconds(20));
@@ -243,7 +243,7 @@ class IsolationTest {
     assertEquals("stop web, stop db", world.steps());
   }
 
-  /** A node that was active with epoch 1 and has stopped its group because nobody heard it. */
+  /** Returns a node that was active in epoch 1 and stopped its group on isolation. */
   private static World cutOff() {
     World world = World.active(plan(Isolation.Action.STOP));
     world.storeAway = true;

@@ -86,7 +86,7 @@ class LevelBucketsTest {
   }
 
   @Test
-  void aLevelThatSinksWithEveryRoundIsPublishedAllTheSame() {
+  void publishesSteadilyFallingLevel() {
     World world = world(DISK, 50);
 
     for (int round = 1; round <= 20; round++) {
@@ -100,7 +100,7 @@ class LevelBucketsTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void whatIsPublishedIsNeverBetterThanWhatIsByMoreThanAStep(long seed) {
+  void publishedLevelIsAtMostOneStepTooGood(long seed) {
     Random random = new Random(seed);
     for (Probe probe : List.of(DISK, LOAD)) {
       String published = null;

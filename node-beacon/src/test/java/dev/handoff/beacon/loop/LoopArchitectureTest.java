@@ -22,7 +22,7 @@ class LoopArchitectureTest {
           .importPackages(LOOP);
 
   @Test
-  void knowsNothingButValues() {
+  void dependsOnlyOnValueTypes() {
     classes()
         .that()
         .resideInAPackage(LOOP)

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Many random lives of a node, with everything that can go wrong, held against what must always be
- * true. A violation names the seed that replays it.
+ * Checks invariants over many runs of a node with random faults. A violation reports the seed that
+ * replays it.
  */
 class LoopPropertyTest {
 
@@ -32,18 +32,18 @@ class LoopPropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void holdsItsPromisesInEveryLife(long block) {
+  void invariantsHoldInEveryRun(long block) {
     for (long seed = block * 1_000_000; seed < block * 1_000_000 + LIVES; seed++) {
       try {
-        new Life(new Random(seed)).live();
+        new RandomRun(new Random(seed)).live();
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }
     }
   }
 
-  /** One life. */
-  private static final class Life {
+  /** One run. */
+  private static final class RandomRun {
     private final Random random;
     private final Plan plan;
     private final List<String> names;
@@ -52,7 +52,7 @@ class LoopPropertyTest {
     private long epoch = 1;
     private Role role = Role.ACTIVE;
 
-    Life(Random random) {
+    RandomRun(Random random) {
       this.random = random;
       this.plan = randomPlan(random);
       this.names = plan.groups().getFirst().services().stream().map(Service::name).toList();
@@ -110,7 +110,7 @@ class LoopPropertyTest {
       }
     }
 
-    /** Seen to go down, which was not so: that is asked, and nothing comes of it. */
+    /** Falsely reports a service as down. Its monitors run and find nothing. */
     private void falseAlarm() {
       String name = names.get(random.nextInt(names.size()));
       world.feed(new Event.WentDown(world.service(name).instance));

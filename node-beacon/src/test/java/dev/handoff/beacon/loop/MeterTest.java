@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a beacon tells of itself, counted around a real loop. */
+/** Tests the beacon's metrics with a real loop. */
 class MeterTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -39,7 +39,7 @@ class MeterTest {
   }
 
   @Test
-  void whileTheStoreIsAwayBeatsFailAndTheLastOneGetsOld() {
+  void beatsFailAndAgeWhileStoreIsUnreachable() {
     World world = World.active(PLAN);
     double before = world.metrics().value("handoff_beats_acknowledged_total");
     world.storeAway = true;
@@ -53,7 +53,7 @@ class MeterTest {
   }
 
   @Test
-  void whoAsksBeforeTheFirstTurnHearsOfAStart() {
+  void servesMetricsBeforeFirstIteration() {
     Exposed metrics = new World().metrics();
 
     assertEquals(0, sent(metrics));
@@ -96,7 +96,7 @@ class MeterTest {
     assertEquals(1, after.value("handoff_service_restarts_total" + HTTPD));
   }
 
-  /** Failures are of the boot, so a new beacon knows them; starts are its own. */
+  /** Failures are counted per boot, starts per beacon process. */
   @Test
   void aStartByANewBeaconIsNoRestart() {
     World world = World.active(PLAN);
@@ -129,7 +129,7 @@ class MeterTest {
   }
 
   @Test
-  void aMonitorIsCountedByWhatItFound() {
+  void countsMonitorRunsByResult() {
     World world = World.active(PLAN);
     double ok = runs(world, "ok");
     assertTrue(ok >= 1);

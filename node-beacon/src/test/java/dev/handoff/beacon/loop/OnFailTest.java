@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a monitor's on-fail asks for. */
+/** Tests a monitor's on-fail actions. */
 class OnFailTest {
 
   private static final TaskResult.Failed BAD = new TaskResult.Failed("status 500");

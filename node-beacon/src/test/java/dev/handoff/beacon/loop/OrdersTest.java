@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Which orders are taken on. */
+/** Tests which orders are accepted. */
 class OrdersTest {
 
   private static final Plan PLAN = Plans.of("1", process("web", List.of("web")));
@@ -29,7 +29,7 @@ class OrdersTest {
 
   @Test
   void takesOrdersOfItsOwnBoot() {
-    assertTrue(standing.take(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
 
     assertTrue(standing.isKnown());
     assertEquals(order(1, Role.ACTIVE), standing.of("front"));
@@ -37,7 +37,7 @@ class OrdersTest {
 
   @Test
   void isOnStandbyAfterAReboot() {
-    assertTrue(standing.take(orders("boot-0", 9, order(7, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders("boot-0", 9, order(7, Role.ACTIVE)), "1", 1, out));
 
     assertTrue(standing.isKnown());
     assertNull(standing.of("front"));
@@ -45,54 +45,54 @@ class OrdersTest {
 
   @Test
   void keepsItsOrdersWhenVoidOnesFollow() {
-    standing.take(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
 
-    assertTrue(!standing.take(orders("boot-0", 9, order(7, Role.STANDBY)), "1", 1, out));
+    assertTrue(!standing.accept(orders("boot-0", 9, order(7, Role.STANDBY)), "1", 1, out));
 
     assertEquals(order(1, Role.ACTIVE), standing.of("front"));
   }
 
   @Test
-  void takesNothingOlderFromAnAnswerToABeatThatWasSentBeforeTheNewestCame() {
-    standing.take(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+  void ignoresOlderRevisionInReplyToEarlierBeat() {
+    standing.accept(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
 
-    assertTrue(standing.haveOvertaken(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 99));
-    assertTrue(standing.haveOvertaken(null, 99));
-    assertFalse(standing.haveOvertaken(orders(World.BOOT, 2, order(2, Role.STANDBY)), 99));
-    assertFalse(standing.haveOvertaken(orders(World.BOOT, 3, order(3, Role.ACTIVE)), 99));
+    assertTrue(standing.isStaleReply(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 99));
+    assertTrue(standing.isStaleReply(null, 99));
+    assertFalse(standing.isStaleReply(orders(World.BOOT, 2, order(2, Role.STANDBY)), 99));
+    assertFalse(standing.isStaleReply(orders(World.BOOT, 3, order(3, Role.ACTIVE)), 99));
   }
 
   @Test
-  void takesWhateverAnswersABeatThatWasSentAfterTheNewestCame() {
-    standing.take(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+  void acceptsAnyRevisionInReplyToLaterBeat() {
+    standing.accept(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
 
-    assertFalse(standing.haveOvertaken(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 100));
-    assertFalse(standing.haveOvertaken(null, 100));
+    assertFalse(standing.isStaleReply(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 100));
+    assertFalse(standing.isStaleReply(null, 100));
   }
 
   @Test
   void doesNotReturnToAClusterWhoseOrdersWereOfAHigherRevision() {
     Orders former = orders(World.BOOT, 9, order(1, Role.ACTIVE));
-    standing.take(former, "1", 100, out);
-    standing.take(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 200, out);
+    standing.accept(former, "1", 100, out);
+    standing.accept(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 200, out);
 
-    assertTrue(standing.haveOvertaken(former, 199));
-    assertFalse(standing.haveOvertaken(orders(World.BOOT, 6, order(2, Role.ACTIVE)), 200));
+    assertTrue(standing.isStaleReply(former, 199));
+    assertFalse(standing.isStaleReply(orders(World.BOOT, 6, order(2, Role.ACTIVE)), 200));
   }
 
   @Test
   void doesNotReturnToAClusterThatHasForgottenIt() {
     Orders former = orders(World.BOOT, 9, order(1, Role.ACTIVE));
-    standing.take(former, "1", 100, out);
+    standing.accept(former, "1", 100, out);
     standing.forgotten(200, out);
 
-    assertTrue(standing.haveOvertaken(former, 199));
-    standing.take(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 300, out);
-    assertTrue(standing.haveOvertaken(former, 299));
+    assertTrue(standing.isStaleReply(former, 199));
+    standing.accept(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 300, out);
+    assertTrue(standing.isStaleReply(former, 299));
   }
 
   @Test
-  void obeysAClusterThatWasCreatedAnewUnnoticedByAFunctionWhoseClockIsBehindTheFormerOne() {
+  void followsClusterRecreatedWithEarlierClock() {
     World world = World.active(PLAN);
     world.orders = new Orders(World.BOOT, 99, "1", List.of(order(5, Role.ACTIVE)));
     world.run(Duration.ofSeconds(5));
@@ -117,7 +117,7 @@ class OrdersTest {
             sent.add(publish.draft().sequence());
           }
         };
-    world.storeDelay = Duration.ofMinutes(5); // nothing is answered but by hand
+    world.storeDelay = Duration.ofMinutes(5); // only the test sends replies
     world.run(Duration.ofSeconds(5));
     assertTrue(sent.size() > 1, sent::toString);
     Orders newest = new Orders(World.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
@@ -133,7 +133,7 @@ class OrdersTest {
 
   @Test
   void staysAsItIsWhenItsClusterIsForgotten() {
-    standing.take(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
 
     assertTrue(standing.forgotten(2, out));
 
@@ -142,23 +142,23 @@ class OrdersTest {
   }
 
   @Test
-  void obeysAClusterThatIsCreatedAnewAndCountsFromOne() {
-    standing.take(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
+  void followsRecreatedClusterFromEpochOne() {
+    standing.accept(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
     standing.forgotten(2, out);
 
-    assertTrue(standing.take(orders(World.BOOT, 1, order(1, Role.STANDBY)), "1", 1, out));
+    assertTrue(standing.accept(orders(World.BOOT, 1, order(1, Role.STANDBY)), "1", 1, out));
 
     assertEquals(order(1, Role.STANDBY), standing.of("front"));
-    assertTrue(standing.take(orders(World.BOOT, 2, order(0, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(World.BOOT, 2, order(0, Role.ACTIVE)), "1", 1, out));
     assertEquals(order(1, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void takesTheSameRevisionAgain() {
-    standing.take(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
     out.take();
 
-    assertTrue(standing.take(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
 
     assertEquals(order(2, Role.ACTIVE), standing.of("front"));
     assertEquals(List.of(), out.take());
@@ -166,39 +166,39 @@ class OrdersTest {
 
   @Test
   void refusesAnOlderEpoch() {
-    standing.take(orders(World.BOOT, 1, order(5, Role.STANDBY)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 1, order(5, Role.STANDBY)), "1", 1, out);
 
-    standing.take(orders(World.BOOT, 2, order(4, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 2, order(4, Role.ACTIVE)), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
     assertEquals(
-        new Action.Log("refused an order for front of epoch 4: epoch 5 was taken on already"),
+        new Action.Log("refused an order for front of epoch 4: epoch 5 was already accepted"),
         out.take().getLast());
   }
 
   @Test
   void takesAnotherRoleOfTheSameEpoch() {
-    standing.take(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
 
-    standing.take(orders(World.BOOT, 2, order(5, Role.STANDBY)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 2, order(5, Role.STANDBY)), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void isOnStandbyForAGroupThatIsNoLongerNamed() {
-    standing.take(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
 
-    standing.take(orders(World.BOOT, 2), "1", 1, out);
+    standing.accept(orders(World.BOOT, 2), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void keepsTheRoleOfAGroupThatIsNoLongerNamedUntilThePlanHasCome() {
-    standing.take(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "0", 1, out);
+    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "0", 1, out);
 
-    standing.take(orders(World.BOOT, 2), "0", 1, out);
+    standing.accept(orders(World.BOOT, 2), "0", 1, out);
     assertEquals(order(5, Role.ACTIVE), standing.of("front"));
     standing.holds("1");
 
@@ -269,9 +269,9 @@ class OrdersTest {
     plans.advance(0, out);
     assertEquals(List.of(new Action.FetchPlan("1")), out.take());
 
-    plans.advance(PlanKeeper.PATIENCE.toNanos() - 1, out);
+    plans.advance(PlanKeeper.FETCH_TIMEOUT.toNanos() - 1, out);
     assertEquals(List.of(), out.take());
-    plans.advance(PlanKeeper.PATIENCE.toNanos(), out);
+    plans.advance(PlanKeeper.FETCH_TIMEOUT.toNanos(), out);
 
     assertEquals(List.of(new Action.FetchPlan("1")), out.take());
   }

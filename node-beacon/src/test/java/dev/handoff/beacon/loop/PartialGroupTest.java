@@ -57,7 +57,7 @@ class PartialGroupTest {
   }
 
   @Test
-  void runsTheOthersOfAGroupThatItHadGivenUpForTheOneThatIsLeftOut() {
+  void runsRestOfFailedGroupOnceFailedServiceIsLeftOut() {
     World world = World.active(THREE);
     world.crash("web");
     world.run(Duration.ofSeconds(10));

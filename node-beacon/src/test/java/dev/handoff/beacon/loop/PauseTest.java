@@ -18,16 +18,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A machine that stands still while a service is started, stopped or inspected, and not long enough
- * for anybody to take it for frozen: silence is measured in minutes here, a start (10 s) and a stop
- * (3 s) in seconds. Whatever ran out of time meanwhile has not failed.
+ * Pauses the machine during a start (10 s), stop (3 s) or inspection. The beat timeout is minutes
+ * here, so these do not count as long pauses. A timeout caused by a pause is not a failure.
  */
 class PauseTest {
 
   private static final Service BARE = process("web", List.of("web"));
 
   @Test
-  void aStartHasAllOfItsTimeThoughTheMachineStoodStillInIt() {
+  void pauseExtendsStartTimeout() {
     World world = starting(BARE, Duration.ofMillis(9900 + 20_000));
 
     world.freeze(Duration.ofSeconds(20));
@@ -38,7 +37,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartHasAllOfItsTimeThoughTheMachineStoodStillForASecond() {
+  void oneSecondPauseExtendsStartTimeout() {
     World world = starting(BARE, Duration.ofMillis(9900 + 1500));
     world.run(Duration.ofMillis(2500));
 
@@ -49,7 +48,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartThatIsBeingProvedHasAllOfItsTimeToo() {
+  void pauseExtendsProvingTimeout() {
     World world = starting(slowlyWatched(), Duration.ofSeconds(1));
     world.service("web").monitorDelay = Duration.ofMillis(8500 + 20_000);
     world.run(Duration.ofSeconds(3));
@@ -62,7 +61,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartIsProvedAnewWhereChecksHaveToBeMadeAnew() {
+  void provingRestartsWhenChecksAreReset() {
     World world = World.standby(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     world.service("web").startDelay = Duration.ofSeconds(9);
     world.service("web").monitorDelay = Duration.ofMillis(900);
@@ -78,7 +77,7 @@ class PauseTest {
   }
 
   @Test
-  void aBusyMachineGivesAStartNoMoreTimeThanItHas() {
+  void busyMachineDoesNotExtendStartTimeout() {
     World world = starting(BARE, Duration.ofDays(1));
     world.run(Duration.ofSeconds(4));
 
@@ -102,7 +101,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartIsNoLongerLateForAStandstillAtTheMomentThatItsTimeIsUp() {
+  void pauseAtDeadlineDoesNotFailStart() {
     World world = starting(BARE, Duration.ofMillis(9900 + 20_000));
     while (world.nextWake() < startedAt(world) + Duration.ofMillis(9500).toNanos()) {
       world.wake();
@@ -116,7 +115,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartThatHangsFailsOnceTheMachineHasGoneOnForLongEnough() {
+  void hungStartFailsAfterEnoughRunningTime() {
     World world = starting(BARE, Duration.ofDays(1));
     world.run(Duration.ofSeconds(4));
 
@@ -141,7 +140,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartThatSomebodyElseGaveUpMeanwhileIsTriedAgainOnce() {
+  void retriesStartOnceAfterExternalTimeoutDuringPause() {
     World world = starting(BARE, Duration.ofSeconds(5));
     world.service("web").start = new TaskResult.Failed("Job for web.service timed out");
     world.run(Duration.ofSeconds(1));
@@ -156,7 +155,7 @@ class PauseTest {
   }
 
   @Test
-  void aStartThatFailsEachTimeThatTheMachineStandsStillCountsTheSecondTime() {
+  void secondStartFailureDuringPauseCounts() {
     World world = starting(BARE, Duration.ofSeconds(5));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.run(Duration.ofSeconds(1));
@@ -184,7 +183,7 @@ class PauseTest {
   }
 
   @Test
-  void aServiceThatWasAskedToStopIsNotKilledForAStandstill() {
+  void pauseDoesNotGetStoppingServiceKilled() {
     World world = serving();
     world.service("web").stopDelay = Duration.ofMillis(1500);
     world.done.clear();
@@ -200,7 +199,7 @@ class PauseTest {
   }
 
   @Test
-  void aServiceThatWasKilledIsNotTakenForImmortalForAStandstill() {
+  void pauseDoesNotMarkKilledServiceAsStuck() {
     World world = serving();
     world.service("web").ignoresStop = true;
     world.done.clear();
@@ -235,7 +234,7 @@ class PauseTest {
   }
 
   @Test
-  void theEndOfAStopIsPutOffByNoMoreThanIsSure() {
+  void extendsStopTimeoutOnlyByCertainDelay() {
     World world = serving();
     world.service("web").ignoresStop = true;
     world.order(2, Role.STANDBY);
@@ -250,7 +249,7 @@ class PauseTest {
   }
 
   @Test
-  void anInspectionIsNotLateForAStandstill() {
+  void pauseDoesNotTimeOutInspection() {
     World world = new World();
     world.feed(new Event.PlanArrived(patient(BARE)));
     assertEquals(1, world.actions(Action.Inspect.class).size());
@@ -262,7 +261,7 @@ class PauseTest {
   }
 
   @Test
-  void whatHappenedInTimeIsNotLateForHavingWaitedBehindSomethingElse() {
+  void queuedResultDoesNotTimeOut() {
     World world = starting(BARE, Duration.ofDays(1));
     long task = world.actions(Action.Start.class).getFirst().task();
     while (world.nextWake() < startedAt(world) + Duration.ofSeconds(10).toNanos()) {
@@ -276,7 +275,7 @@ class PauseTest {
     assertEquals("start web", world.steps());
   }
 
-  /** A world in which the start of the service has just begun, which takes so long. */
+  /** Returns a node that has just begun a start of this duration. */
   private static World starting(Service service, Duration delay) {
     World world = World.standby(patient(service));
     world.service("web").startDelay = delay;
@@ -285,14 +284,14 @@ class PauseTest {
     return world;
   }
 
-  /** A world in which the service has run for a while. */
+  /** Returns a node whose service has run for a while. */
   private static World serving() {
     World world = starting(BARE, World.STEP);
     world.run(Duration.ofMinutes(1));
     return world;
   }
 
-  /** Lets time pass until an action of this kind is wanted; what was done before is forgotten. */
+  /** Clears the recorded actions and runs until one of this type is requested. */
   static void untilA(World world, Class<? extends Action> kind) {
     world.done.clear();
     long patience = world.now() + Duration.ofMinutes(1).toNanos();

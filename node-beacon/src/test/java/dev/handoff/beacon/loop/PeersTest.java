@@ -59,7 +59,7 @@ class PeersTest {
   }
 
   @Test
-  void saysNothingOfAPeerWhoseBeatsMove() {
+  void doesNotReportHealthyPeer() {
     World world = World.standby(PLAN);
 
     for (int i = 0; i < 20; i++) {
@@ -71,7 +71,7 @@ class PeersTest {
   }
 
   @Test
-  void reportsASilentPeerUrgentlyAfterTheTimeout() {
+  void reportsUnreachablePeerUrgentlyAfterTimeout() {
     World world = World.standby(PLAN);
     hear(world, 1);
     world.run(Duration.ofSeconds(2));
@@ -94,7 +94,7 @@ class PeersTest {
   }
 
   @Test
-  void takesAnotherBootForASignOfLife() {
+  void newBootCountsAsAlive() {
     World world = World.standby(PLAN);
     hear(world, 7);
     world.run(Duration.ofMillis(3500));
@@ -133,7 +133,7 @@ class PeersTest {
   }
 
   @Test
-  void saysNothingOfAPeerThatWasNeverHeard() {
+  void doesNotReportPeerWithoutBeats() {
     World world = World.standby(PLAN);
 
     world.run(Duration.ofSeconds(60));
@@ -142,7 +142,7 @@ class PeersTest {
   }
 
   @Test
-  void saysNothingWhileItCannotReadThePeers() {
+  void reportsNothingWhilePeersAreUnreadable() {
     World world = World.standby(PLAN);
     hear(world, 1);
     world.run(Duration.ofSeconds(3));
@@ -154,7 +154,7 @@ class PeersTest {
   }
 
   @Test
-  void measuresFromTheArrivalOfOneReadingToTheAskingOfAnother() {
+  void measuresFromFirstReplyToLastRequest() {
     World world = World.standby(PLAN);
     world.storeDelay = Duration.ofMillis(900);
     hear(world, 1);
@@ -168,7 +168,7 @@ class PeersTest {
   }
 
   @Test
-  void asksAgainWhenAReadingHasNoAnswer() {
+  void retriesUnansweredRead() {
     PeerWatch watch = new PeerWatch();
     Outbox out = new Outbox();
     watch.follow(PLAN.watch(), Plans.BEAT);
@@ -211,7 +211,7 @@ class PeersTest {
   }
 
   @Test
-  void hurriesForOrdersAfterItHasAccusedAPeer() {
+  void beatsFastAfterReportingPeer() {
     World world = World.standby(PLAN);
     hear(world, 1);
     world.run(Duration.ofSeconds(5));

@@ -78,7 +78,7 @@ class PlanRefusalTest {
   }
 
   @Test
-  void aStoreThatIsAwayIsLoggedOnce() {
+  void logsUnreachableStoreOnce() {
     World fresh = new World();
     fresh.orders = new Orders(World.BOOT, 1, "1", List.of());
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What probes publish, and when. */
+/** Tests how probe values are published. */
 class ProbesTest {
 
   private static final Measurement UNKNOWN = new Measurement.Unknown("not permitted");
@@ -86,7 +86,7 @@ class ProbesTest {
   }
 
   @Test
-  void beginsToDampenAnewWithEachOtherValue() {
+  void restartsDampeningOnEachNewValue() {
     World world = world("2000");
     world.measurements.put("ping", new Measurement.Value("1000"));
     world.run(Duration.ofSeconds(2));
@@ -103,23 +103,23 @@ class ProbesTest {
     World world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
-    world.run(ProbeSet.SHORTEST_HOLD.minusSeconds(3));
+    world.run(ProbeSet.MIN_HOLD.minusSeconds(3));
 
     assertTrue(world.beats().stream().allMatch(beat -> published(beat).equals("1000")));
   }
 
   @Test
-  void withdrawsAValueThatIsTooOldToTellAnything() {
+  void withdrawsStaleValue() {
     World world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
-    world.run(ProbeSet.SHORTEST_HOLD.plusSeconds(3));
+    world.run(ProbeSet.MIN_HOLD.plusSeconds(3));
 
     assertEquals(Map.of(), world.lastBeat().attributes());
   }
 
   @Test
-  void takesNoAnswerInTimeForUnknown() {
+  void timeoutCountsAsUnknown() {
     World world = world("1000");
     world.measurements.clear();
 
@@ -130,7 +130,7 @@ class ProbesTest {
   }
 
   @Test
-  void doesNotTakeAFreezeForSilence() {
+  void pauseDoesNotCountAsTimeout() {
     World world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));
     world.run(Duration.ofSeconds(1));
@@ -143,7 +143,7 @@ class ProbesTest {
   }
 
   @Test
-  void keepsTheValueOfAProbeThatIsRedefinedUntilItIsMeasuredAnew() {
+  void redefinedProbeKeepsValueUntilNextResult() {
     World world = world("1000");
     Plan next = plan(Duration.ofSeconds(9));
     world.measurements.clear();

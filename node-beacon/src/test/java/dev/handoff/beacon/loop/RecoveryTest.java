@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a failure leads to. */
+/** Tests recovery from failures. */
 class RecoveryTest {
 
   private static final int INFINITY = 1_000_000;
@@ -40,7 +40,7 @@ class RecoveryTest {
   }
 
   @Test
-  void tellsOfACrashBeforeItIsMended() {
+  void reportsCrashBeforeRecovery() {
     World world = World.active(Plans.of("1", BARE));
     world.done.clear();
 
@@ -78,7 +78,7 @@ class RecoveryTest {
   }
 
   @Test
-  void takesAMonitorThatDoesNotAnswerInTimeForAFailure() {
+  void monitorTimeoutCountsAsFailure() {
     World world = World.active(Plans.of("1", WEB));
     world.service("web").monitorDelay = Duration.ofSeconds(60);
 
@@ -159,7 +159,7 @@ class RecoveryTest {
   }
 
   @Test
-  void restartsTheFirstTimeAtOnceAndThenSlowerAndSlower() {
+  void restartsImmediatelyThenBacksOff() {
     World world = World.active(Plans.of("1", INFINITY, BARE));
     world.service("web").startDelay = Duration.ZERO;
     world.service("web").stopDelay = Duration.ZERO;
@@ -253,7 +253,7 @@ class RecoveryTest {
   }
 
   @Test
-  void looksAgainAtAServiceThatEndsWhileItIsBeingFound() {
+  void reinspectsServiceThatExitsDuringInspection() {
     World world = World.active(Plans.of("1", BARE));
     world.restartBeacon();
     world.feed(new Event.PlanArrived(Plans.of("1", BARE)));
@@ -268,7 +268,7 @@ class RecoveryTest {
   }
 
   @Test
-  void cutsALongDetailShort() {
+  void truncatesLongDetail() {
     World world = World.active(Plans.of("1", 1, WEB));
     world.service("web").health = new TaskResult.Failed("x".repeat(500));
 

@@ -51,7 +51,7 @@ class RemovedAddressTest {
   }
 
   @Test
-  void itIsPutBackAtOnceAndWhatUsesItRunsOn() {
+  void restoresAddressWhileDependentsKeepRunning() {
     World world = active();
     long removed = world.now();
 
@@ -87,7 +87,7 @@ class RemovedAddressTest {
   void aProgramThatRemovesItAgainAndAgainIsAFailure() {
     World world = active();
 
-    for (int i = 0; i <= FailureTracker.MOST_REMOVALS; i++) {
+    for (int i = 0; i <= FailureTracker.MAX_REMOVALS; i++) {
       assertEquals(0, world.remembered("vip").failures());
       world.remove("vip");
       world.run(Duration.ofSeconds(1));
@@ -98,7 +98,7 @@ class RemovedAddressTest {
   }
 
   @Test
-  void oneThatCannotBePutBackHasFailedOnceLikeAnythingElseThatRan() {
+  void failedRestoreCountsAsOneFailure() {
     World world = active();
     world.service("vip").start = new TaskResult.Failed("the cloud does not lead it here");
 
@@ -113,7 +113,7 @@ class RemovedAddressTest {
   void aRemovalADayIsNeverAFailure() {
     World world = active();
 
-    for (int i = 0; i < 3 * FailureTracker.MOST_REMOVALS; i++) {
+    for (int i = 0; i < 3 * FailureTracker.MAX_REMOVALS; i++) {
       world.remove("vip");
       world.run(Duration.ofDays(1));
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What one service says for itself outweighs what its group says. */
+/** A service's options override those of its group. */
 class ResourceOptionsTest {
 
   private static final Service DB = Plans.process("db", List.of("db"), http());
@@ -39,7 +39,7 @@ class ResourceOptionsTest {
   }
 
   @Test
-  void neitherStartsNorStopsAServiceThatIsOnlyWatched() {
+  void neitherStartsNorStopsUnmanagedService() {
     World world = new World();
     world.service("web").runs = true;
     world.plan = Plans.of("1", "web", Plans::watched, DB, WEB);
@@ -54,7 +54,7 @@ class ResourceOptionsTest {
   }
 
   @Test
-  void keepsUpWhatAServiceThatIsOnlyWatchedRestsOn() {
+  void keepsDependenciesOfUnmanagedServiceRunning() {
     World world = World.active(Plans.of("1", DB, WEB));
     world.done.clear();
     world.plan = Plans.of("2", "web", Plans::watched, DB, WEB);

@@ -23,7 +23,7 @@ class ShutdownSequenceTest {
   private static final Plan PLAN = Plans.of("1", DB, WEB);
 
   @Test
-  void stopsTheGroupThenTellsItThenEnds() {
+  void stopsGroupThenReportsThenExits() {
     World world = World.active(PLAN);
     world.done.clear();
 
@@ -98,7 +98,7 @@ class ShutdownSequenceTest {
   }
 
   @Test
-  void takesNoEarlierAnswerForTheAnswerToTheLastBeat() {
+  void earlierReplyDoesNotAcknowledgeLastBeat() {
     World world = World.active(PLAN);
     world.storeDelay = Duration.ofMillis(1500);
     world.run(Duration.ofSeconds(3));

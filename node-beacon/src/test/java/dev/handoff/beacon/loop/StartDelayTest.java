@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A monitor that waits before its first run, as Pacemaker's {@code start-delay} has it wait. */
+/** Tests a monitor with a delayed first run, like Pacemaker's {@code start-delay}. */
 class StartDelayTest {
 
   private static final Duration DELAY = Duration.ofSeconds(7);
@@ -52,7 +52,7 @@ class StartDelayTest {
   }
 
   @Test
-  void whatTheFirstCheckFindsIsAFailureOfARunningService() {
+  void firstCheckFailureCountsAsMonitorFailure() {
     World world = World.active(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.done.clear();
@@ -75,7 +75,7 @@ class StartDelayTest {
   }
 
   @Test
-  void aDelayThatIsOverBeforeTheServiceIsUpMakesItsMonitorOneLikeTheOthers() {
+  void monitorActsNormallyIfDelayEndsBeforeServiceIsUp() {
     World world = World.standby(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
@@ -120,7 +120,7 @@ class StartDelayTest {
   }
 
   @Test
-  void aFrozenBeaconDoesNotCutTheDelayShort() {
+  void pauseDoesNotShortenDelay() {
     World world = World.active(Plans.of("1", WEB));
     long started = startEnded(world);
 
@@ -130,7 +130,7 @@ class StartDelayTest {
     assertEquals(List.of(7000L), runsAfter(world, started, DELAYED));
   }
 
-  /** A start takes one step in this world. */
+  /** A simulated start takes one step. */
   private static long startEnded(World world) {
     return world.done.stream()
             .filter(d -> d.action() instanceof Action.Start)

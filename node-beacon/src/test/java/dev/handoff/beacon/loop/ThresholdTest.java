@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How many failures a node may have, and when it may have them again. */
+/** Tests the migration-threshold and cleanup. */
 class ThresholdTest {
 
   private static final int INFINITY = 1_000_000;
@@ -137,7 +137,7 @@ class ThresholdTest {
   }
 
   @Test
-  void remembersFailuresBeforeItTellsOfThem() {
+  void savesFailuresBeforeReportingThem() {
     World world = World.active(Plans.of("1", BARE));
     world.done.clear();
 

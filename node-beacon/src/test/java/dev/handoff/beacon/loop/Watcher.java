@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks, event by event and action by action, what must hold in every life of a node. */
+/** Checks a node's invariants on every event and action. */
 final class Watcher {
 
   private final World world;

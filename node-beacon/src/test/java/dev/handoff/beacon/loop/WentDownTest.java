@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A service that systemd keeps was seen to go down. */
+/** Tests a systemd service that is reported down. */
 class WentDownTest {
 
   private static final Service UNIT = unit(OnFail.RESTART, null);
@@ -35,7 +35,7 @@ class WentDownTest {
   }
 
   @Test
-  void itsMonitorIsAskedAtOnceAndNotAtItsInterval() {
+  void runsMonitorImmediately() {
     World world = active(UNIT);
 
     down(world);
@@ -46,7 +46,7 @@ class WentDownTest {
   }
 
   @Test
-  void aMonitorThatFindsNothingWrongHasTheLastWord() {
+  void passingMonitorOverridesReport() {
     World world = active(UNIT);
 
     world.feed(new Event.WentDown(world.service("web").instance));
@@ -68,7 +68,7 @@ class WentDownTest {
   }
 
   @Test
-  void whatWasBeingAskedMeanwhileIsAskedAgain() {
+  void repeatsCheckInFlight() {
     World world = active(UNIT);
     world.service("web").monitorDelay = Duration.ofMillis(500);
     world.run(Duration.ofSeconds(28));
@@ -86,7 +86,7 @@ class WentDownTest {
   }
 
   @Test
-  void anEarlierInstanceIsOfNoInterest() {
+  void ignoresEarlierInstance() {
     World world = active(UNIT);
     long former = world.service("web").instance;
     down(world);

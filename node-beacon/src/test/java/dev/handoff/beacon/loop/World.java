@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node and its store in virtual time: carries out what a loop wants done on services that do as a
- * test tells them, and keeps a record of everything.
+ * Simulates a node and its store in virtual time. Runs the loop's actions on fake services and
+ * records them.
  */
 final class World {
 
@@ -67,7 +67,7 @@ final class World {
   private long order;
   private long revision;
 
-  /** An action, and when it was wanted. */
+  /** An action and when it was requested. */
   record Done(long at, Action action) {}
 
   private record Due(long at, long order, Consumer<World> what) {}
@@ -77,7 +77,7 @@ final class World {
     meter = new Meter(SELF, disk, now);
   }
 
-  /** A world with a plan and active orders of epoch 1, in which everything has settled. */
+  /** Returns a settled node with a plan and active orders of epoch 1. */
   static World active(Plan plan) {
     World world = standby(plan);
     world.order(1, Role.ACTIVE);
@@ -85,7 +85,7 @@ final class World {
     return world;
   }
 
-  /** A world with a plan and standby orders of epoch 0. */
+  /** Returns a node with a plan and standby orders of epoch 0. */
   static World standby(Plan plan) {
     World world = new World();
     world.plan = plan;
@@ -119,7 +119,7 @@ final class World {
     orders = new Orders(BOOT, ++revision, plan.version(), all);
   }
 
-  /** Takes the beacon away and puts a new one in its place; services stay as they are. */
+  /** Restarts the beacon without touching services. */
   void restartBeacon() {
     loseEverything();
     loop = new BeaconLoop(SELF, disk, now);
@@ -158,12 +158,12 @@ final class World {
     now = Math.max(now, end);
   }
 
-  /** The beacon does not run for so long; the world does. */
+  /** Pauses only the beacon for this duration. */
   void freeze(Duration duration) {
     now += duration.toNanos();
   }
 
-  /** Everything that is under way is lost. */
+  /** Drops everything in flight. */
   void loseEverything() {
     queue.clear();
     killable.clear();
@@ -179,7 +179,7 @@ final class World {
     feed(List.of(event));
   }
 
-  /** All of these have happened when the loop next looks. */
+  /** Passes these events to the loop in one batch. */
   void feed(List<Event> events) {
     events.forEach(onEvent);
     List<Action> actions = loop.handle(events, now);
@@ -198,7 +198,7 @@ final class World {
     return now;
   }
 
-  /** What the beacon tells of itself when it is asked now. */
+  /** Returns the beacon's current metrics. */
   Exposed metrics() {
     return Exposed.read(meter.text("1.0", now));
   }
@@ -317,7 +317,7 @@ final class World {
         () -> {});
   }
 
-  /** One that was told nothing does not end by itself. */
+  /** A probe without a scripted result never ends by itself. */
   private void probe(Action.RunProbe action) {
     String name = action.probe().name();
     long task = action.task();
@@ -356,7 +356,7 @@ final class World {
     return new TaskResult.Failed("killed by SIGKILL");
   }
 
-  // What tests ask.
+  // Queries for tests.
 
   <A extends Action> List<A> actions(Class<A> type) {
     return done.stream().map(Done::action).filter(type::isInstance).map(type::cast).toList();
@@ -389,7 +389,7 @@ final class World {
     return beats().getLast();
   }
 
-  /** Progress and epoch as the newest beat tells, for example {@code "ACTIVE 1"}. */
+  /** Returns progress and epoch from the newest beat, for example {@code "ACTIVE 1"}. */
   String progress() {
     GroupReport report = lastBeat().groups().getFirst();
     return report.progress() + " " + report.epoch();
@@ -403,7 +403,7 @@ final class World {
     return disk.getOrDefault(resource, FailureRecord.NONE);
   }
 
-  /** When actions of a kind were wanted, since the beacon started. */
+  /** Returns when actions of a type were requested, relative to the beacon's start. */
   List<Duration> times(Class<? extends Action> type) {
     return done.stream()
         .filter(d -> type.isInstance(d.action))

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * OpenMetrics text as its reader sees it: a strict one, by the grammar of version 1.0 and by what
- * its prose demands. Timestamps and exemplars are refused, because the beacon has none.
+ * A strict OpenMetrics 1.0 parser that follows the specification's grammar and prose. It rejects
+ * timestamps and exemplars, because the beacon has none.
  */
 public final class Exposed {
 
@@ -32,9 +32,9 @@ public final class Exposed {
   private Exposed() {}
 
   /**
-   * Reads a text.
+   * Parses a text.
    *
-   * @throws AssertionError if it is none; the message has the line
+   * @throws AssertionError if it is invalid; the message has the line
    */
   public static Exposed read(String text) {
     if (!text.endsWith("\n# EOF\n")) {

@@ -26,7 +26,7 @@ class MetricsSocketTest {
   private final List<String> log = new ArrayList<>();
 
   @Test
-  void whoAsksGetsTheTextOfThatMoment() throws Exception {
+  void clientGetsCurrentMetrics() throws Exception {
     AtomicInteger asked = new AtomicInteger();
     try (MetricsSocket _ = open(() -> "asked " + asked.incrementAndGet())) {
       assertEquals("asked 1", ask());
@@ -44,7 +44,7 @@ class MetricsSocketTest {
   }
 
   @Test
-  void whoDoesNotReadHoldsNobodyUp() throws Exception {
+  void stalledClientDoesNotBlockOthers() throws Exception {
     try (MetricsSocket _ = open(() -> "0123456789".repeat(200_000));
         SocketChannel idle =
             SocketChannel.open(UnixDomainSocketAddress.of(MetricsSocket.of(folder)))) {
@@ -63,7 +63,7 @@ class MetricsSocketTest {
   }
 
   @Test
-  void whenTheBeaconEndsNobodyAnswers() throws Exception {
+  void stopsServingWhenClosed() throws Exception {
     MetricsSocket socket = open(() -> "text");
     assertNotNull(socket);
     socket.close();
@@ -73,11 +73,11 @@ class MetricsSocketTest {
   }
 
   @Test
-  void aPathThatIsTooLongForASocketIsSaidAndHarmsNobody() {
+  void tooLongPathIsOnlyLogged() {
     Path deep = folder.resolve("a".repeat(120));
 
     assertNull(MetricsSocket.open(deep, () -> "text", log::add));
-    assertTrue(log.getFirst().startsWith("no metrics can be asked for at " + deep), log::toString);
+    assertTrue(log.getFirst().startsWith("cannot serve metrics at " + deep), log::toString);
   }
 
   private @org.jspecify.annotations.Nullable MetricsSocket open(
@@ -86,6 +86,6 @@ class MetricsSocketTest {
   }
 
   private String ask() throws IOException {
-    return new String(MetricsSocket.ask(MetricsSocket.of(folder)), StandardCharsets.UTF_8);
+    return new String(MetricsSocket.fetch(MetricsSocket.of(folder)), StandardCharsets.UTF_8);
   }
 }

@@ -60,7 +60,7 @@ class OpenMetricsTest {
     assertEquals(1, Exposed.read(text).value("a{name=\"a\\\\b\\\"c\\nd{,}=é\"}"));
   }
 
-  /** The reader of these tests: what it lets through is worth something only if it refuses. */
+  /** The test parser is useful only if it rejects invalid text. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -42,7 +42,7 @@ class BoundSocketsTest {
     }
   }
 
-  /** Both ways round, as nobody knows which of the two Java lists first. */
+  /** Tests both orders, because Java may list either address first. */
   @Test
   void aSocketIsNeverBoundToAnAddressThatMoves() throws Exception {
     Assumptions.assumeTrue(
@@ -74,7 +74,7 @@ class BoundSocketsTest {
   }
 
   @Test
-  void aCallOverTlsIsMadeByIt() throws Exception {
+  void tlsCallUsesBoundSocket() throws Exception {
     SSLContext context = SelfSigned.context(folder.resolve("keys.p12"), "localhost");
     HttpsServer server = HttpsServer.create(new InetSocketAddress(HERE, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(context));
@@ -101,7 +101,7 @@ class BoundSocketsTest {
   }
 
   @Test
-  void anInterfaceThatIsNotThereIsAPathThatIsBroken() {
+  void missingInterfaceFailsThePath() {
     SocketException failure =
         assertThrows(SocketException.class, () -> bound("nothing0").createSocket());
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the loop hears when the program itself fails on the way to the store. */
+/** Tests the results after internal transport errors. */
 final class GuardedTransportTest {
 
   private final Error fault = new NoClassDefFoundError("javax/Missing");
@@ -20,25 +20,25 @@ final class GuardedTransportTest {
   private final Transport guarded = new GuardedTransport(new Broken(), logged::add);
 
   @Test
-  void aBeatThatAFaultKeptFromTheStoreHasFailed() {
+  void internalErrorFailsBeat() {
     Transport.Reply reply = guarded.publish(Beats.beat(1, false));
 
     var failed = assertInstanceOf(Transport.Reply.Failed.class, reply);
-    assertEquals("a fault of the beacon: " + fault, failed.detail());
+    assertEquals("internal beacon error: " + fault, failed.detail());
   }
 
   @Test
-  void peersThatCannotBeReadForAFaultAreUnreadable() {
+  void internalErrorMakesPeersUnavailable() {
     assertThrows(StoreUnavailable.class, () -> guarded.peers(List.of()));
   }
 
   @Test
-  void aPlanThatCannotBeFetchedForAFaultIsUnavailable() {
+  void internalErrorMakesPlanUnavailable() {
     assertThrows(StoreUnavailable.class, () -> guarded.plan("1"));
   }
 
   @Test
-  void theLogHearsOfTheFaultItself() {
+  void logsInternalError() {
     guarded.publish(Beats.beat(1, false));
 
     assertSame(fault, logged.getFirst());

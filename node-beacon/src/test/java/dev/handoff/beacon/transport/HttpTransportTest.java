@@ -48,7 +48,7 @@ class HttpTransportTest {
   }
 
   @Test
-  void bringsOrders() {
+  void returnsOrders() {
     cloud.plan(PLAN);
     cloud.order("boot", 4, Role.ACTIVE);
 
@@ -74,7 +74,7 @@ class HttpTransportTest {
   }
 
   @Test
-  void saysThatThereIsNoPlan() {
+  void reportsMissingPlan() {
     StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
 
     assertEquals(
@@ -100,7 +100,7 @@ class HttpTransportTest {
   }
 
   @Test
-  void failsWhenNobodyListens() {
+  void failsWhenStoreIsUnreachable() {
     cloud.close();
 
     Reply.Failed reply =

@@ -30,7 +30,7 @@ class InterfaceFailoverTest {
   }
 
   @Test
-  void theNextPathHelpsOut() throws Exception {
+  void fallsBackToNextPath() throws Exception {
     broken.add("ens6");
 
     assertEquals(ANSWER, send());
@@ -38,13 +38,13 @@ class InterfaceFailoverTest {
   }
 
   @Test
-  void aPathThatHelpedOutIsTriedFirstForAWhile() throws Exception {
+  void prefersFallbackForAWhile() throws Exception {
     broken.add("ens6");
     send();
     tried.clear();
     broken.clear();
 
-    now += InterfaceFailover.DETOUR.toNanos();
+    now += InterfaceFailover.FAILBACK_DELAY.toNanos();
     send();
     now += 1;
     send();
@@ -53,7 +53,7 @@ class InterfaceFailoverTest {
   }
 
   @Test
-  void aDetourThatBreaksLeadsBack() throws Exception {
+  void returnsToPrimaryIfFallbackFails() throws Exception {
     broken.add("ens6");
     send();
     tried.clear();
@@ -66,7 +66,7 @@ class InterfaceFailoverTest {
   }
 
   @Test
-  void whatAllPathsHaveSaidIsTold() {
+  void reportsErrorsOfAllPaths() {
     broken.addAll(List.of("ens6", "ens5", "ens4"));
 
     IOException failure = assertThrows(IOException.class, this::send);

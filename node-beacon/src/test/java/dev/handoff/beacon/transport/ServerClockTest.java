@@ -14,32 +14,32 @@ class ServerClockTest {
   private final ServerClock clock = new ServerClock(() -> machine);
 
   @Test
-  void goesWithTheMachineWhileThatIsRight() {
-    assertFalse(clock.hear("Mon, 05 Jan 2026 21:31:36 GMT"));
+  void followsCorrectLocalClock() {
+    assertFalse(clock.adjust("Mon, 05 Jan 2026 21:31:36 GMT"));
     assertEquals(machine, clock.instant());
   }
 
   @Test
-  void goesWithTheServerWhenTheMachineIsWrong() {
-    assertTrue(clock.hear("Mon, 05 Jan 2026 21:41:40 GMT"));
+  void followsServerIfLocalClockIsWrong() {
+    assertTrue(clock.adjust("Mon, 05 Jan 2026 21:41:40 GMT"));
     machine = machine.plusSeconds(3);
 
     assertEquals(Instant.parse("2026-01-05T21:41:43Z"), clock.instant());
   }
 
   @Test
-  void goesWithTheMachineAgainOnceThatIsSet() {
-    clock.hear("Mon, 05 Jan 2026 21:41:40 GMT");
+  void followsLocalClockAfterCorrection() {
+    clock.adjust("Mon, 05 Jan 2026 21:41:40 GMT");
     machine = machine.plus(Duration.ofMinutes(10));
 
-    assertTrue(clock.hear("Mon, 05 Jan 2026 21:41:40 GMT"));
+    assertTrue(clock.adjust("Mon, 05 Jan 2026 21:41:40 GMT"));
     assertEquals(machine, clock.instant());
   }
 
   @Test
-  void takesNoNoticeOfWhatIsNoDate() {
-    assertFalse(clock.hear(null));
-    assertFalse(clock.hear("yesterday"));
+  void ignoresInvalidDate() {
+    assertFalse(clock.adjust(null));
+    assertFalse(clock.adjust("yesterday"));
     assertEquals(machine, clock.instant());
   }
 }

@@ -68,7 +68,7 @@ class X25519FirstSocketFactoryTest {
   }
 
   @Test
-  void aServerThatDoesNotKnowItIsOfferedAllInTheSameCall() throws Exception {
+  void retriesWithAllGroupsIfServerLacksX25519() throws Exception {
     serverTakes("secp256r1");
 
     assertEquals(200, call().status());
@@ -95,7 +95,7 @@ class X25519FirstSocketFactoryTest {
   }
 
   @Test
-  void aCertificateThatIsNotTrustedIsToldAsSuch() throws Exception {
+  void reportsUntrustedCertificate() throws Exception {
     serverTakes("x25519");
     X25519FirstSocketFactory others =
         new X25519FirstSocketFactory(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
@@ -108,7 +108,7 @@ class X25519FirstSocketFactoryTest {
   }
 
   @Test
-  void aCallThatFailsOtherwiseIsNotMadeAgain() {
+  void doesNotRetryOtherErrors() {
     AtomicInteger calls = new AtomicInteger();
 
     assertThrows(

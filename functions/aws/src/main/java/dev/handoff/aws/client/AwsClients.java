@@ -12,8 +12,8 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * The SDK's clients as this controller wants them: the JDK's HTTP, and limits on every attempt and
- * call, because an evaluation that hangs is one that does not fail over.
+ * Builds SDK clients with the JDK's HTTP client and a timeout on every attempt and call. A hung
+ * evaluation cannot fail over.
  */
 public final class AwsClients {
 
@@ -29,7 +29,7 @@ public final class AwsClients {
     this.credentials = credentials;
   }
 
-  /** A transport; {@code attempt} is the longest silence of a server that is waited for. */
+  /** Returns an HTTP client with {@code attempt} as its socket timeout. */
   public static SdkHttpClient http(Duration attempt) {
     return UrlConnectionHttpClient.builder()
         .connectionTimeout(CONNECT)

@@ -7,18 +7,18 @@ import software.amazon.awssdk.regions.PartitionMetadata;
 import software.amazon.awssdk.regions.Region;
 
 /**
- * Where the AWS of this controller is.
+ * The controller's AWS settings.
  *
- * @param account the twelve digits of the account that owns the nodes
- * @param tables prefix of the two tables' names
- * @param endpoints where the services are found, if not at AWS
+ * @param account the 12-digit account that owns the nodes
+ * @param tables name prefix of both tables
+ * @param endpoints endpoint overrides
  */
 public record AwsSettings(Region region, String account, String tables, Endpoints endpoints) {
 
   private static final String ACCOUNT = "HANDOFF_ACCOUNT";
   private static final String TABLES = "HANDOFF_TABLES";
 
-  /** Endpoints of an AWS API server other than AWS; null stands for AWS's own. */
+  /** Endpoint overrides; null selects the AWS default. */
   public record Endpoints(@Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns) {
 
     public static final Endpoints OF_AWS = new Endpoints(null, null, null);
@@ -29,7 +29,7 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
    * HANDOFF_TABLES} (by default {@code handoff}), and for other endpoints the SDK's own {@code
    * AWS_ENDPOINT_URL} and {@code AWS_ENDPOINT_URL_DYNAMODB}, {@code …_EC2}, {@code …_SNS}.
    *
-   * @throws IllegalArgumentException if a variable is missing or makes no sense
+   * @throws IllegalArgumentException if a variable is missing or invalid
    */
   public static AwsSettings of(Map<String, String> environment) {
     String account = required(environment, ACCOUNT);
@@ -47,7 +47,7 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
             endpoint(environment, "SNS")));
   }
 
-  /** The ARN of an instance of this account: the key of its node. */
+  /** Returns the ARN of an instance in this account, which is its node's key. */
   public String instanceArn(String instance) {
     String partition = PartitionMetadata.of(region).id();
     return "arn:" + partition + ":ec2:" + region.id() + ":" + account + ":instance/" + instance;

@@ -22,9 +22,9 @@ import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValuesOnConditionCheckFailure;
 
 /**
- * One item for each cluster, written on condition of its version. Every commit carries an id of its
- * own: when the SDK repeats a call whose reply was lost, the condition fails, and the item that the
- * refusal shows tells an earlier self from somebody else.
+ * Stores one item per cluster, with writes conditional on its version. Every commit has a unique
+ * id. If the SDK retries after a lost reply, the condition fails, and the id in the returned item
+ * shows whether the first attempt succeeded.
  */
 public final class DynamoDbClusterStore implements ClusterStore {
 
@@ -47,7 +47,7 @@ public final class DynamoDbClusterStore implements ClusterStore {
       item =
           client.getItem(get -> get.tableName(table).key(key(cluster)).consistentRead(true)).item();
     } catch (SdkException e) {
-      return new Reading.Unreadable(sentence("reading", cluster, e));
+      return new Reading.Unreadable(errorMessage("reading", cluster, e));
     }
     return item.isEmpty() ? new Reading.Absent() : parse(cluster, item);
   }
@@ -70,7 +70,7 @@ public final class DynamoDbClusterStore implements ClusterStore {
     String json = Json.write(next);
     if (!Items.fits(json)) {
       return new Commit.TooLarge(
-          "the record of cluster %s has %d bytes, and a DynamoDB item ends at %d"
+          "the record of cluster %s has %d bytes; the DynamoDB item limit is %d"
               .formatted(cluster, Items.bytes(json), Tables.MAX_ITEM_BYTES));
     }
     String writer = UUID.randomUUID().toString();
@@ -107,15 +107,15 @@ public final class DynamoDbClusterStore implements ClusterStore {
           ? new Commit.Committed(version)
           : new Commit.Conflict();
     } catch (SdkException e) {
-      return new Commit.Unknown(sentence("writing", cluster, e));
+      return new Commit.Unknown(errorMessage("writing", cluster, e));
     }
   }
 
   /**
    * {@inheritDoc}
    *
-   * <p>A removal whose reply was lost and that was repeated looks like a conflict: what is gone
-   * cannot say who removed it. The caller finds the cluster absent.
+   * <p>A removal that is retried after a lost reply looks like a conflict, because a deleted item
+   * has no writer id. The caller finds the cluster absent.
    */
   @Override
   public Commit remove(String cluster, long expected) {
@@ -131,16 +131,16 @@ public final class DynamoDbClusterStore implements ClusterStore {
     } catch (ConditionalCheckFailedException e) {
       return new Commit.Conflict();
     } catch (SdkException e) {
-      return new Commit.Unknown(sentence("removing", cluster, e));
+      return new Commit.Unknown(errorMessage("removing", cluster, e));
     }
   }
 
   /**
    * {@inheritDoc}
    *
-   * <p>From an index that holds the keys of records only: half a read unit for some 40 clusters,
-   * where a scan would read every record and the whole journal. Commits do not touch the index,
-   * only creation and removal do. It may lag behind by moments, which the next evaluation mends.
+   * <p>Queries a keys-only index of records: half a read unit for about 40 clusters. A scan would
+   * read every record and the whole journal. Only creation and removal update the index. It may lag
+   * briefly; the next evaluation catches up.
    */
   @Override
   public List<String> clusters() {
@@ -165,7 +165,7 @@ public final class DynamoDbClusterStore implements ClusterStore {
     return Map.of(Tables.CLUSTER, text(cluster), Tables.ENTRY, text(RECORD));
   }
 
-  private String sentence(String verb, String cluster, SdkException e) {
+  private String errorMessage(String verb, String cluster, SdkException e) {
     return verb + " the record of cluster " + cluster + " in " + table + ": " + e.getMessage();
   }
 }

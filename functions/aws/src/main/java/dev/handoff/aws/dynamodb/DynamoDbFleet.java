@@ -15,8 +15,8 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValue;
 
 /**
- * The newest loss of each cluster as a member of one item, so that noting a loss and counting all
- * is one call. It is written only when a node is lost.
+ * Stores each cluster's latest loss as an attribute of one item, so one call records a loss and
+ * counts all. The item is written only when a node is lost.
  */
 public final class DynamoDbFleet implements Fleet {
 
@@ -25,7 +25,7 @@ public final class DynamoDbFleet implements Fleet {
 
   private static final String LOSSES = "losses";
 
-  /** Keeps clusters' names apart from those of the item's own members. */
+  /** Separates cluster names from the item's own attributes. */
   private static final String PREFIX = "at#";
 
   private final DynamoDbClient client;
@@ -33,9 +33,9 @@ public final class DynamoDbFleet implements Fleet {
   private final ClusterStore clusters;
 
   /**
-   * Builds a fleet.
+   * Creates a fleet.
    *
-   * @param clusters tells how many there are
+   * @param clusters provides the number of clusters
    */
   public DynamoDbFleet(DynamoDbClient client, Tables tables, ClusterStore clusters) {
     this.client = client;
@@ -64,7 +64,7 @@ public final class DynamoDbFleet implements Fleet {
               .count();
       return new Losses((int) losing, clusters.clusters().size());
     } catch (SdkException e) {
-      throw new CloudUnavailable("noting a loss in " + table + ": " + e.getMessage(), e);
+      throw new CloudUnavailable("recording a node loss in " + table + ": " + e.getMessage(), e);
     }
   }
 }

@@ -19,11 +19,13 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 
-/** One item for each entry, sorted by number, which DynamoDB removes some time after it expired. */
+/**
+ * Stores one item per entry, sorted by number. DynamoDB deletes items some time after they expire.
+ */
 public final class DynamoDbJournal implements Journal {
 
   /** How long an entry is kept. */
-  static final Duration KEPT = Duration.ofDays(90);
+  static final Duration RETENTION = Duration.ofDays(90);
 
   private static final String PREFIX = "journal#";
   private static final String JSON = "json";
@@ -41,7 +43,7 @@ public final class DynamoDbJournal implements Journal {
     return entries.stream().filter(this::append).toList();
   }
 
-  /** False: it is there already, from an earlier evaluation or this call's lost first try. */
+  /** Returns false if an earlier evaluation or attempt already wrote the entry. */
   private boolean append(JournalEntry entry) {
     try {
       client.putItem(put ->
@@ -55,7 +57,7 @@ public final class DynamoDbJournal implements Journal {
                       JSON,
                       text(Json.write(entry)),
                       Tables.EXPIRES,
-                      number(entry.at().plus(KEPT).getEpochSecond())))
+                      number(entry.at().plus(RETENTION).getEpochSecond())))
               .conditionExpression("attribute_not_exists(" + Tables.ENTRY + ")"));
       return true;
     } catch (ConditionalCheckFailedException e) {
@@ -66,7 +68,7 @@ public final class DynamoDbJournal implements Journal {
     }
   }
 
-  /** In the order of the numbers, and of the times where a restored backup has used one again. */
+  /** Sorts by number, then by time: a restored backup can reuse a number. */
   private static String key(JournalEntry entry) {
     return PREFIX + "%016d.%d".formatted(entry.number(), entry.at().toEpochMilli());
   }

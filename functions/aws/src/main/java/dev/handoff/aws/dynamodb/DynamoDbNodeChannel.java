@@ -24,12 +24,12 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnValuesOnConditionChe
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
- * A node's beat lies under its instance's ARN, and the node's role may write nowhere else. Orders
- * and plan, which the node obeys, lie under another key that only the controller may write: every
- * process on a machine can get its role's credentials.
+ * Stores a node's beat under its instance ARN, the only key that the node's role may write. Orders
+ * and plan use another key that only the controller may write, because any process on a machine can
+ * get the role's credentials.
  *
- * <p>What the controller writes has {@code by = controller}, so that the stream's filter passes
- * none of it: else the controller would trigger itself.
+ * <p>The controller's writes have {@code by = controller}, so the stream's filter drops them.
+ * Otherwise the controller would trigger itself.
  */
 public final class DynamoDbNodeChannel implements NodeChannel {
 
@@ -40,7 +40,7 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   private final AwsSettings settings;
   private final Time time;
 
-  /** Makes the channel; {@code time} is for the pauses between the parts of a throttled batch. */
+  /** Creates the channel. {@code time} is used to back off when a batch is throttled. */
   public DynamoDbNodeChannel(DynamoDbClient client, AwsSettings settings, Time time) {
     this.client = client;
     this.table = new Tables(settings.tables()).nodes();
@@ -52,7 +52,7 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   public Map<String, NodeReading> read(ClusterSpec spec) {
     List<ItemKey> keys =
         spec.nodes().stream()
-            .flatMap(node -> Stream.of(beat(spec, node), written(spec, node, Tables.ORDERS)))
+            .flatMap(node -> Stream.of(beat(spec, node), controllerKey(spec, node, Tables.ORDERS)))
             .distinct()
             .toList();
     NodeItems items = NodeItems.read(client, table, keys, time);
@@ -65,15 +65,15 @@ public final class DynamoDbNodeChannel implements NodeChannel {
 
   private NodeReading reading(ClusterSpec spec, NodeSpec node, NodeItems items) {
     ItemKey beat = beat(spec, node);
-    ItemKey orders = written(spec, node, Tables.ORDERS);
+    ItemKey orders = controllerKey(spec, node, Tables.ORDERS);
     String failure = items.failures().getOrDefault(beat, items.failures().get(orders));
     if (failure != null) {
       return new NodeReading.Unreadable(failure);
     }
-    String beatJson = items.member(beat, Tables.BEAT);
+    String beatJson = items.attribute(beat, Tables.BEAT);
     return beatJson == null
         ? new NodeReading.NotHeard()
-        : NodeReading.of(spec, node, beatJson, items.member(orders, Tables.ORDERS));
+        : NodeReading.of(spec, node, beatJson, items.attribute(orders, Tables.ORDERS));
   }
 
   @Override
@@ -83,7 +83,7 @@ public final class DynamoDbNodeChannel implements NodeChannel {
       client.updateItem(
           UpdateItemRequest.builder()
               .tableName(table)
-              .key(written(spec, node, Tables.ORDERS).attributes())
+              .key(controllerKey(spec, node, Tables.ORDERS).attributes())
               .updateExpression("SET orders = :orders, ordersRevision = :revision, #by = :by")
               .conditionExpression(
                   "attribute_not_exists(ordersRevision) OR ordersRevision < :revision")
@@ -112,11 +112,11 @@ public final class DynamoDbNodeChannel implements NodeChannel {
     String json = Json.write(plan);
     if (!Items.fits(json)) {
       return new Sent.Failed(
-          "the plan of node %s has %d bytes; a DynamoDB item ends at %d"
+          "the plan of node %s has %d bytes; the DynamoDB item limit is %d"
               .formatted(node.name(), Items.bytes(json), Tables.MAX_ITEM_BYTES));
     }
     Map<String, AttributeValue> item =
-        new LinkedHashMap<>(written(spec, node, Tables.PLAN).attributes());
+        new LinkedHashMap<>(controllerKey(spec, node, Tables.PLAN).attributes());
     item.put(Tables.PLAN, text(json));
     item.put("planVersion", text(plan.version()));
     item.put(Tables.BY, text(Tables.BY_CONTROLLER));
@@ -131,8 +131,8 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>A node without an instance in the spec (a lab's, or a machine that is not EC2's) goes by its
-   * name; what lets its beacon write there is then no matter of its instance's identity.
+   * <p>A node without an instance in the spec (in the lab, or outside EC2) is keyed by name. Its
+   * write access then does not depend on an instance identity.
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {
@@ -144,7 +144,9 @@ public final class DynamoDbNodeChannel implements NodeChannel {
   public Sent forget(ClusterSpec spec, NodeSpec node) {
     List<ItemKey> keys =
         List.of(
-            written(spec, node, Tables.ORDERS), written(spec, node, Tables.PLAN), beat(spec, node));
+            controllerKey(spec, node, Tables.ORDERS),
+            controllerKey(spec, node, Tables.PLAN),
+            beat(spec, node));
     try {
       for (ItemKey key : keys) {
         client.deleteItem(d -> d.tableName(table).key(key.attributes()));
@@ -155,13 +157,13 @@ public final class DynamoDbNodeChannel implements NodeChannel {
     }
   }
 
-  /** Of the item that the node writes. */
+  /** Returns the key of the node's own item. */
   private ItemKey beat(ClusterSpec spec, NodeSpec node) {
     return new ItemKey(key(spec, node), Tables.BEAT);
   }
 
-  /** Of an item that the controller writes. */
-  private ItemKey written(ClusterSpec spec, NodeSpec node, String kind) {
+  /** Returns the key of an item that the controller writes. */
+  private ItemKey controllerKey(ClusterSpec spec, NodeSpec node, String kind) {
     return new ItemKey(Tables.CONTROLLER + key(spec, node), kind);
   }
 }

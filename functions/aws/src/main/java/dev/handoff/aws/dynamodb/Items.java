@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Reads and makes the members of items. */
+/** Reads and builds item attributes. */
 final class Items {
 
   private Items() {}
@@ -23,7 +23,7 @@ final class Items {
     return value == null ? null : value.s();
   }
 
-  /** A number, or zero where there is none: no version and no revision is ever zero. */
+  /** Returns the number, or zero if absent. Versions and revisions are never zero. */
   static long number(Map<String, AttributeValue> item, String name) {
     AttributeValue value = item.get(name);
     return value == null || value.n() == null ? 0 : Long.parseLong(value.n());

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.dynamodb.model.BatchGetItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.KeysAndAttributes;
 
 /**
- * Items of the nodes' table, read strongly consistently, a hundred a call.
+ * Items of the nodes table, read with strong consistency, 100 per call.
  *
  * @param found by key; a key in neither map has no item
  * @param failures why a key could not be read
@@ -29,8 +29,8 @@ record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, S
   /** DynamoDB's limit for one BatchGetItem. */
   static final int PER_CALL = 100;
 
-  /** DynamoDB may leave keys over when it is throttled; so often in a row without one is enough. */
-  private static final int FRUITLESS_CALLS = 4;
+  /** Limit for consecutive throttled calls that process no key. */
+  private static final int MAX_EMPTY_CALLS = 4;
 
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(50), Duration.ofMillis(500));
@@ -57,14 +57,14 @@ record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, S
     return items;
   }
 
-  /** An attribute that is a text; null: there is none. */
-  @Nullable String member(ItemKey key, String name) {
+  /** Returns a string attribute, or null if absent. */
+  @Nullable String attribute(ItemKey key, String name) {
     return text(found.getOrDefault(key, Map.of()), name);
   }
 
   private void read(DynamoDbClient client, String table, Set<ItemKey> wanted, Time time) {
     Set<ItemKey> left = wanted;
-    for (int fruitless = 0; !left.isEmpty() && fruitless < FRUITLESS_CALLS; ) {
+    for (int emptyCalls = 0; !left.isEmpty() && emptyCalls < MAX_EMPTY_CALLS; ) {
       BatchGetItemResponse reply;
       try {
         reply = client.batchGetItem(request(table, left));
@@ -77,10 +77,10 @@ record NodeItems(Map<ItemKey, Map<String, AttributeValue>> found, Map<ItemKey, S
       }
       Set<ItemKey> unprocessed = unprocessed(reply, table);
       if (unprocessed.size() == left.size()) {
-        fruitless++;
-        time.pause(BACKOFF.computeDelay(fruitless));
+        emptyCalls++;
+        time.pause(BACKOFF.computeDelay(emptyCalls));
       } else {
-        fruitless = 0;
+        emptyCalls = 0;
       }
       left = unprocessed;
     }

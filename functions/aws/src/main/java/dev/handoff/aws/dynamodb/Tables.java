@@ -39,7 +39,7 @@ public record Tables(String prefix) {
   static final String ORDERS = "orders";
   static final String PLAN = "plan";
 
-  /** Before a node's key: under it lies what the controller writes for that node. */
+  /** Key prefix of the items that the controller writes for a node. */
   static final String CONTROLLER = "controller/";
 
   static final String BY = "by";
@@ -48,7 +48,7 @@ public record Tables(String prefix) {
   static final String CLUSTER = "cluster";
   static final String ENTRY = "entry";
 
-  /** Only record items carry it, so the index holds one small entry a cluster. */
+  /** Only record items have it, so the index holds one small entry per cluster. */
   static final String REGISTRY = "registry";
 
   static final String REGISTRY_INDEX = "clusters";
@@ -57,23 +57,20 @@ public record Tables(String prefix) {
   /** DynamoDB's limit for an item, names included. */
   static final int MAX_ITEM_BYTES = 400 * 1024;
 
-  /** What the keys and small members of an item may take of it. */
+  /** Bytes reserved for an item's keys and small attributes. */
   static final int OVERHEAD_BYTES = 2 * 1024;
 
-  /** Name of the table with what goes between the controller and the nodes. */
+  /** Returns the name of the table for beats, orders and plans. */
   public String nodes() {
     return prefix + "-nodes";
   }
 
-  /** Name of the table with the controller's own state. */
+  /** Returns the name of the controller's state table. */
   public String clusters() {
     return prefix + "-clusters";
   }
 
-  /**
-   * Creates the tables where they do not exist, for tests and local servers; on AWS the templates
-   * do.
-   */
+  /** Creates missing tables, for tests and local servers. On AWS the templates create them. */
   public void create(DynamoDbClient client) {
     ifMissing(() ->
         client.createTable(table ->
@@ -108,7 +105,7 @@ public record Tables(String prefix) {
     try {
       creation.run();
     } catch (ResourceInUseException e) {
-      // It is there already, or somebody else creates it right now: the waiter sees to both.
+      // The table exists or is being created. The waiter handles both cases.
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.aws.ec2;
 
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address;
@@ -10,51 +10,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** One kind of address: where EC2 shows it, and the calls that lead it to an interface. */
+/** Locates, moves and releases one kind of EC2 address. */
 interface AddressKind<A extends Address> {
 
   String HIDDEN = " not found or not permitted";
 
-  /** Finds addresses, in as few calls as possible; one place for each. */
-  Map<A, Place> locate(ClusterSpec spec, List<A> addresses, Patience patience);
+  /** Locates each address, in as few calls as possible. */
+  Map<A, Place> locate(ClusterSpec spec, List<A> addresses, RetryPolicy retryPolicy);
 
   /**
-   * Leads one address to an interface.
+   * Moves an address to an interface.
    *
-   * @param current asked before each changing call
+   * @param current checked before each mutating call
    */
   Moved move(ClusterSpec spec, A address, Destination to, BooleanSupplier current);
 
   /**
-   * Takes one address off the cluster's interfaces; what leads elsewhere is left as it is.
+   * Removes an address from the cluster's interfaces, but not from others.
    *
-   * @param current asked before each changing call
+   * @param current checked before each mutating call
    */
   Moved release(ClusterSpec spec, A address, BooleanSupplier current);
 
-  /** Where an address is to lead. */
+  /** The target of a move. */
   record Destination(NodeSpec node, String networkInterface) {}
 
-  /** Finds one address with one try, for a caller that can do without the answer. */
-  default Place glance(ClusterSpec spec, A address) {
-    return locate(spec, List.of(address), Patience.ONE_TRY)
+  /** Locates one address without retries, for best-effort callers. */
+  default Place locateOnce(ClusterSpec spec, A address) {
+    return locate(spec, List.of(address), RetryPolicy.ONE_TRY)
         .getOrDefault(address, new Place.Unreadable("no answer"));
   }
 
-  /**
-   * Puts an outcome into the caller's terms. Where an attempt was left without an answer, the cloud
-   * is asked whether it happened.
-   */
-  default Moved conclude(ClusterSpec spec, A address, Destination to, Ec2Result outcome) {
-    return conclude(address, outcome, () -> isThere(spec, address, to));
+  /** Converts the result of a move. If an attempt got no reply, checks whether it took effect. */
+  default Moved toMoved(ClusterSpec spec, A address, Destination to, Ec2Result outcome) {
+    return toMoved(address, outcome, () -> isThere(spec, address, to));
   }
 
   /**
-   * The same, for any outcome.
+   * Converts the result of any call.
    *
-   * @param happened asks the cloud whether an attempt without an answer was carried out
+   * @param happened checks whether an attempt without a reply took effect
    */
-  default Moved conclude(A address, Ec2Result outcome, BooleanSupplier happened) {
+  default Moved toMoved(A address, Ec2Result outcome, BooleanSupplier happened) {
     return switch (outcome) {
       case Ec2Result.Done done -> new Moved.Accepted(address);
       case Ec2Result.Refused refused ->
@@ -73,16 +70,16 @@ interface AddressKind<A extends Address> {
     };
   }
 
-  /** Whether the cloud shows an address at nothing, when asked once. */
-  default boolean isNowhere(ClusterSpec spec, A address) {
-    return glance(spec, address) instanceof Place.Nowhere;
+  /** Checks once whether the address is unassigned. */
+  default boolean isUnassigned(ClusterSpec spec, A address) {
+    return locateOnce(spec, address) instanceof Place.Nowhere;
   }
 
   private boolean isThere(ClusterSpec spec, A address, Destination to) {
-    return glance(spec, address).equals(new Place.AtNode(to.node().name()));
+    return locateOnce(spec, address).equals(new Place.AtNode(to.node().name()));
   }
 
-  /** The node of a cluster that an interface belongs to; empty if it is none of its nodes'. */
+  /** Returns the node that has this interface, or an empty string. */
   static String nodeAt(ClusterSpec spec, String networkInterface) {
     return spec.nodes().stream()
         .filter(node -> networkInterface.equals(node.networkInterface()))

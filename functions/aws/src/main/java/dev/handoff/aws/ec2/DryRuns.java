@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Asks EC2 by {@code DryRun} whether the caller may make the calls that a spec can need. Nothing is
- * changed: EC2 answers a dry run with an error in either case. Calls without a dry run are never
- * sent, and reported as not tried.
+ * Uses {@code DryRun} to check permissions for the calls that a spec can need. Nothing changes: EC2
+ * always answers a dry run with an error. Calls without a dry run are never sent and are reported
+ * as not tried.
  */
 public final class DryRuns {
 
@@ -44,7 +44,7 @@ public final class DryRuns {
       }
     }
     return Stream.concat(
-            Parallel.map(trials.stream().distinct().toList(), this::ruled).stream(),
+            Parallel.map(trials.stream().distinct().toList(), this::dryRun).stream(),
             spec.addresses().flatMap(address -> extra(spec, address)))
         .toList();
   }
@@ -58,21 +58,21 @@ public final class DryRuns {
   }
 
   /**
-   * The call that {@code handoff destroy --addresses release} needs, and no failover. It names the
-   * present association, so it can be tried only while the address is at a node.
+   * Tries the call that only {@code handoff destroy --addresses release} needs. It takes the
+   * current association, so it can be tried only while the address points to a node.
    */
   private Optional<Permission> release(ClusterSpec spec, Address.ElasticIp eip) {
     Map<String, String> which =
         Map.of("Filter.1.Name", "allocation-id", "Filter.1.Value.1", eip.allocation());
     if (!(query.call(DryRunCall.DESCRIBE_ADDRESSES.action(), which)
         instanceof Reply.Success(Xml body))) {
-      return Optional.empty(); // the dry run of this very call reports why
+      return Optional.empty(); // the dry run of DescribeAddresses reports why
     }
     return body.items("addressesSet").stream()
         .filter(item -> !AddressKind.nodeAt(spec, item.text("networkInterfaceId")).isEmpty())
         .map(item -> Map.of("AssociationId", item.text("associationId")))
         .map(association ->
-            ruled(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.displayName(), association)))
+            dryRun(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.displayName(), association)))
         .map(tried ->
             tried.ruling() == Ruling.REFUSED
                 ? new Permission(tried.call(), tried.on(), Ruling.RELEASE_REFUSED, tried.detail())
@@ -114,7 +114,7 @@ public final class DryRuns {
     }
   }
 
-  /** Permission hangs on the table alone, so any interface will do. */
+  /** The permission depends only on the table, so any interface works. */
   private static void addRoute(
       List<Trial> trials, ClusterSpec spec, Address.Route route, String table) {
     String on = route.displayName() + " in " + table;
@@ -132,7 +132,7 @@ public final class DryRuns {
         });
   }
 
-  /** The call for the interface of every node: each has tags of its own. */
+  /** Adds the call for every node's interface, because each has its own tags. */
   private static void each(
       List<Trial> trials,
       ClusterSpec spec,
@@ -158,7 +158,7 @@ public final class DryRuns {
     return more;
   }
 
-  private Permission ruled(Trial trial) {
+  private Permission dryRun(Trial trial) {
     String action = trial.call.action();
     Reply reply = query.call(action, with(trial.parameters, "DryRun", "true"));
     return switch (reply) {

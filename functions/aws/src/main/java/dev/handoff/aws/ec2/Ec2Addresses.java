@@ -1,7 +1,7 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.ec2.AddressKind.Destination;
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Elastic IPs, routes and private IPs of EC2. All are attempted at the same time. EC2's calls carry
- * no fencing token and no condition: so each is preceded by the question whether this evaluation is
- * still the newest, is bounded in time, and the result is read back by the caller.
+ * Moves EC2's Elastic IPs, routes and private IPs in parallel. EC2 calls have no fencing token or
+ * condition. So each call has a timeout and first checks that this evaluation is still the newest.
+ * The caller reads the result back.
  */
 public final class Ec2Addresses implements Addresses {
 
@@ -53,11 +53,12 @@ public final class Ec2Addresses implements Addresses {
       return Map.of();
     }
     if (type == Address.ElasticIp.class) {
-      return elasticIps.locate(spec, only(addresses, Address.ElasticIp.class), Patience.REPEATED);
+      return elasticIps.locate(
+          spec, only(addresses, Address.ElasticIp.class), RetryPolicy.REPEATED);
     }
     return type == Address.Route.class
-        ? routes.locate(spec, only(addresses, Address.Route.class), Patience.REPEATED)
-        : privateIps.locate(spec, only(addresses, Address.PrivateIp.class), Patience.REPEATED);
+        ? routes.locate(spec, only(addresses, Address.Route.class), RetryPolicy.REPEATED)
+        : privateIps.locate(spec, only(addresses, Address.PrivateIp.class), RetryPolicy.REPEATED);
   }
 
   private static <A extends Address> List<A> only(List<Address> addresses, Class<A> type) {
@@ -73,7 +74,7 @@ public final class Ec2Addresses implements Addresses {
           try {
             return move(spec, address, target, current);
           } catch (RuntimeException e) {
-            // Most likely nobody could say who is current; the other addresses go their own way.
+            // Most likely the 'current' check failed. The other addresses continue.
             return new Moved.Unknown(address, address.displayName() + ": " + e);
           }
         });
@@ -105,7 +106,7 @@ public final class Ec2Addresses implements Addresses {
           try {
             return release(spec, address, current);
           } catch (RuntimeException e) {
-            // As above: the other addresses go their own way.
+            // As above: the other addresses continue.
             return new Moved.Unknown(address, address.displayName() + ": " + e);
           }
         });
@@ -124,7 +125,9 @@ public final class Ec2Addresses implements Addresses {
   }
 
   private static String foreign(Address address) {
-    return "'" + address.name() + "' is a public-ip, which is OCI's; on AWS it is an elastic-ip";
+    return "'"
+        + address.name()
+        + "' is a public-ip, which exists only on OCI; on AWS use an elastic-ip";
   }
 
   @Override

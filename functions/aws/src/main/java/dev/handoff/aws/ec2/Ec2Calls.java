@@ -9,15 +9,13 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 
-/**
- * Repeats what was turned away for the moment, with the SDK's backoff and jitter, until a limit.
- */
+/** Retries temporary errors with the SDK's backoff and jitter, up to a time limit. */
 final class Ec2Calls {
 
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(100), Duration.ofSeconds(2));
 
-  /** Values that one filter may have. */
+  /** Maximum number of values in one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
   private static final int MAX_PAGES = 100;
@@ -32,12 +30,12 @@ final class Ec2Calls {
     this.time = time;
   }
 
-  /** Changes something; {@code current} is asked before each attempt. */
+  /** Makes a mutating call. Checks {@code current} before each attempt. */
   Ec2Result change(String action, Map<String, String> parameters, BooleanSupplier current) {
-    return repeat(action, parameters, limits.change(), current);
+    return retry(action, parameters, limits.change(), current);
   }
 
-  private Ec2Result repeat(
+  private Ec2Result retry(
       String action, Map<String, String> parameters, Duration limit, BooleanSupplier current) {
     long start = time.nanos();
     boolean doubtful = false;
@@ -71,18 +69,18 @@ final class Ec2Calls {
   }
 
   /**
-   * Lists what matches, over all pages.
+   * Lists matching items from all pages.
    *
-   * @param set name of the element whose items are wanted
-   * @param filters names and values; the first may have many values and then becomes several calls
+   * @param set name of the element that holds the items
+   * @param filters the first may have many values and is then split into several calls
    */
-  Listing list(String action, String set, List<Filter> filters, Patience patience) {
-    Duration limit = patience == Patience.ONE_TRY ? Duration.ZERO : limits.read();
+  Listing list(String action, String set, List<Filter> filters, RetryPolicy retryPolicy) {
+    Duration limit = retryPolicy == RetryPolicy.ONE_TRY ? Duration.ZERO : limits.read();
     List<Xml> found = new ArrayList<>();
     for (List<Filter> chunk : chunks(filters)) {
       Map<String, String> parameters = new HashMap<>(Filter.parameters(chunk));
       for (int page = 0; ; page++) {
-        Ec2Result outcome = repeat(action, parameters, limit, () -> true);
+        Ec2Result outcome = retry(action, parameters, limit, () -> true);
         switch (outcome) {
           case Ec2Result.Done done -> {
             found.addAll(done.body().items(set));
@@ -95,7 +93,7 @@ final class Ec2Calls {
             return new Listing.Unreadable(givenUp.detail());
           }
           case Ec2Result.NotCurrent notCurrent ->
-              throw new IllegalStateException("reading does not ask who is current");
+              throw new IllegalStateException("a read cannot be superseded");
         }
         if (parameters.get("NextToken").isEmpty()) {
           break;
@@ -121,15 +119,15 @@ final class Ec2Calls {
     return chunks;
   }
 
-  /** How much a reading is worth. */
-  enum Patience {
-    /** It only saves a call or explains an outcome. */
+  /** Whether a read is retried. */
+  enum RetryPolicy {
+    /** The read only saves a call or explains a result. */
     ONE_TRY,
-    /** It is what the caller came for. */
+    /** The caller needs the result. */
     REPEATED
   }
 
-  /** A condition on what is listed: one of the values. */
+  /** Matches items that have one of the values. */
   record Filter(String name, List<String> values) {
 
     Filter {
@@ -150,7 +148,7 @@ final class Ec2Calls {
     }
   }
 
-  /** What listing came to. */
+  /** Result of a list call. */
   sealed interface Listing {
 
     record Complete(List<Xml> items) implements Listing {}

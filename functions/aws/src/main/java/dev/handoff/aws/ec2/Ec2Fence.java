@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.ec2.Ec2Calls.Filter;
 import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Fence;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.NodeSpec;
@@ -47,24 +47,24 @@ public final class Ec2Fence implements Fence {
       case Ec2Result.Refused refused -> new Fenced.Refused(refused.detail());
       case Ec2Result.GivenUp givenUp -> new Fenced.NotYet(givenUp.detail());
       case Ec2Result.NotCurrent stopped ->
-          throw new IllegalStateException("fencing does not ask who is current");
+          throw new IllegalStateException("fencing cannot be superseded");
     };
   }
 
-  /** Whether an earlier call had asked for it already. */
+  /** Returns whether the instance was already stopping. */
   private static boolean wasStopping(Xml reply) {
     return reply.items("instancesSet").stream()
         .anyMatch(item -> item.text("previousState", "name").equals("stopping"));
   }
 
-  /** What the machine is now: stopped or terminated is off, all else is not yet. */
+  /** Reads the instance state. Only stopped and terminated count as off. */
   private Fenced stateOf(String instance) {
     Listing listing =
         calls.list(
             "DescribeInstances",
             "reservationSet",
             List.of(new Filter("instance-id", List.of(instance))),
-            Patience.REPEATED);
+            RetryPolicy.REPEATED);
     return switch (listing) {
       case Listing.Unreadable(String detail) -> new Fenced.NotYet(detail);
       case Listing.Complete(List<Xml> reservations) ->
@@ -80,7 +80,7 @@ public final class Ec2Fence implements Fence {
   private static Fenced fenced(String state) {
     return switch (state) {
       case "stopped", "terminated" -> new Fenced.Off();
-      case "" -> new Fenced.NotYet("EC2 did not say which state it is in");
+      case "" -> new Fenced.NotYet("EC2 did not report its state");
       default -> new Fenced.NotYet("it is " + state);
     };
   }

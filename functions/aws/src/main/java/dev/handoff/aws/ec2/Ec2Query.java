@@ -31,12 +31,12 @@ import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.regions.ServiceMetadata;
 
-/** One attempt of an EC2 call: signs, sends, bounds its time, and reads the reply. */
+/** Makes one attempt of an EC2 call: signs it, sends it with a timeout and parses the reply. */
 public final class Ec2Query implements AutoCloseable {
 
   private static final String VERSION = "2016-11-15";
 
-  /** EC2's largest pages have some 1,000 items; this is far beyond. */
+  /** Far more than EC2's largest pages, which have about 1,000 items. */
   private static final int MAX_REPLY_BYTES = 16 << 20;
 
   private final AwsSettings settings;
@@ -47,9 +47,9 @@ public final class Ec2Query implements AutoCloseable {
   private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
 
   /**
-   * Makes a client.
+   * Creates a client.
    *
-   * @param limit longest time that one attempt may take, connecting included
+   * @param limit timeout of one attempt, including the connect
    */
   public Ec2Query(AwsSettings settings, AwsCredentialsProvider credentials, Duration limit) {
     this.settings = settings;
@@ -63,7 +63,7 @@ public final class Ec2Query implements AutoCloseable {
             : URI.create("https://" + ServiceMetadata.of("ec2").endpointFor(settings.region()));
   }
 
-  /** Name of this installation: the value of the tag {@code handoff} on all that it may change. */
+  /** Returns the installation's name: the {@code handoff} tag on resources that it may change. */
   String installation() {
     return settings.tables();
   }
@@ -145,8 +145,8 @@ public final class Ec2Query implements AutoCloseable {
       xml = Xml.parse(body);
     } catch (XMLStreamException e) {
       return status / 100 == 2
-          ? new Reply.Silence("an answer that is no XML: " + e.getMessage())
-          : new Reply.Failure(status, "", "an answer without EC2's error code", "");
+          ? new Reply.Silence("the response is not XML: " + e.getMessage())
+          : new Reply.Failure(status, "", "the response has no EC2 error code", "");
     }
     if (status / 100 == 2) {
       return new Reply.Success(xml);

@@ -1,26 +1,25 @@
 package dev.handoff.aws.ec2;
 
-/** What a call came to, repetitions included. */
+/** Result of a call, including retries. */
 sealed interface Ec2Result {
 
   record Done(Xml body) implements Ec2Result {}
 
   /**
-   * EC2 refused for good.
+   * EC2 returned a permanent error.
    *
    * @param code EC2's error code
-   * @param doubtful an earlier attempt was left without an answer, and may be what made this one
-   *     fail
+   * @param doubtful an earlier attempt got no reply and may have caused this error
    */
   record Refused(String code, String detail, boolean doubtful) implements Ec2Result {}
 
   /**
-   * Not carried out within the limit, as far as is known.
+   * The call timed out without a confirmed success.
    *
-   * @param doubtful an attempt was left without an answer and may have been carried out
+   * @param doubtful an attempt got no reply and may have taken effect
    */
   record GivenUp(String detail, boolean doubtful) implements Ec2Result {}
 
-  /** Not tried, or not tried again: a newer evaluation has taken over. */
+  /** The call or its retry was skipped: a newer evaluation has taken over. */
   record NotCurrent(boolean doubtful) implements Ec2Result {}
 }

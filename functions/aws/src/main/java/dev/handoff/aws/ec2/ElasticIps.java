@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.ec2.Ec2Calls.Filter;
 import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address.ElasticIp;
@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Elastic IPs: associated with an interface, never an instance, because an instance id works only
- * as long as it has one interface. Reassociation is allowed in the same call: to disassociate first
- * would leave a gap. Repeated remaps are billed, so one that is in place already is not asked for.
+ * Associates Elastic IPs with interfaces, because an instance id works only for an instance with
+ * one interface. One call reassociates the address: disassociating first would leave a gap.
+ * Repeated remaps are billed, so an address that is already in place is skipped.
  */
 final class ElasticIps implements AddressKind<ElasticIp> {
 
@@ -27,14 +27,14 @@ final class ElasticIps implements AddressKind<ElasticIp> {
 
   @Override
   public Map<ElasticIp, Place> locate(
-      ClusterSpec spec, List<ElasticIp> addresses, Patience patience) {
+      ClusterSpec spec, List<ElasticIp> addresses, RetryPolicy retryPolicy) {
     List<String> ids = addresses.stream().map(ElasticIp::allocation).distinct().toList();
     Listing listing =
         calls.list(
             "DescribeAddresses",
             "addressesSet",
             List.of(new Filter("allocation-id", ids)),
-            patience);
+            retryPolicy);
     Map<ElasticIp, Place> places = new HashMap<>();
     switch (listing) {
       case Listing.Unreadable(String detail) ->
@@ -73,7 +73,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
 
   @Override
   public Moved move(ClusterSpec spec, ElasticIp address, Destination to, BooleanSupplier current) {
-    if (glance(spec, address).equals(new Place.AtNode(to.node().name()))) {
+    if (locateOnce(spec, address).equals(new Place.AtNode(to.node().name()))) {
       return new Moved.Accepted(address);
     }
     Map<String, String> parameters = new HashMap<>();
@@ -83,7 +83,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     if (address.privateIp() != null) {
       parameters.put("PrivateIpAddress", address.privateIp());
     }
-    return conclude(spec, address, to, calls.change("AssociateAddress", parameters, current));
+    return toMoved(spec, address, to, calls.change("AssociateAddress", parameters, current));
   }
 
   @Override
@@ -93,7 +93,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
             "DescribeAddresses",
             "addressesSet",
             List.of(new Filter("allocation-id", List.of(address.allocation()))),
-            Patience.REPEATED);
+            RetryPolicy.REPEATED);
     return switch (listing) {
       case Listing.Unreadable(String detail) -> new Moved.Unknown(address, detail);
       case Listing.Complete(List<Xml> items) when items.isEmpty() ->
@@ -105,7 +105,7 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     };
   }
 
-  /** An association that is gone by now was removed by another call for the same release. */
+  /** Treats a missing association as removed by another call for the same release. */
   private Moved disassociate(
       ClusterSpec spec, ElasticIp address, String association, BooleanSupplier current) {
     Ec2Result outcome =
@@ -119,6 +119,6 @@ final class ElasticIps implements AddressKind<ElasticIp> {
             address, detail + "; the policy 'release' permits it, see docs/permissions.md");
       }
     }
-    return conclude(address, outcome, () -> isNowhere(spec, address));
+    return toMoved(address, outcome, () -> isUnassigned(spec, address));
   }
 }

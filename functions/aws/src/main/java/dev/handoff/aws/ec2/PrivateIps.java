@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.ec2.Ec2Calls.Filter;
 import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.spec.Address.PrivateIp;
@@ -36,7 +36,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     this.installation = installation;
   }
 
-  /** The interfaces that hold an address, or why that cannot be told. */
+  /** The interfaces that hold an address, or why they are unknown. */
   private sealed interface Holders {
 
     /**
@@ -51,9 +51,9 @@ final class PrivateIps implements AddressKind<PrivateIp> {
 
   @Override
   public Map<PrivateIp, Place> locate(
-      ClusterSpec spec, List<PrivateIp> addresses, Patience patience) {
+      ClusterSpec spec, List<PrivateIp> addresses, RetryPolicy retryPolicy) {
     Map<PrivateIp, Place> places = new HashMap<>();
-    holders(spec, addresses, patience)
+    holders(spec, addresses, retryPolicy)
         .forEach((address, holders) -> places.put(address, place(spec, holders)));
     return places;
   }
@@ -72,28 +72,28 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   }
 
   private Map<PrivateIp, Holders> holders(
-      ClusterSpec spec, List<PrivateIp> addresses, Patience patience) {
+      ClusterSpec spec, List<PrivateIp> addresses, RetryPolicy retryPolicy) {
     List<String> interfaces =
         spec.nodes().stream().map(NodeSpec::networkInterface).filter(Objects::nonNull).toList();
     Listing listing =
         calls.list(
-            DESCRIBE, SET, List.of(new Filter("network-interface-id", interfaces)), patience);
+            DESCRIBE, SET, List.of(new Filter("network-interface-id", interfaces)), retryPolicy);
     Map<PrivateIp, Holders> holders = new HashMap<>();
     switch (listing) {
       case Listing.Unreadable(String detail) ->
           addresses.forEach(address -> holders.put(address, new Holders.Hidden(detail)));
       case Listing.Complete(List<Xml> items) -> {
         for (PrivateIp address : addresses) {
-          holders.put(address, holders(address, interfaces, items, patience));
+          holders.put(address, holders(address, interfaces, items, retryPolicy));
         }
       }
     }
     return holders;
   }
 
-  /** First the cluster's own interfaces; only if none holds it, the others of their subnets. */
+  /** Searches the cluster's interfaces first, then the others in their subnets. */
   private Holders holders(
-      PrivateIp address, List<String> interfaces, List<Xml> items, Patience patience) {
+      PrivateIp address, List<String> interfaces, List<Xml> items, RetryPolicy retryPolicy) {
     if (items.isEmpty()) {
       return new Holders.Hidden("interfaces " + interfaces + HIDDEN);
     }
@@ -107,7 +107,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     List<Filter> filters =
         List.of(
             new Filter(byAddress, List.of(address.address())), new Filter("subnet-id", subnets));
-    return switch (calls.list(DESCRIBE, SET, filters, patience)) {
+    return switch (calls.list(DESCRIBE, SET, filters, retryPolicy)) {
       case Listing.Complete(List<Xml> others) ->
           new Holders.Known(
               holding(address, others),
@@ -136,54 +136,55 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   @Override
   public Moved move(ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
     Holders holders =
-        Objects.requireNonNull(holders(spec, List.of(address), Patience.ONE_TRY).get(address));
+        Objects.requireNonNull(holders(spec, List.of(address), RetryPolicy.ONE_TRY).get(address));
     if (holders instanceof Holders.Known(_, List<String> foreign) && !foreign.isEmpty()) {
       return new Moved.Refused(address, notOurs(address, foreign));
     }
-    // A failover does not wait for a reading call: hidden holders do not stop an IPv4 address.
+    // A failover does not wait for a read: an IPv4 address moves even if its holders are
+    // unknown.
     List<String> at =
         switch (holders) {
           case Holders.Known(List<String> interfaces, _) -> interfaces;
           case Holders.Hidden _ -> List.of();
         };
     if (holders instanceof Holders.Hidden(String detail) && isV6(address)) {
-      return new Moved.Unknown(address, "whom to take it from could not be read: " + detail);
+      return new Moved.Unknown(address, "cannot read its current holder: " + detail);
     }
     boolean there = at.contains(to.networkInterface());
     if (there || isV6(address)) {
       List<String> others = at.stream().filter(e -> !e.equals(to.networkInterface())).toList();
       for (String other : others) {
-        Ec2Result taken = take(address, other, current);
+        Ec2Result taken = unassign(address, other, current);
         if (!(taken instanceof Ec2Result.Done)) {
-          return conclude(spec, address, to, taken);
+          return toMoved(spec, address, to, taken);
         }
       }
     }
     return there
         ? new Moved.Accepted(address)
-        : conclude(spec, address, to, give(address, to.networkInterface(), current));
+        : toMoved(spec, address, to, assign(address, to.networkInterface(), current));
   }
 
   private String notOurs(PrivateIp address, List<String> foreign) {
     String ids = String.join(" ", foreign);
-    return ("%s is at %s, which is no node of this cluster and has no tag handoff = %s. If the"
-            + " address is right, permit to take it from there: aws ec2 create-tags --resources %s"
-            + " --tags Key=handoff,Value=%s")
+    return ("%s is at %s, which is not a node of this cluster and has no tag handoff = "
+            + "%s. If the address is correct, allow the move: aws ec2 create-tags "
+            + "--resources %s --tags Key=handoff,Value=%s")
         .formatted(address.address(), ids, installation, ids, installation);
   }
 
   @Override
   public Moved release(ClusterSpec spec, PrivateIp address, BooleanSupplier current) {
     Holders holders =
-        Objects.requireNonNull(holders(spec, List.of(address), Patience.REPEATED).get(address));
+        Objects.requireNonNull(holders(spec, List.of(address), RetryPolicy.REPEATED).get(address));
     return switch (holders) {
       case Holders.Hidden(String detail) -> new Moved.Unknown(address, detail);
       case Holders.Known(List<String> interfaces, _) -> {
         for (String holder : interfaces) {
           if (!AddressKind.nodeAt(spec, holder).isEmpty()) {
-            Ec2Result taken = take(address, holder, current);
+            Ec2Result taken = unassign(address, holder, current);
             if (!(taken instanceof Ec2Result.Done)) {
-              yield conclude(address, taken, () -> isNowhere(spec, address));
+              yield toMoved(address, taken, () -> isUnassigned(spec, address));
             }
           }
         }
@@ -192,7 +193,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     };
   }
 
-  private Ec2Result take(PrivateIp address, String from, BooleanSupplier current) {
+  private Ec2Result unassign(PrivateIp address, String from, BooleanSupplier current) {
     return isV6(address)
         ? calls.change(
             "UnassignIpv6Addresses",
@@ -204,7 +205,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
             current);
   }
 
-  private Ec2Result give(PrivateIp address, String to, BooleanSupplier current) {
+  private Ec2Result assign(PrivateIp address, String to, BooleanSupplier current) {
     return isV6(address)
         ? calls.change(
             "AssignIpv6Addresses",

@@ -1,6 +1,6 @@
 package dev.handoff.aws.ec2;
 
-/** What one attempt of a call came to. */
+/** Result of one attempt of a call. */
 public sealed interface Reply {
 
   record Success(Xml body) implements Reply {}
@@ -13,10 +13,10 @@ public sealed interface Reply {
    */
   record Failure(int status, String code, String message, String requestId) implements Reply {
 
-    /** EC2 appends this to some messages; thousands of characters follow that tell nobody much. */
+    /** EC2 appends this to some messages, followed by thousands of unreadable characters. */
     private static final String ENCODED = "Encoded authorization failure message";
 
-    /** Whether the call was turned away before anything was done, and may be repeated later. */
+    /** Returns whether the call may be retried later. */
     public boolean isTemporary() {
       return status >= 500
           || status == 429
@@ -33,12 +33,12 @@ public sealed interface Reply {
           };
     }
 
-    /** Whether it is known that nothing was done. */
+    /** Returns whether the call certainly had no effect. */
     public boolean isDefinite() {
       return status < 500 || code.contains("Throttl") || code.equals("RequestLimitExceeded");
     }
 
-    /** What EC2 objected to, with a hint where its own words hide the reason. */
+    /** Describes the error, with a hint where EC2's message hides the reason. */
     public String describe(String action) {
       int encoded = message.indexOf(ENCODED);
       String shortened = encoded < 0 ? message : message.substring(0, encoded).strip();
@@ -57,6 +57,6 @@ public sealed interface Reply {
     }
   }
 
-  /** No answer that can be read: the call may have been carried out, or may still be. */
+  /** No readable reply. The call may have taken effect, or still may. */
   record Silence(String detail) implements Reply {}
 }

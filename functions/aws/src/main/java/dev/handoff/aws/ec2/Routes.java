@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.ec2.Ec2Calls.Filter;
 import dev.handoff.aws.ec2.Ec2Calls.Listing;
-import dev.handoff.aws.ec2.Ec2Calls.Patience;
+import dev.handoff.aws.ec2.Ec2Calls.RetryPolicy;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.dispatch.Parallel;
@@ -29,9 +29,9 @@ final class Routes implements AddressKind<Route> {
   }
 
   @Override
-  public Map<Route, Place> locate(ClusterSpec spec, List<Route> routes, Patience patience) {
+  public Map<Route, Place> locate(ClusterSpec spec, List<Route> routes, RetryPolicy retryPolicy) {
     List<String> ids = routes.stream().flatMap(route -> route.tables().stream()).toList();
-    Listing listing = tables(ids, patience);
+    Listing listing = tables(ids, retryPolicy);
     Map<Route, Place> places = new HashMap<>();
     switch (listing) {
       case Listing.Unreadable(String detail) ->
@@ -44,12 +44,12 @@ final class Routes implements AddressKind<Route> {
     return places;
   }
 
-  private Listing tables(List<String> ids, Patience patience) {
+  private Listing tables(List<String> ids, RetryPolicy retryPolicy) {
     return calls.list(
         "DescribeRouteTables",
         "routeTableSet",
         List.of(new Filter("route-table-id", ids.stream().distinct().toList())),
-        patience);
+        retryPolicy);
   }
 
   private static Map<String, Xml> byId(List<Xml> items) {
@@ -82,7 +82,7 @@ final class Routes implements AddressKind<Route> {
         : new Place.Elsewhere(detail.toString());
   }
 
-  /** The entry of a table for exactly this destination. */
+  /** Returns the table's entry for exactly this destination. */
   private static Optional<Xml> entry(Route route, Xml table) {
     return table.items("routeSet").stream()
         .filter(entry ->
@@ -92,7 +92,7 @@ final class Routes implements AddressKind<Route> {
         .findFirst();
   }
 
-  /** What an entry leads to: the interface, or whatever else EC2 names. */
+  /** Returns the id of the entry's interface or other target. */
   private static String target(Xml entry) {
     for (String kind :
         List.of(
@@ -108,25 +108,25 @@ final class Routes implements AddressKind<Route> {
         return id;
       }
     }
-    return "something that EC2 does not name";
+    return "an unknown target";
   }
 
   @Override
   public Moved move(ClusterSpec spec, Route route, Destination to, BooleanSupplier current) {
     Map<String, Xml> tables =
-        tables(route.tables(), Patience.ONE_TRY) instanceof Listing.Complete(List<Xml> items)
+        tables(route.tables(), RetryPolicy.ONE_TRY) instanceof Listing.Complete(List<Xml> items)
             ? byId(items)
             : Map.of();
     List<TableResult> results =
         Parallel.map(
             route.tables(),
             id -> new TableResult(id, moveIn(id, tables.get(id), route, to, current)));
-    return TableResult.together(route, results).orElseGet(() -> doubtful(spec, route, to, results));
+    return TableResult.combine(route, results).orElseGet(() -> readBack(spec, route, to, results));
   }
 
-  /** Some table gave no definite answer: what do the tables say now? */
-  private Moved doubtful(ClusterSpec spec, Route route, Destination to, List<TableResult> results) {
-    return glance(spec, route).equals(new Place.AtNode(to.node().name()))
+  /** Reads the tables back after an indefinite result. */
+  private Moved readBack(ClusterSpec spec, Route route, Destination to, List<TableResult> results) {
+    return locateOnce(spec, route).equals(new Place.AtNode(to.node().name()))
         ? new Moved.Accepted(route)
         : new Moved.Unknown(route, TableResult.describe(results));
   }
@@ -154,7 +154,7 @@ final class Routes implements AddressKind<Route> {
           : created;
     }
     Ec2Result replaced = calls.change("ReplaceRoute", parameters, current);
-    // EC2 says either code for a destination that the table does not have.
+    // EC2 returns either code for a destination that is not in the table.
     return !known
             && replaced instanceof Ec2Result.Refused(String code, _, _)
             && (code.equals("InvalidRoute.NotFound") || code.equals("InvalidParameterValue"))
@@ -164,7 +164,7 @@ final class Routes implements AddressKind<Route> {
 
   @Override
   public Moved release(ClusterSpec spec, Route route, BooleanSupplier current) {
-    Listing listing = tables(route.tables(), Patience.REPEATED);
+    Listing listing = tables(route.tables(), RetryPolicy.REPEATED);
     return switch (listing) {
       case Listing.Unreadable(String detail) -> new Moved.Unknown(route, detail);
       case Listing.Complete(List<Xml> items) -> {
@@ -173,9 +173,9 @@ final class Routes implements AddressKind<Route> {
             Parallel.map(
                 route.tables(),
                 id -> new TableResult(id, deleteIn(spec, id, tables.get(id), route, current)));
-        yield TableResult.together(route, results)
+        yield TableResult.combine(route, results)
             .orElseGet(() ->
-                isNowhere(spec, route)
+                isUnassigned(spec, route)
                     ? new Moved.Accepted(route)
                     : new Moved.Unknown(route, TableResult.describe(results)));
       }

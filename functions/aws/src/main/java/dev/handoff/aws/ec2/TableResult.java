@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What switching a route in one table came to. */
+/** Result of changing a route in one table. */
 record TableResult(String table, Ec2Result outcome) {
 
   /**
-   * Sums the tables up: one refusal is a refusal, whatever became of the others.
+   * Combines the results. One refusal makes the whole move refused.
    *
-   * @return empty if the tables themselves must be asked
+   * @return empty if the tables must be read back
    */
-  static Optional<Moved> together(Route route, List<TableResult> results) {
+  static Optional<Moved> combine(Route route, List<TableResult> results) {
     if (all(results, Ec2Result.Done.class)) {
       return Optional.of(new Moved.Accepted(route));
     }
@@ -41,7 +41,7 @@ record TableResult(String table, Ec2Result outcome) {
     };
   }
 
-  /** Each table with what became of it. */
+  /** Lists each table with its result. */
   static String describe(List<TableResult> results) {
     return results.stream()
         .map(result -> result.table + ": " + describe(result.outcome))

@@ -16,7 +16,7 @@ import javax.xml.stream.XMLStreamReader;
  */
 public record Xml(String name, String text, List<Xml> children) {
 
-  /** EC2's replies nest some ten levels; more is not one of them. */
+  /** EC2's replies nest only about ten levels deep. */
   private static final int MAX_DEPTH = 64;
 
   public Xml {
@@ -41,7 +41,7 @@ public record Xml(String name, String text, List<Xml> children) {
       }
       return element(reader, 0);
     } catch (RuntimeException e) {
-      // The JDK's parser does not find the words for some of its own errors (JDK 25.0.3).
+      // The JDK's parser lacks the messages for some of its own errors (JDK 25.0.3).
       throw new XMLStreamException("not XML: " + e, e);
     } finally {
       reader.close();
@@ -64,18 +64,18 @@ public record Xml(String name, String text, List<Xml> children) {
           return new Xml(name, text.toString().strip(), children);
         }
         default -> {
-          // Comments and processing instructions carry nothing.
+          // Ignore comments and processing instructions.
         }
       }
     }
   }
 
-  /** The first child of a name. */
+  /** Returns the first child with this name. */
   public Optional<Xml> child(String wanted) {
     return children.stream().filter(child -> child.name.equals(wanted)).findFirst();
   }
 
-  /** The text at the end of a path of names; empty where there is none. */
+  /** Returns the text at a path of names, or an empty string. */
   public String text(String... path) {
     Xml at = this;
     for (String name : path) {
@@ -88,7 +88,7 @@ public record Xml(String name, String text, List<Xml> children) {
     return at.text;
   }
 
-  /** The {@code item}s of one of EC2's sets; none if the set is not there. */
+  /** Returns the {@code item}s of an EC2 set; empty if it is absent. */
   public List<Xml> items(String set) {
     return child(set).stream()
         .flatMap(found -> found.children.stream())

@@ -1,6 +1,6 @@
 /**
- * Addresses and fencing by EC2. The dozen calls that are needed go through a small client of EC2's
- * query protocol on the SDK's signer, credentials and transport: the SDK's own EC2 client is 26 MB.
+ * Addresses and fencing on EC2. The SDK's EC2 client is 26 MB, so the dozen calls go through a
+ * small query protocol client that uses the SDK's signer, credentials and transport.
  */
 @NullMarked
 package dev.handoff.aws.ec2;

@@ -13,13 +13,12 @@ import software.amazon.awssdk.services.sns.model.MessageAttributeValue;
 import software.amazon.awssdk.services.sns.model.PublishRequest;
 
 /**
- * Publishes an alert once for all subscribers: e-mail and text messages carry the text for people,
- * queues, functions and web hooks the JSON, and all of them the attributes that filter policies
- * look at.
+ * Publishes an alert once for all subscribers. E-mail and SMS get the text; queues, functions and
+ * webhooks get the JSON. All get the attributes for filter policies.
  */
 public final class SnsNotifier implements Notifier {
 
-  private static final List<String> MACHINES =
+  private static final List<String> JSON_PROTOCOLS =
       List.of("sqs", "lambda", "http", "https", "firehose");
 
   private final SnsClient client;
@@ -46,21 +45,21 @@ public final class SnsNotifier implements Notifier {
     } catch (AwsServiceException e) {
       boolean temporary = e.statusCode() >= 500 || e.isThrottlingException();
       return temporary
-          ? new Delivery.Failed(sentence(topic, alert, e))
-          : new Delivery.Refused(sentence(topic, alert, e));
+          ? new Delivery.Failed(errorMessage(topic, alert, e))
+          : new Delivery.Refused(errorMessage(topic, alert, e));
     } catch (SdkException e) {
-      return new Delivery.Failed(sentence(topic, alert, e));
+      return new Delivery.Failed(errorMessage(topic, alert, e));
     }
   }
 
-  private static String sentence(String topic, Alert alert, SdkException e) {
+  private static String errorMessage(String topic, Alert alert, SdkException e) {
     return "alert %s to %s: %s".formatted(alert.id(), topic, e.getMessage());
   }
 
   private static String message(Alert alert) {
     JsonObject byProtocol = new JsonObject();
     byProtocol.addProperty("default", alert.text());
-    MACHINES.forEach(protocol -> byProtocol.addProperty(protocol, alert.json()));
+    JSON_PROTOCOLS.forEach(protocol -> byProtocol.addProperty(protocol, alert.json()));
     return byProtocol.toString();
   }
 

@@ -4,9 +4,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.dynamodb.Tables;
 import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
@@ -42,7 +42,7 @@ class LambdaBenchmark {
 
   private static final String TABLES = "bench";
 
-  /** EC2 and SNS are not asked by an evaluation that finds nothing to do. */
+  /** An idle evaluation calls neither EC2 nor SNS. */
   private static final URI NOWHERE = URI.create("http://127.0.0.1:1");
 
   private final ClusterSpec spec =
@@ -54,9 +54,9 @@ class LambdaBenchmark {
     Path artifact = LocalFunction.artifact();
     System.out.printf("artifact: %,d bytes%n", Files.size(artifact));
     try (DynamoDbClient client = DynamoDbLocalServer.shared().client(TABLES)) {
-      List<PlayedNode> nodes = List.of(node(client, "n1"), node(client, "n2"));
+      List<FakeNode> nodes = List.of(node(client, "n1"), node(client, "n2"));
       prepare(nodes);
-      for (Birth birth : Birth.values()) {
+      for (StartMode birth : StartMode.values()) {
         measure(birth, nodes);
       }
       try (LocalFunction function = LocalFunction.start(NOWHERE, TABLES)) {
@@ -69,8 +69,8 @@ class LambdaBenchmark {
     }
   }
 
-  /** How a process comes to be. */
-  private enum Birth {
+  /** How a process is started. */
+  private enum StartMode {
     PLAIN("plain JVM, no archive of classes") {
       @Override
       LocalFunction start() throws IOException {
@@ -92,7 +92,7 @@ class LambdaBenchmark {
 
     private final String words;
 
-    Birth(String words) {
+    StartMode(String words) {
       this.words = words;
     }
 
@@ -100,7 +100,7 @@ class LambdaBenchmark {
   }
 
   @SuppressWarnings("SystemOut")
-  private static void measure(Birth birth, List<PlayedNode> nodes) throws IOException {
+  private static void measure(StartMode birth, List<FakeNode> nodes) throws IOException {
     double[] cold = new double[COLD];
     double[] processor = new double[COLD];
     String resident = "";
@@ -110,7 +110,7 @@ class LambdaBenchmark {
         double before = cpuMillis(function.pid());
         check(function.invoke(SCHEDULE));
         cold[i] = millisSince(function.startedAtNanos());
-        processor[i] = cpuMillis(function.pid()) - (birth == Birth.PRIMED ? before : 0);
+        processor[i] = cpuMillis(function.pid()) - (birth == StartMode.PRIMED ? before : 0);
         resident = resident(function.pid());
       }
     }
@@ -120,7 +120,7 @@ class LambdaBenchmark {
     System.out.printf("  resident memory: %s%n", resident);
   }
 
-  private static double[] invokeOften(LocalFunction function, List<PlayedNode> nodes, int times) {
+  private static double[] invokeOften(LocalFunction function, List<FakeNode> nodes, int times) {
     double[] millis = new double[times];
     for (int i = 0; i < times; i++) {
       nodes.forEach(node -> node.beat(false));
@@ -131,8 +131,8 @@ class LambdaBenchmark {
     return millis;
   }
 
-  /** A two-node cluster that serves, without an address: every evaluation is a quiet one. */
-  private void prepare(List<PlayedNode> nodes) throws IOException {
+  /** Creates a served two-node cluster without an address, so every evaluation is idle. */
+  private void prepare(List<FakeNode> nodes) throws IOException {
     nodes.forEach(node -> node.beat(false));
     JsonObject operation = new JsonObject();
     operation.addProperty("cluster", "web");
@@ -145,17 +145,17 @@ class LambdaBenchmark {
     try (LocalFunction function = LocalFunction.start(NOWHERE, TABLES)) {
       check(function.invoke(event.toString()));
       for (int i = 0; i < 3; i++) {
-        nodes.forEach(PlayedNode::obey);
+        nodes.forEach(FakeNode::obey);
         nodes.forEach(node -> node.beat(false));
         check(function.invoke(SCHEDULE));
       }
     }
   }
 
-  private PlayedNode node(DynamoDbClient client, String name) {
+  private FakeNode node(DynamoDbClient client, String name) {
     String instance = String.valueOf(Samples.node(spec, name).instance());
     String key = DynamoDbLocalServer.shared().settings(TABLES).instanceArn(instance);
-    return new PlayedNode(client, new Tables(TABLES), key, spec, name);
+    return new FakeNode(client, new Tables(TABLES), key, spec, name);
   }
 
   private static Service service() {

@@ -1,4 +1,4 @@
-/** Measurements that a person runs; nothing here decides over a build. */
+/** Manual benchmarks. They never fail a build. */
 @NullMarked
 package dev.handoff.aws.bench;
 

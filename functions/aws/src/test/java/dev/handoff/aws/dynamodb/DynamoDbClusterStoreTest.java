@@ -86,7 +86,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aCommitWhoseReplyWasLostKnowsItselfAgain() {
+  void recognizesOwnCommitAfterLostReply() {
     String cluster = freshName();
     front.next("PutItem", FaultyFront.Fault.LOSE_REPLY);
 
@@ -98,7 +98,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aThrottledCommitIsRepeated() {
+  void retriesThrottledCommit() {
     String cluster = freshName();
     front.next("PutItem", FaultyFront.Fault.THROTTLE_JSON, FaultyFront.Fault.SERVER_ERROR);
 
@@ -107,7 +107,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aCommitNobodyAnswersIsUnknown() {
+  void unansweredCommitIsUnknown() {
     String cluster = freshName();
     front.always("PutItem", FaultyFront.Fault.SERVER_ERROR);
     try {
@@ -131,7 +131,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aRecordTooLargeForAnItemIsRefusedInWords() {
+  void rejectsOversizedRecordWithReason() {
     String cluster = freshName();
     ClusterRecord huge = Samples.record(cluster, 2, 4_000);
 
@@ -143,7 +143,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void theJournalIsNoCluster() {
+  void journalIsNotListedAsCluster() {
     String cluster = freshName();
     new DynamoDbJournal(dynamoDb.client, dynamoDb.tables)
         .append(List.of(Samples.entry(cluster, 1)));

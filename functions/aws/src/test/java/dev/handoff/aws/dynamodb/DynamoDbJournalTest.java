@@ -64,7 +64,7 @@ class DynamoDbJournalTest extends JournalContract {
   }
 
   @Test
-  void anEntryThatIsNoneIsNamed() {
+  void reportsMalformedEntry() {
     String cluster = freshName();
     dynamoDb.test.putItem(put ->
         put.tableName(dynamoDb.tables.clusters())
@@ -81,7 +81,7 @@ class DynamoDbJournalTest extends JournalContract {
   }
 
   @Test
-  void aMissingTableIsSaid() {
+  void reportsMissingTable() {
     DynamoDbJournal lost = new DynamoDbJournal(dynamoDb.client, new Tables("lost"));
 
     CloudUnavailable refused =

@@ -126,7 +126,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void aNodeWithoutInstanceGoesByItsName() {
+  void nodeWithoutInstanceIsKeyedByName() {
     NodeSpec bare = new NodeSpec("n1", null, null, Map.of());
 
     assertEquals("web/n1", channel.key(Samples.spec("web", List.of(bare), List.of()), bare));
@@ -147,7 +147,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void ordersInTheNodesOwnItemsCountForNothing() {
+  void ignoresOrdersInNodesOwnItems() {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     beat(spec, node, Samples.beat(spec.cluster(), "n1", 2));
@@ -227,7 +227,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void whateverANodeWritesIntoItsItemHasAnOutcome() {
+  void handlesAnyContentInNodesItem() {
     List<AttributeValue> values =
         List.of(
             AttributeValue.fromN("1E+30"),
@@ -257,17 +257,17 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void readsWhatOneReplyCannotHold() {
-    // 60 beats of 300 KB are more than the 16 MB of one BatchGetItem: DynamoDB leaves keys over.
+  void readsUnprocessedKeys() {
+    // 60 beats of 300 KB exceed the 16 MB of one BatchGetItem, so some keys stay unprocessed.
     ClusterSpec spec = freshSpec(60);
     Map<String, String> bulk = new TreeMap<>();
-    IntStream.range(0, 1_200).forEach(i -> bulk.put("bulk" + i, "x".repeat(Beat.LONGEST)));
+    IntStream.range(0, 1_200).forEach(i -> bulk.put("bulk" + i, "x".repeat(Beat.MAX_LENGTH)));
     for (NodeSpec node : spec.nodes()) {
       Beat small = Samples.beat(spec.cluster(), node.name(), 1);
       beat(spec, node, withAttributes(small, bulk));
     }
 
-    // A client without limits of time: a busy machine may take seconds over so much.
+    // No timeouts: this much data may take seconds on a busy machine.
     try (DynamoDbClient patient =
         DynamoDbClient.builder()
             .region(DynamoDbLocalServer.REGION)

@@ -13,16 +13,16 @@ import java.util.Optional;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** One pair of tables in DynamoDB Local for a test class, and what a beacon does there. */
+/** A test class's tables in DynamoDB Local, with helpers that act as a beacon. */
 final class DynamoDbTables implements AutoCloseable {
 
   final Tables tables;
   final AwsSettings settings;
 
-  /** The controller's, whose requests its policy must allow. */
+  /** The controller's client. Its policy must allow the requests. */
   final DynamoDbClient client;
 
-  /** The test's own, also for what a beacon does. */
+  /** The test's client, also used to act as a beacon. */
   final DynamoDbClient test;
 
   DynamoDbTables(String prefix) {
@@ -37,7 +37,7 @@ final class DynamoDbTables implements AutoCloseable {
     return new DynamoDbNodeChannel(client, settings, new SystemTime());
   }
 
-  /** What a beacon writes at each beat. */
+  /** Writes a beat as a beacon does. */
   void beat(String key, Beat beat) {
     test.updateItem(update ->
         update
@@ -83,7 +83,7 @@ final class DynamoDbTables implements AutoCloseable {
         .item();
   }
 
-  /** All that lies under a partition key. */
+  /** Returns all items of a partition key. */
   List<Map<String, AttributeValue>> items(String key) {
     return test.query(query ->
             query

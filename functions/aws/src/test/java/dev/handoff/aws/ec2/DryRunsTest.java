@@ -49,7 +49,7 @@ class DryRunsTest {
   private final FaultyFront front = FaultyFront.before(URI.create("http://127.0.0.1:1"));
   private final Ec2Query query =
       new Ec2Query(
-          Ec2World.settings(front.endpoint()),
+          Ec2Fixture.settings(front.endpoint()),
           DynamoDbLocalServer.CREDENTIALS,
           Ec2Timeouts.DEFAULT.attempt());
   private final DryRuns dryRuns = new DryRuns(query);
@@ -139,7 +139,7 @@ class DryRunsTest {
   }
 
   @Test
-  void asksForNothingThatTheSpecNeverNeeds() {
+  void triesOnlyCallsThatSpecNeeds() {
     dryRuns.of(spec(Fencing.NONE, new Address.Route("route", "10.9.0.0/16", List.of("rtb-1"))));
 
     assertTrue(front.calls("StopInstances").isEmpty());
@@ -148,7 +148,7 @@ class DryRunsTest {
   }
 
   @Test
-  void tellsWhatIsRefused() {
+  void reportsRefusedCalls() {
     front.always("ReplaceRoute", Fault.FORBID);
 
     List<Permission> refused =
@@ -161,7 +161,7 @@ class DryRunsTest {
   }
 
   @Test
-  void isNotSureOfWhatEc2DoesNotSay() {
+  void reportsInconclusiveRepliesAsUnclear() {
     front.always("AssociateAddress", Fault.THROTTLE);
 
     List<Permission> unclear =

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * The contract over an AWS API server.
+ * Runs the contract against an AWS API server.
  *
- * <p>Such servers leave a private IP at its former holder as well, and find one at a stranger only
- * by its primary address. So what the contract shows here of private IPs is: the wanted node gets
- * it at the first call, and the second call takes it from the others.
+ * <p>These servers also leave a private IP at its previous holder, and find it on a foreign
+ * interface only as the primary address. So here the first call assigns a private IP to the target,
+ * and the second removes it from the others.
  */
 abstract class Ec2AddressesSuite extends AddressesContract {
 
-  private @Nullable Ec2World world;
+  private @Nullable Ec2Fixture world;
   private @Nullable Ec2Query query;
   private @Nullable Addresses addresses;
 
@@ -31,10 +31,10 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   @BeforeEach
   void makeWorld() {
     URI server = server();
-    world = new Ec2World(server);
+    world = new Ec2Fixture(server);
     query =
         new Ec2Query(
-            Ec2World.settings(server),
+            Ec2Fixture.settings(server),
             DynamoDbLocalServer.CREDENTIALS,
             Ec2Timeouts.DEFAULT.attempt());
     addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());
@@ -48,7 +48,7 @@ abstract class Ec2AddressesSuite extends AddressesContract {
     }
   }
 
-  private Ec2World world() {
+  private Ec2Fixture world() {
     if (world == null) {
       throw new IllegalStateException("before the test");
     }

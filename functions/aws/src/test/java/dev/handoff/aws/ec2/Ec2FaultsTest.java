@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What moto cannot do wrong by itself, done by a {@link FaultyFront} before it. */
+/** Injects faults that moto cannot produce, using a {@link FaultyFront}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
 class Ec2FaultsTest {
@@ -42,7 +42,7 @@ class Ec2FaultsTest {
           Duration.ofSeconds(10));
 
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query query;
   private Ec2Addresses addresses;
 
@@ -50,10 +50,12 @@ class Ec2FaultsTest {
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
-    world = new Ec2World(behind);
+    world = new Ec2Fixture(behind);
     query =
         new Ec2Query(
-            Ec2World.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS, BRIEF.attempt());
+            Ec2Fixture.settings(front.endpoint()),
+            DynamoDbLocalServer.CREDENTIALS,
+            BRIEF.attempt());
     addresses = new Ec2Addresses(query, BRIEF, new SystemTime());
   }
 
@@ -72,7 +74,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aThrottledMoveIsRepeatedUntilItIsTaken() {
+  void retriesThrottledMoveUntilAccepted() {
     elsewhere();
     front.next("AssociateAddress", Fault.THROTTLE, Fault.THROTTLE);
 
@@ -101,7 +103,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aMoveThatNobodyAnswersIsUnknown() {
+  void unansweredMoveIsUnknown() {
     elsewhere();
     front.always("AssociateAddress", Fault.HANG);
 
@@ -112,7 +114,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void anAnswerThatIsNoXmlIsNoAnswer() {
+  void nonXmlReplyCountsAsNoReply() {
     elsewhere();
     front.next("AssociateAddress", Fault.GARBAGE);
 
@@ -133,7 +135,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void whatIsThereAlreadyIsNotAskedForAgain() {
+  void skipsAddressAlreadyInPlace() {
     move(world.eip());
     front.heal();
 
@@ -165,7 +167,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aNewerEvaluationStopsTheRepetitions() {
+  void newerEvaluationStopsRetries() {
     elsewhere();
     front.always("AssociateAddress", Fault.THROTTLE);
     AtomicInteger asked = new AtomicInteger();
@@ -180,7 +182,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void whereNobodyKnowsWhoIsCurrentNoCallIsMade() {
+  void makesNoCallIfCurrentCheckFails() {
     elsewhere();
 
     Moved result =
@@ -212,7 +214,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aRouteBetweenTwoPlacesIsElsewhereAndSaysWhere() {
+  void splitRouteIsElsewhereAndListsTargets() {
     Address.Route both = new Address.Route("both", "192.168.8.1/32", world.tables);
     Address.Route one =
         new Address.Route("one", "192.168.8.1/32", List.of(world.tables.getFirst()));
@@ -225,7 +227,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aRouteIsCreatedWhereItIsNotThereEvenUnread() {
+  void createsMissingRouteEvenIfTableIsUnreadable() {
     front.always("DescribeRouteTables", Fault.FORBID);
     Address.Route route = new Address.Route("new", "192.168.9.1/32", world.tables);
 
@@ -291,7 +293,7 @@ class Ec2FaultsTest {
   }
 
   @Test
-  void aNodeWithoutInterfaceIsRefusedInWords() {
+  void refusesNodeWithoutInterfaceWithReason() {
     NodeSpec bare = new NodeSpec("bare", "i-1", null, Map.of());
 
     Moved result = addresses.move(world.spec, List.of(world.eip()), bare, () -> true).getFirst();

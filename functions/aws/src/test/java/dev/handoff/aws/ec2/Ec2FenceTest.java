@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class Ec2FenceTest extends FenceContract {
 
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query query;
   private Fence fence;
 
@@ -32,10 +32,10 @@ class Ec2FenceTest extends FenceContract {
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
-    world = new Ec2World(behind);
+    world = new Ec2Fixture(behind);
     query =
         new Ec2Query(
-            Ec2World.settings(front.endpoint()),
+            Ec2Fixture.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
             Ec2Timeouts.DEFAULT.attempt());
     fence = new Ec2Fence(query, Ec2Timeouts.DEFAULT, new SystemTime());
@@ -71,7 +71,7 @@ class Ec2FenceTest extends FenceContract {
   }
 
   @Test
-  void theGuestIsNotAsked() {
+  void skipsOsShutdown() {
     fence.powerOff(running());
 
     List<FaultyFront.Call> calls = front.calls("StopInstances");
@@ -92,7 +92,7 @@ class Ec2FenceTest extends FenceContract {
   }
 
   @Test
-  void whoHasNoPermissionIsRefused() {
+  void missingPermissionIsRefused() {
     front.always("StopInstances", FaultyFront.Fault.FORBID);
 
     String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Addresses that are taken off while EC2 throttles, forbids, or does not answer. */
+/** Releases addresses while EC2 throttles, denies or does not answer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests, or all are skipped
 class Ec2ReleaseFaultsTest {
@@ -35,7 +35,7 @@ class Ec2ReleaseFaultsTest {
           Duration.ofSeconds(10));
 
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query query;
   private Ec2Addresses addresses;
 
@@ -43,10 +43,12 @@ class Ec2ReleaseFaultsTest {
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
-    world = new Ec2World(behind);
+    world = new Ec2Fixture(behind);
     query =
         new Ec2Query(
-            Ec2World.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS, BRIEF.attempt());
+            Ec2Fixture.settings(front.endpoint()),
+            DynamoDbLocalServer.CREDENTIALS,
+            BRIEF.attempt());
     addresses = new Ec2Addresses(query, BRIEF, new SystemTime());
   }
 
@@ -97,7 +99,7 @@ class Ec2ReleaseFaultsTest {
   }
 
   @Test
-  void whatCannotBeSeenIsNotTakenForGone() {
+  void unreadableAddressDoesNotCountAsReleased() {
     front.always("DescribeAddresses", Fault.FORBID);
     front.always("DescribeRouteTables", Fault.FORBID);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PrivateIpHoldersTest {
 
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query query;
   private Ec2Addresses addresses;
 
@@ -29,10 +29,10 @@ class PrivateIpHoldersTest {
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
-    world = new Ec2World(behind);
+    world = new Ec2Fixture(behind);
     query =
         new Ec2Query(
-            Ec2World.settings(front.endpoint()),
+            Ec2Fixture.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
             Ec2Timeouts.DEFAULT.attempt());
     addresses = new Ec2Addresses(query, Ec2Timeouts.DEFAULT, new SystemTime());

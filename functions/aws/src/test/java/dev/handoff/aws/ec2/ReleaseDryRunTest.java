@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Test;
 class ReleaseDryRunTest {
 
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query query;
 
   @BeforeEach
   void start() {
     URI behind = AwsServer.require();
     front = FaultyFront.before(behind);
-    world = new Ec2World(behind);
+    world = new Ec2Fixture(behind);
     query =
         new Ec2Query(
-            Ec2World.settings(front.endpoint()),
+            Ec2Fixture.settings(front.endpoint()),
             DynamoDbLocalServer.CREDENTIALS,
             Ec2Timeouts.DEFAULT.attempt());
   }
@@ -47,7 +47,7 @@ class ReleaseDryRunTest {
   }
 
   @Test
-  void anAddressAtANodeIsNotReleasedByTheTrial() {
+  void dryRunDoesNotReleaseAddress() {
     atNode();
 
     assertEquals(List.of(Ruling.PERMITTED), rulings());
@@ -59,7 +59,7 @@ class ReleaseDryRunTest {
   }
 
   @Test
-  void aRefusalIsMarkedAsOneThatNoFailoverMeets() {
+  void refusalIsMarkedAsReleaseOnly() {
     atNode();
     front.always("DisassociateAddress", FaultyFront.Fault.FORBID);
 

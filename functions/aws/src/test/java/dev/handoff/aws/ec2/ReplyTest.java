@@ -23,7 +23,7 @@ class ReplyTest {
     "503, Unavailable",
     "502, ''"
   })
-  void whatMayPassIsTemporary(int status, String code) {
+  void transientErrorsAreTemporary(int status, String code) {
     assertTrue(failure(status, code, "").isTemporary());
   }
 
@@ -37,7 +37,7 @@ class ReplyTest {
     "400, RequestExpired",
     "404, ''"
   })
-  void whatMustBeMendedIsNot(int status, String code) {
+  void permanentErrorsAreNotTemporary(int status, String code) {
     assertFalse(failure(status, code, "").isTemporary());
   }
 
@@ -48,7 +48,7 @@ class ReplyTest {
   }
 
   @Test
-  void theWordsNameTheCallTheReasonAndTheRequest() {
+  void descriptionHasCallReasonAndRequestId() {
     assertEquals(
         "AssociateAddress: InvalidAllocationID.NotFound: The allocation ID 'eipalloc-1' does not"
             + " exist (not found or not permitted: EC2 hides what the role may not see)"

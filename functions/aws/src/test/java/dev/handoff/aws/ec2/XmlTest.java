@@ -34,7 +34,7 @@ class XmlTest {
   }
 
   @Test
-  void whatIsNotThereIsEmpty() throws XMLStreamException {
+  void missingElementIsEmpty() throws XMLStreamException {
     Xml xml = parse("<a><b/></a>");
 
     assertEquals("", xml.text("b", "c"));
@@ -52,7 +52,7 @@ class XmlTest {
         "<!DOCTYPE a [<!ENTITY e SYSTEM \"file:///etc/hostname\">]><a>&e;</a>",
         "<!DOCTYPE a [<!ENTITY e \"x\">]><a>&e;</a>"
       })
-  void whatIsNoReplyIsRefused(String document) {
+  void rejectsMalformedReply(String document) {
     assertThrows(XMLStreamException.class, () -> parse(document));
   }
 

@@ -23,7 +23,7 @@ public final class AwsServer {
 
   private AwsServer() {}
 
-  /** Where it is; the test is skipped where there is none. */
+  /** Returns its endpoint, or skips the test if there is none. */
   public static synchronized URI require() {
     if (front == null) {
       front =

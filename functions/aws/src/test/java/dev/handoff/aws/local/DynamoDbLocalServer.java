@@ -23,19 +23,19 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * AWS's DynamoDB Local with Streams, in memory, on a loopback port that other processes reach too.
- * Its own server would listen on every interface and report home; here only its request handlers
- * are used. Its licence keeps it to tests: it must never be part of what we ship.
+ * DynamoDB Local with Streams, in memory, on a loopback port. Only its request handlers are used,
+ * because its own server listens on every interface and sends telemetry. Its licence limits it to
+ * tests: never ship it.
  */
 public final class DynamoDbLocalServer implements AutoCloseable {
 
   /**
-   * Those of the function. DynamoDB Local takes every key of letters and digits; here it names the
-   * role whose policy must allow the requests that are signed with it.
+   * The function's credentials. DynamoDB Local accepts any alphanumeric key. Here the key names the
+   * role whose policy must allow the requests.
    */
   public static final AwsCredentialsProvider CREDENTIALS = credentials("function");
 
-  /** Those of a test that prepares or inspects a server; its requests are not recorded. */
+  /** Credentials for test setup and inspection. Their requests are not recorded. */
   public static final AwsCredentialsProvider TEST = credentials(AwsRequestRecorder.TEST);
 
   public static final String ACCOUNT = "123456789012";
@@ -93,18 +93,18 @@ public final class DynamoDbLocalServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + port);
   }
 
-  /** Settings that lead to this server, and nowhere for all else. */
+  /** Returns settings that point to this server, and nowhere for other services. */
   public AwsSettings settings(String tables) {
     return settings(tables, endpoint());
   }
 
-  /** As {@link #settings(String)}, by way of a front. */
+  /** Like {@link #settings(String)}, through a proxy. */
   public static AwsSettings settings(String tables, URI endpoint) {
     URI nowhere = URI.create("http://127.0.0.1:1");
     return new AwsSettings(REGION, ACCOUNT, tables, new Endpoints(endpoint, nowhere, nowhere));
   }
 
-  /** A client of the test itself, and the tables of that prefix created. */
+  /** Creates the tables with this prefix and returns a test client. */
   public DynamoDbClient client(String tables) {
     DynamoDbClient client =
         DynamoDbClient.builder()

@@ -16,10 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Lambda does between a stream and its function: it hands over a batch, repeats what has
- * failed, gives up in the end, and tells the queue of what failed. Written from Lambda's
- * documentation, because no local server does it; with the settings of the SAM template. Records
- * keep their order; how old they are does not matter here.
+ * Simulates Lambda's event source mapping: delivers a batch, retries failures and finally reports
+ * them to the failure queue. No local server does this, so it follows Lambda's documentation and
+ * the SAM template's settings. Records keep their order; their age is ignored.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/lambda/latest/dg/services-ddb-batchfailurereporting.html">what
@@ -30,13 +29,13 @@ import java.util.regex.Pattern;
 public final class EventSource {
 
   /**
-   * How much is repeated.
+   * Retry settings.
    *
-   * @param repeats of a batch, after the first attempt
-   * @param bisects a batch for which the function ends with an error is repeated in halves, which
-   *     does not count as a repeat
+   * @param repeats retries of a batch
+   * @param bisects whether a function error splits the batch in half, which does not count as a
+   *     retry
    */
-  public record Patience(int repeats, boolean bisects) {
+  public record RetryPolicy(int repeats, boolean bisects) {
 
     private static final Pattern OF_BEATS =
         Pattern.compile(
@@ -44,39 +43,40 @@ public final class EventSource {
             Pattern.DOTALL);
 
     /**
-     * That of the SAM template.
+     * Reads the SAM template's settings.
      *
      * @throws IOException if the template cannot be read
      * @throws IllegalStateException if it is not in there
      */
-    public static Patience ofTemplate() throws IOException {
+    public static RetryPolicy ofTemplate() throws IOException {
       Matcher found = OF_BEATS.matcher(Files.readString(StreamFilter.TEMPLATE));
       if (!found.find()) {
         throw new IllegalStateException(StreamFilter.TEMPLATE + " does not say what is repeated");
       }
-      return new Patience(Integer.parseInt(found.group(1)), Boolean.parseBoolean(found.group(2)));
+      return new RetryPolicy(
+          Integer.parseInt(found.group(1)), Boolean.parseBoolean(found.group(2)));
     }
   }
 
   private final Function<String, Answer> function;
-  private final Patience patience;
+  private final RetryPolicy retryPolicy;
   private final Predicate<String> queue;
   private int undelivered;
 
   /**
-   * Makes one.
+   * Creates an event source.
    *
-   * @param function answers an event
-   * @param queue takes a message about what was given up; false: it refuses
+   * @param function handles an event
+   * @param queue receives failure messages; returns false to refuse one
    */
   public EventSource(
-      Function<String, Answer> function, Patience patience, Predicate<String> queue) {
+      Function<String, Answer> function, RetryPolicy retryPolicy, Predicate<String> queue) {
     this.function = function;
-    this.patience = patience;
+    this.retryPolicy = retryPolicy;
     this.queue = queue;
   }
 
-  /** Hands over an event of the stream, and does not come back before it is done or given up. */
+  /** Delivers a stream event. Blocks until it is processed or discarded. */
   public void deliver(String event) {
     List<JsonElement> records =
         JsonParser.parseString(event).getAsJsonObject().getAsJsonArray("Records").asList();
@@ -90,11 +90,11 @@ public final class EventSource {
     if (rest.isEmpty()) {
       return;
     }
-    if (answer.failed() && patience.bisects() && batch.size() > 1) {
+    if (answer.failed() && retryPolicy.bisects() && batch.size() > 1) {
       int half = batch.size() / 2;
       deliver(batch.subList(0, half), repeated);
       deliver(batch.subList(half, batch.size()), repeated);
-    } else if (repeated < patience.repeats()) {
+    } else if (repeated < retryPolicy.repeats()) {
       deliver(rest, repeated + 1);
     } else {
       giveUp(rest, repeated + 1);
@@ -131,7 +131,7 @@ public final class EventSource {
     }
   }
 
-  /** What the queue has not taken: Lambda's metric {@code DestinationDeliveryFailures}. */
+  /** Counts messages that the queue refused, like Lambda's {@code DestinationDeliveryFailures}. */
   public int undelivered() {
     return undelivered;
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.local.EventSource.Patience;
+import dev.handoff.aws.local.EventSource.RetryPolicy;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class EventSourceTest {
   private final List<String> queue = new ArrayList<>();
 
   @Test
-  void whatIsDoneIsNotRepeated() {
+  void doesNotRetryProcessedRecords() {
     deliver(3, ALL_DONE);
 
     assertEquals(List.of("1 2 3"), handedOver);
@@ -35,7 +35,7 @@ class EventSourceTest {
   }
 
   @Test
-  void theFirstThatFailedIsRepeatedWithAllThatFollow() {
+  void retriesFromFirstFailedRecord() {
     deliver(4, failed(3, 2), ALL_DONE);
 
     assertEquals(List.of("1 2 3 4", "2 3 4"), handedOver);
@@ -52,7 +52,7 @@ class EventSourceTest {
   }
 
   @Test
-  void whatFailsToTheEndIsToldToTheQueue() {
+  void reportsExhaustedRetriesToQueue() {
     deliver(2, failed(2), failed(2), failed(2), failed(2));
 
     assertEquals(List.of("1 2", "2", "2", "2"), handedOver);
@@ -64,7 +64,7 @@ class EventSourceTest {
   }
 
   @Test
-  void anErrorSplitsTheBatchWhichIsNoRepeat() {
+  void errorSplitsBatchWithoutUsingRetry() {
     deliver(2, ERROR, ALL_DONE, ERROR, ERROR, ERROR, ERROR);
 
     assertEquals(List.of("1 2", "1", "2", "2", "2", "2"), handedOver);
@@ -72,8 +72,8 @@ class EventSourceTest {
   }
 
   @Test
-  void whatTheQueueRefusesIsCounted() {
-    EventSource source = source(new Patience(0, true), false);
+  void countsMessagesThatQueueRefuses() {
+    EventSource source = source(new RetryPolicy(0, true), false);
     answers.add(failed(1));
 
     source.deliver(event(1));
@@ -82,17 +82,17 @@ class EventSourceTest {
   }
 
   @Test
-  void itsPatienceIsThatOfTheTemplate() throws Exception {
-    assertEquals(new Patience(3, true), Patience.ofTemplate());
+  void readsRetryPolicyFromTemplate() throws Exception {
+    assertEquals(new RetryPolicy(3, true), RetryPolicy.ofTemplate());
   }
 
   private void deliver(int records, Answer... given) {
     answers.addAll(List.of(given));
-    source(new Patience(3, true), true).deliver(event(records));
+    source(new RetryPolicy(3, true), true).deliver(event(records));
     assertEquals(List.of(), List.copyOf(answers));
   }
 
-  private EventSource source(Patience patience, boolean open) {
+  private EventSource source(RetryPolicy patience, boolean open) {
     return new EventSource(
         event -> {
           handedOver.add(numbers(event));

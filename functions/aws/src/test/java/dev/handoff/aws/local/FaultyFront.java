@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fault injector: an HTTP server on loopback that passes calls on to an AWS API server, except
- * where a test has scripted a fault that the server itself cannot make. Which call it is, it reads
- * from the {@code Action} of the query protocol or the {@code X-Amz-Target} of the JSON protocols.
+ * A loopback HTTP proxy for an AWS API server that injects scripted faults. It identifies a call by
+ * {@code Action} (query protocol) or {@code X-Amz-Target} (JSON protocols).
  */
 public final class FaultyFront implements AutoCloseable {
 
@@ -38,7 +37,7 @@ public final class FaultyFront implements AutoCloseable {
   private final List<Call> calls = new CopyOnWriteArrayList<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** What can be done to a call. */
+  /** A fault to inject. */
   public enum Fault {
     /** Answered with {@code RequestLimitExceeded} in EC2's XML; not passed on. */
     THROTTLE,
@@ -64,7 +63,7 @@ public final class FaultyFront implements AutoCloseable {
     GARBAGE
   }
 
-  /** A call that arrived, whatever became of it. */
+  /** A received call, with any result. */
   public record Call(String action, String body) {}
 
   private FaultyFront(URI behind) {
@@ -80,17 +79,17 @@ public final class FaultyFront implements AutoCloseable {
     return front.endpoint();
   }
 
-  /** Lets the next calls of an action go wrong, one fault each. */
+  /** Fails the next calls of an action, one fault each. */
   public synchronized void next(String action, Fault... faults) {
     next.computeIfAbsent(action, name -> new ArrayDeque<>()).addAll(List.of(faults));
   }
 
-  /** Lets all calls of an action go wrong, until {@link #heal}. */
+  /** Fails all calls of an action until {@link #heal}. */
   public synchronized void always(String action, Fault fault) {
     always.put(action, fault);
   }
 
-  /** No more faults; what was counted is forgotten. */
+  /** Clears all faults and recorded calls. */
   public synchronized void heal() {
     next.clear();
     always.clear();

@@ -25,7 +25,7 @@ import java.util.zip.ZipInputStream;
  */
 public final class LambdaProcess implements AutoCloseable {
 
-  /** What Lambda's managed runtimes start Java with. */
+  /** JVM flags of Lambda's managed runtimes. */
   public static final List<String> LAMBDA_FLAGS =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto");
 
@@ -99,9 +99,8 @@ public final class LambdaProcess implements AutoCloseable {
   }
 
   /**
-   * The client's library, for this process only. Left alone, it unpacks it to one place in {@code
-   * /tmp}: in Lambda each function has its own, but here another one that starts at the same time
-   * takes it from under its feet.
+   * Unpacks a private copy of the client's library. By default the client uses a fixed path in
+   * {@code /tmp}, which races with other functions starting on this machine.
    */
   private static Path library(Path task) throws IOException {
     String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch_64" : "x86_64";
@@ -136,7 +135,7 @@ public final class LambdaProcess implements AutoCloseable {
     }
   }
 
-  /** What the process has written so far. */
+  /** Returns the process's output so far. */
   public String output() throws IOException {
     return Files.readString(output);
   }

@@ -38,7 +38,7 @@ public final class LambdaRuntimeApi implements AutoCloseable {
   private final AtomicReference<@Nullable String> initError = new AtomicReference<>();
 
   /**
-   * What a function answered.
+   * A function's reply.
    *
    * @param failed whether it reported an error instead of a response
    */
@@ -80,7 +80,7 @@ public final class LambdaRuntimeApi implements AutoCloseable {
     checkpoint.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
-  /** Lets it go on, as if it were a copy from the snapshot. */
+  /** Resumes the function as if restored from the snapshot. */
   public void restore() {
     restored.complete(null);
   }

@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 /** The deployed zip as a running function, with DynamoDB Local as its store and its stream. */
 public final class LocalFunction implements AutoCloseable {
 
-  /** A secret key, to be looked for where it must not be. */
+  /** A secret key that tests search for to detect leaks. */
   public static final String SECRET = "secret-that-no-log-may-show";
 
   private static final String HANDLER = "dev.handoff.aws.HandoffFunction";
@@ -84,8 +84,8 @@ public final class LocalFunction implements AutoCloseable {
   }
 
   /**
-   * Starts it up to its snapshot, and lets it go on from there. The time that Lambda itself needs
-   * to bring a snapshot back is not in this: no local server does that.
+   * Runs it up to its snapshot and resumes it. This excludes Lambda's own restore time, which no
+   * local server simulates.
    */
   public static LocalFunction fromSnapshot(URI aws, String tables) throws IOException {
     List<String> flags = new ArrayList<>(LambdaProcess.LAMBDA_FLAGS);
@@ -93,7 +93,7 @@ public final class LocalFunction implements AutoCloseable {
     return new LocalFunction(aws, tables, flags, true);
   }
 
-  /** The zip of this build; the build tells its tests where it is. */
+  /** Returns the zip, whose path the build passes in. */
   public static Path artifact() {
     String path = System.getProperty("handoff.artifact", "target/handoff-aws-lambda.zip");
     Path zip = Path.of(path);
@@ -144,13 +144,13 @@ public final class LocalFunction implements AutoCloseable {
   }
 
   /** A node that talks to this function's tables. */
-  public PlayedNode node(ClusterSpec spec, String name) {
+  public FakeNode node(ClusterSpec spec, String name) {
     NodeSpec node = spec.node(name).orElseThrow();
     String key = settings.instanceArn(String.valueOf(node.instance()));
-    return new PlayedNode(dynamoDb, new Tables(settings.tables()), key, spec, name);
+    return new FakeNode(dynamoDb, new Tables(settings.tables()), key, spec, name);
   }
 
-  /** What the function's process has written. */
+  /** Returns the process's output. */
   public String output() {
     try {
       return process.output();
@@ -159,10 +159,7 @@ public final class LocalFunction implements AutoCloseable {
     }
   }
 
-  /**
-   * When its process was started, or let go on from its snapshot, on the clock of {@link
-   * System#nanoTime}.
-   */
+  /** Returns the {@link System#nanoTime} at which the process was started or restored. */
   public long startedAtNanos() {
     return startedAtNanos;
   }

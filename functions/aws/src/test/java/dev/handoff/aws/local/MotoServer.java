@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MotoServer implements AutoCloseable {
 
-  /** What a test that is skipped for want of it says. */
+  /** The skip message when moto is missing. */
   public static final String MISSING =
       "no moto_server on the PATH and no Docker: install moto[server], or run Docker";
 

@@ -8,7 +8,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.Message;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
-/** The queue of what failed, on an AWS API server. */
+/** The failure queue on an AWS API server. */
 public final class QueueOfFailures implements AutoCloseable {
 
   private final SqsClient sqs;
@@ -36,8 +36,8 @@ public final class QueueOfFailures implements AutoCloseable {
     }
   }
 
-  /** What lies in it, at most ten, until it is visible again. */
-  public List<String> look() {
+  /** Receives up to ten messages, which are then hidden for a while. */
+  public List<String> receive() {
     return sqs
         .receiveMessage(r -> r.queueUrl(queue).maxNumberOfMessages(10).waitTimeSeconds(0))
         .messages()
@@ -46,7 +46,7 @@ public final class QueueOfFailures implements AutoCloseable {
         .toList();
   }
 
-  /** It refuses all from now on. */
+  /** Deletes the queue, so sends fail. */
   public void delete() {
     sqs.deleteQueue(request -> request.queueUrl(queue));
   }

@@ -10,7 +10,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** Records each request while DynamoDB Local reads it, so that none takes another way or longer. */
+/** Records each request as DynamoDB Local reads it, without an extra hop or delay. */
 final class RecordingHandler extends Handler.Wrapper {
 
   RecordingHandler(Handler handler) {

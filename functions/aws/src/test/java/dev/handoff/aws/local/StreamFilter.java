@@ -10,9 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The filter that the SAM template sets on the stream of beats, which is the one that is deployed.
- * Knows of the rules what the template uses: every member of the pattern must be there, and be one
- * of the listed values.
+ * The SAM template's filter on the beat stream. Supports only the rules that the template uses:
+ * every member of the pattern must exist and have a listed value.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/lambda/latest/dg/invocation-eventfiltering.html">Lambda's

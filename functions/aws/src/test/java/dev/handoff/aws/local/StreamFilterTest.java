@@ -8,7 +8,7 @@ import com.google.gson.JsonParser;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** What of the stream of beats wakes the deployed function. */
+/** Tests which stream records invoke the deployed function. */
 final class StreamFilterTest {
 
   private final StreamFilter filter = StreamFilter.ofTemplate();
@@ -28,7 +28,7 @@ final class StreamFilterTest {
   }
 
   @Test
-  void whatTheControllerWritesDoesNot() {
+  void controllerWritesAreFilteredOut() {
     assertFalse(filter.passes(event("{'by': {'S': 'controller'}, 'urgent': {'S': '1'}}")));
   }
 

@@ -12,7 +12,7 @@ public final class TerraformMirror {
 
   private static final String PROVIDER = "registry.terraform.io/hashicorp/aws";
 
-  /** Where people and distributions keep mirrors of providers. */
+  /** Common locations of provider mirrors. */
   private static final List<String> PLACES =
       List.of("/opt", "/usr/local/share", "/usr/share", System.getProperty("user.home"));
 
@@ -38,7 +38,7 @@ public final class TerraformMirror {
           return found;
         }
       } catch (IOException e) {
-        // A place that is not there, or not ours to read, has no mirror for us.
+        // Skip a missing or unreadable location.
       }
     }
     return Optional.empty();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.client.AwsClients;
-import dev.handoff.aws.ec2.Ec2World;
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
@@ -41,7 +41,8 @@ class SnsNotifierTest extends NotifierContract {
     front = FaultyFront.before(behind);
     queue = new SubscribedQueue(behind);
     client =
-        new AwsClients(Ec2World.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS).sns();
+        new AwsClients(Ec2Fixture.settings(front.endpoint()), DynamoDbLocalServer.CREDENTIALS)
+            .sns();
     notifier = new SnsNotifier(client);
   }
 
@@ -77,7 +78,7 @@ class SnsNotifierTest extends NotifierContract {
   }
 
   @Test
-  void peopleReceiveTheTextAndMachinesTheJson() {
+  void sendsTextOrJsonByProtocol() {
     Alert alert = Samples.alert("web", 7);
 
     notifier.send(topic(), alert);
@@ -93,7 +94,7 @@ class SnsNotifierTest extends NotifierContract {
   }
 
   @Test
-  void whatSnsCannotDoNowIsWorthAnotherTry() {
+  void temporaryErrorIsRetryable() {
     front.always("Publish", FaultyFront.Fault.SERVER_ERROR);
 
     assertInstanceOf(
@@ -110,7 +111,7 @@ class SnsNotifierTest extends NotifierContract {
   }
 
   @Test
-  void whatIsNoTopicIsRefused() {
+  void invalidTopicIsRefused() {
     assertInstanceOf(
         Notifier.Delivery.Refused.class, notifier.send("not-a-topic", Samples.alert("web", 7)));
   }

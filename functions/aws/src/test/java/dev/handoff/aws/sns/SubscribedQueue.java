@@ -31,7 +31,7 @@ public final class SubscribedQueue implements AutoCloseable {
     this(server, null);
   }
 
-  /** Makes a queue for a topic that is there; null: makes that too. */
+  /** Creates a queue for a topic, and the topic too if it is null. */
   public SubscribedQueue(URI server, @Nullable String existing) {
     sns =
         SnsClient.builder()
@@ -101,7 +101,7 @@ public final class SubscribedQueue implements AutoCloseable {
     sqs.close();
   }
 
-  /** What SNS puts into a queue. */
+  /** An SNS message in a queue. */
   public record Envelope(String subject, String message, Map<String, String> attributes) {
 
     static Envelope of(String body) {

@@ -9,26 +9,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Reads an operator's line, such as {@code cleanup front srv-lb01}. */
+/** Parses an operator command, such as {@code cleanup front srv-lb01}. */
 public final class OperatorLine {
 
   private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
 
   private OperatorLine() {}
 
-  /** What came of reading a line. */
+  /** Result of parsing a line. */
   public sealed interface Result {
 
     record Understood(OperatorVerb verb) implements Result {}
 
-    /** Not a line of the grammar; the message says what would be. */
+    /** The line is invalid. The message says what is allowed. */
     record NotUnderstood(String why) implements Result {}
   }
 
   @Command(name = "handoff")
   private static final class Root {}
 
-  /** Reads a line as a shell would split it: words, with quotes around those that hold spaces. */
+  /** Parses a line, with shell-like word splitting and quotes. */
   public static Result read(String line) {
     List<String> words = words(line);
     CommandLine grammar = new CommandLine(new Root());

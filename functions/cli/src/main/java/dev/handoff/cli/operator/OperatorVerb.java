@@ -5,21 +5,18 @@ import dev.handoff.events.OperatorCommand;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A line of the operator's grammar that was understood. */
+/** A parsed operator command. */
 public interface OperatorVerb {
 
   /**
-   * What it asks of the controller.
+   * Returns the command for the controller.
    *
-   * @param directory that the files it names are relative to
-   * @throws InvalidInput if a file that it names cannot be used
+   * @param directory base of relative file names
+   * @throws InvalidInput if a named file cannot be used
    */
   OperatorCommand command(Path directory) throws InvalidInput;
 
-  /**
-   * What is legal in the files that it names and still likely not meant, a line each; known once
-   * {@link #command} has read them.
-   */
+  /** Returns a warning for each likely mistake in the files that {@link #command} has read. */
   default List<String> warnings() {
     return List.of();
   }

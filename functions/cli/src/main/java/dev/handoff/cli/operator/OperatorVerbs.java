@@ -17,12 +17,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** The operator's grammar, a class for each verb. */
+/** The operator commands, one class each. */
 public final class OperatorVerbs {
 
   private OperatorVerbs() {}
 
-  /** All verbs, in the order in which help lists them. */
+  /** Returns all verbs in help order. */
   public static List<Class<? extends OperatorVerb>> all() {
     return List.of(
         Apply.class,
@@ -194,7 +194,7 @@ public final class OperatorVerbs {
     }
   }
 
-  /** Spelt as it is typed. */
+  /** Lower case, as typed. */
   enum Switch {
     on,
     off
@@ -225,13 +225,13 @@ public final class OperatorVerbs {
           };
       if (!yes) {
         throw new InvalidInput(
-            "destroy forgets the cluster (%s); add --yes to do it".formatted(policy.describe()));
+            "destroy deletes the cluster (%s); add --yes to do it".formatted(policy.describe()));
       }
       return new OperatorCommand.Destroy(policy);
     }
   }
 
-  /** Durations carry units, as in the spec. */
+  /** Parses a duration with a unit, as in the spec. */
   public static final class DurationWithUnit implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -243,7 +243,7 @@ public final class OperatorVerbs {
     }
   }
 
-  /** A duration with its unit, as in the spec, or the word for no end. */
+  /** Parses a duration with a unit, or {@code forever}. */
   public static final class LifetimeWithUnit implements ITypeConverter<Lifetime> {
     @Override
     public Lifetime convert(String text) {

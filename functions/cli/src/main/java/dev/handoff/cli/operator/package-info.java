@@ -1,6 +1,4 @@
-/**
- * What an operator can ask: one grammar for the shell, a scenario's run step and the lab's prompt.
- */
+/** Operator commands, shared by the shell, a scenario's run step and the lab prompt. */
 @NullMarked
 package dev.handoff.cli.operator;
 

@@ -4,29 +4,29 @@ import java.io.Console;
 import java.util.Map;
 
 /**
- * Colours, for terminals that have them.
+ * Terminal colors.
  *
  * @param isOn false: plain text
  */
 public record AnsiColors(boolean isOn) {
 
-  /** When to use colours. */
+  /** When to use colors. */
   public enum When {
     AUTO,
     ALWAYS,
     NEVER
   }
 
-  /** Colours when standard output is a terminal and nobody has asked for none. */
+  /** Enables colors if standard output is a terminal and the environment allows them. */
   public static AnsiColors ofEnvironment() {
     return of(When.AUTO, System.getenv(), isTerminal());
   }
 
   /**
-   * Colours as they are asked for.
+   * Resolves a color setting.
    *
-   * @param environment as the process has it; {@code NO_COLOR} that is not empty, and a dumb
-   *     terminal, mean none where nobody says always
+   * @param environment a non-empty {@code NO_COLOR} or a dumb terminal disables colors, except with
+   *     {@code ALWAYS}
    */
   public static AnsiColors of(When when, Map<String, String> environment, boolean terminal) {
     return new AnsiColors(
@@ -40,35 +40,34 @@ public record AnsiColors(boolean isOn) {
         });
   }
 
-  /** Whether a person sits at both ends of this process. */
-  @SuppressWarnings(
-      "SystemConsoleNull") // It may be null all the same: NullAway knows, and objects.
+  /** Returns whether input and output are both a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // NullAway requires the null check.
   public static boolean isTerminal() {
     Console console = System.console();
     return console != null && console.isTerminal();
   }
 
   public String bold(String text) {
-    return painted("1", text);
+    return colorize("1", text);
   }
 
   public String dim(String text) {
-    return painted("2", text);
+    return colorize("2", text);
   }
 
   public String red(String text) {
-    return painted("31", text);
+    return colorize("31", text);
   }
 
   public String green(String text) {
-    return painted("32", text);
+    return colorize("32", text);
   }
 
   public String yellow(String text) {
-    return painted("33", text);
+    return colorize("33", text);
   }
 
-  private String painted(String code, String text) {
+  private String colorize(String code, String text) {
     return isOn ? "\u001b[" + code + "m" + text + "\u001b[0m" : text;
   }
 }

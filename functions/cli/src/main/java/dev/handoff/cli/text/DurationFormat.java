@@ -3,12 +3,12 @@ package dev.handoff.cli.text;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations for people. */
+/** Formats durations. */
 public final class DurationFormat {
 
   private DurationFormat() {}
 
-  /** With as many digits as anybody wants to read: {@code 84 ms}, {@code 2.41 s}, {@code 3 min}. */
+  /** Returns a short form: {@code 84 ms}, {@code 2.41 s}, {@code 3 min}. */
   public static String describe(Duration duration) {
     long millis = duration.toMillis();
     if (millis < 1_000) {

@@ -3,20 +3,16 @@ package dev.handoff.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Puts text on lines of a terminal. Picocli's own way breaks words at hyphens, so that names of
- * nodes and options would be cut in two.
- */
+/** Wraps text. Picocli's wrapping breaks at hyphens, which would split node and option names. */
 public final class LineWrapper {
 
   private LineWrapper() {}
 
   /**
-   * Text on lines that are no longer than that, where its words allow: a command or an address is
-   * never broken, so that it can be copied.
+   * Wraps text at spaces. A long word is never split, so commands and addresses can be copied.
    *
-   * @param margin in front of the first line
-   * @param hang in front of each other line
+   * @param margin prefix of the first line
+   * @param hang prefix of the other lines
    * @param width in columns
    */
   public static List<String> lines(String margin, String hang, String text, int width) {

@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 
-/** Moments as people take them in: when it was, how long ago, how long it still lasts. */
+/** Formats timestamps, ages and remaining times. */
 public final class RelativeTime {
 
   private static final DateTimeFormatter MOMENT =
@@ -15,26 +15,26 @@ public final class RelativeTime {
 
   private RelativeTime() {}
 
-  /** A moment, to the second. */
+  /** Formats a timestamp to the second. */
   public static String moment(Instant moment) {
     return MOMENT.format(moment);
   }
 
-  /** How long it is until then, to the second. */
+  /** Formats the remaining time to the second. */
   public static String left(Instant now, Instant until) {
     return DurationFormat.describe(Duration.between(now, until).truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** A moment with how long ago it was. */
+  /** Formats a timestamp and its age. */
   public static String since(Instant moment, Instant now) {
     return moment(moment) + ", " + ago(moment, now);
   }
 
-  /** How long ago it was: {@code 12 s ago}, {@code 3 min ago}, {@code 2 h ago}, {@code 5 d ago}. */
+  /** Formats an age: {@code 12 s ago}, {@code 3 min ago}, {@code 2 h ago}, {@code 5 d ago}. */
   public static String ago(Instant moment, Instant now) {
     Duration passed = Duration.between(moment, now);
     if (passed.isNegative()) {
-      return "just now"; // Another clock than ours wrote it.
+      return "just now"; // The timestamp is from another clock.
     }
     return TimeText.span(passed) + " ago";
   }

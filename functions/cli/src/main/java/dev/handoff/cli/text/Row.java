@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of a screen, with a mark in front that says without any colour how well it is: {@code +}
- * well, {@code ~} on the move, {@code !} look at it, {@code x} broken.
+ * A screen line with a status mark that needs no color: {@code +} healthy, {@code ~} moving, {@code
+ * !} warning, {@code x} broken.
  *
- * @param indent columns in front of the text, beside the mark
- * @param hanging columns in front of what follows where the text is wrapped
+ * @param indent columns between the mark and the text
+ * @param hanging extra indent of wrapped lines
  */
 public record Row(Mark mark, int indent, int hanging, String text) {
 
-  /** How well what a line tells is. */
+  /** The status of a line. */
   public enum Mark {
     NONE(' '),
     WELL('+'),
@@ -27,12 +27,12 @@ public record Row(Mark mark, int indent, int hanging, String text) {
     }
   }
 
-  /** A heading. */
+  /** Creates a heading. */
   public static Row heading(String text) {
     return new Row(Mark.NONE, -1, 2, text);
   }
 
-  /** The row as lines of a screen of that width. */
+  /** Wraps the row to the given width. */
   public List<String> lines(int width, AnsiColors colors) {
     boolean heading = indent < 0;
     String margin = heading ? "" : mark.sign + " " + " ".repeat(indent);
@@ -43,13 +43,13 @@ public record Row(Mark mark, int indent, int hanging, String text) {
       lines.add(
           heading
               ? colors.bold(line)
-              : painted(
+              : colorize(
                   first ? margin : "", first ? line.substring(margin.length()) : line, colors));
     }
     return lines;
   }
 
-  private String painted(String margin, String content, AnsiColors colors) {
+  private String colorize(String margin, String content, AnsiColors colors) {
     return switch (mark) {
       case NONE -> (margin + content).stripTrailing();
       case WELL -> (margin.isEmpty() ? "" : colors.green(margin)) + content;

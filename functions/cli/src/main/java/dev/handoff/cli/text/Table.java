@@ -3,27 +3,27 @@ package dev.handoff.cli.text;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Columns side by side, whose cells are wrapped where the screen is too narrow for them. */
+/** A text table that wraps its cells to fit the screen. */
 public final class Table {
 
-  private static final int BETWEEN = 2;
+  private static final int GAP = 2;
 
-  /** No column gets narrower than this, if it has that much to say. */
-  private static final int NARROWEST = 14;
+  /** A column never shrinks below this width. */
+  private static final int MIN_WIDTH = 14;
 
   private record Row(String mark, List<String> cells) {}
 
-  private final List<String> heads;
+  private final List<String> headers;
   private final List<Row> rows = new ArrayList<>();
 
-  public Table(String... heads) {
-    this.heads = List.of(heads);
+  public Table(String... headers) {
+    this.headers = List.of(headers);
   }
 
   /**
    * Adds a row.
    *
-   * @param mark two characters in front; a row whose mark is not blank stands out
+   * @param mark two-character prefix; unless it is blank, the row is highlighted
    */
   public void row(String mark, String... cells) {
     rows.add(new Row(mark, List.of(cells)));
@@ -33,24 +33,24 @@ public final class Table {
     return rows.isEmpty();
   }
 
-  /** The lines, no longer than that many columns. */
+  /** Renders the table within the given width. */
   public List<String> lines(int columns, AnsiColors colors) {
-    int[] widths = widths(columns - BETWEEN - BETWEEN * (heads.size() - 1));
+    int[] widths = widths(columns - GAP - GAP * (headers.size() - 1));
     List<String> lines = new ArrayList<>();
-    laid("  ", heads, widths).forEach(line -> lines.add(colors.bold(line)));
+    layOut("  ", headers, widths).forEach(line -> lines.add(colors.bold(line)));
     for (Row row : rows) {
       boolean notable = !row.mark.isBlank();
-      laid(row.mark, row.cells, widths)
+      layOut(row.mark, row.cells, widths)
           .forEach(line -> lines.add(notable ? colors.yellow(line) : line));
     }
     return lines;
   }
 
-  /** Each column has what it needs; what is wider than its share gives way, the widest first. */
+  /** Sizes columns to their content, then shrinks the widest until all fit. */
   private int[] widths(int room) {
-    int[] widths = new int[heads.size()];
+    int[] widths = new int[headers.size()];
     for (int i = 0; i < widths.length; i++) {
-      widths[i] = heads.get(i).length();
+      widths[i] = headers.get(i).length();
       for (Row row : rows) {
         widths[i] = Math.max(widths[i], row.cells.get(i).length());
       }
@@ -60,7 +60,7 @@ public final class Table {
       for (int i = 1; i < widths.length; i++) {
         widest = widths[i] >= widths[widest] ? i : widest;
       }
-      if (widths[widest] <= NARROWEST) {
+      if (widths[widest] <= MIN_WIDTH) {
         break;
       }
       widths[widest]--;
@@ -76,11 +76,11 @@ public final class Table {
     return sum;
   }
 
-  private static List<String> laid(String mark, List<String> cells, int[] widths) {
+  private static List<String> layOut(String mark, List<String> cells, int[] widths) {
     List<List<String>> columns = new ArrayList<>();
     int height = 0;
     for (int i = 0; i < widths.length; i++) {
-      List<String> lines = fitted(cells.get(i), Math.max(1, widths[i]));
+      List<String> lines = wrap(cells.get(i), Math.max(1, widths[i]));
       columns.add(lines);
       height = Math.max(height, lines.size());
     }
@@ -89,15 +89,15 @@ public final class Table {
       StringBuilder line = new StringBuilder(y == 0 ? mark : "  ");
       for (int i = 0; i < widths.length; i++) {
         String cell = y < columns.get(i).size() ? columns.get(i).get(y) : "";
-        line.append(cell).repeat(" ", widths[i] - cell.length() + BETWEEN);
+        line.append(cell).repeat(" ", widths[i] - cell.length() + GAP);
       }
       lines.add(line.toString().stripTrailing());
     }
     return lines;
   }
 
-  /** A word that is wider than its column is broken, so that the next column stays where it is. */
-  private static List<String> fitted(String text, int width) {
+  /** Wraps a cell. Splits long words to keep the next column aligned. */
+  private static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     for (String line : LineWrapper.lines("", "", text, width)) {
       String rest = line;

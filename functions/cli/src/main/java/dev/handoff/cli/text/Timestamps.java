@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Moments for scripts. */
+/** Machine-readable timestamps. */
 public final class Timestamps {
 
   private static final DateTimeFormatter ISO =

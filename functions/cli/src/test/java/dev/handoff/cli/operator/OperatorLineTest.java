@@ -69,7 +69,7 @@ final class OperatorLineTest {
         "maintenance maybe | on, off",
         "move web --lifetime 5 | '5' is not a whole number with its unit",
         "move web --lifetme 5m | --lifetme",
-        "move web --lifetime 0s | a lifetime of PT0S is not more than nothing",
+        "move web --lifetime 0s | a lifetime of PT0S is out of range",
         "ban web --lifetime ever | nor forever",
       })
   void saysWhatItWouldUnderstand(String line, String hint) {

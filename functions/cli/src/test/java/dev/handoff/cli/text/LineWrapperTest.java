@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Text on lines of a terminal. */
+/** Tests line wrapping. */
 final class LineWrapperTest {
 
   @Test
@@ -23,7 +23,7 @@ final class LineWrapperTest {
   }
 
   @Test
-  void columnsWithinALineStayWhereTheyAre() {
+  void keepsColumnAlignment() {
     assertEquals(
         List.of("node-a   100  (owner)"), LineWrapper.lines("", "", "node-a   100  (owner)", 40));
   }

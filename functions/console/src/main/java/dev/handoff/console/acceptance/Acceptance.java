@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Carries out a run: creates, tests, removes. Each phase is noted before it begins, and can be
- * carried out again.
+ * Executes a run: creates, tests, removes. Each phase is recorded before it starts and can be
+ * repeated.
  */
 public final class Acceptance {
 
@@ -32,10 +32,10 @@ public final class Acceptance {
   private Run run;
 
   /**
-   * Prepares to carry on with a run.
+   * Prepares to continue a run.
    *
-   * @param program terraform's
-   * @param progress receives what is being done, a line each
+   * @param program the Terraform executable
+   * @param progress receives progress lines
    */
   public Acceptance(Run run, RunFolder folder, Site site, Path program, Progress progress) {
     this.run = run;
@@ -57,18 +57,18 @@ public final class Acceptance {
   }
 
   /**
-   * Where progress is reported, and by which clock.
+   * The progress output and its clock.
    *
-   * @param lines receives what is being done
+   * @param lines receives progress lines
    */
   public record Progress(Consumer<String> lines, Time time) {}
 
   /**
-   * Carries out what is left of the run. Whatever happens, everything is removed in the end.
+   * Executes the rest of the run. Always removes everything at the end.
    *
-   * @throws Failure if something could not be removed
+   * @throws ClusterClientException if something could not be removed
    */
-  public Run toItsEnd() throws ClusterClientException {
+  public Run complete() throws ClusterClientException {
     try {
       if (run.phase() == Phase.CREATING) {
         create();
@@ -82,7 +82,7 @@ public final class Acceptance {
       } else {
         AcceptanceCheck check =
             run.phase() == Phase.CREATING ? AcceptanceCheck.CREATION : AcceptanceCheck.START;
-        note(CheckResult.failed(check, String.valueOf(e.getMessage())));
+        addResult(CheckResult.failed(check, String.valueOf(e.getMessage())));
       }
     }
     return remove();
@@ -93,7 +93,7 @@ public final class Acceptance {
     folder.write(run);
   }
 
-  private void note(CheckResult result) {
+  private void addResult(CheckResult result) {
     boolean simulated = result.outcome() == Outcome.PASSED && !site.standIns().isEmpty();
     CheckResult noted =
         simulated ? new CheckResult(result.check(), Outcome.SIMULATED, result.detail()) : result;
@@ -113,12 +113,12 @@ public final class Acceptance {
         throw e;
       }
       progress.accept(
-          "a killed Terraform has left something in the way; beginning again: " + e.getMessage());
+          "a killed Terraform left a conflicting resource; starting over: " + e.getMessage());
       destroy();
       terraform.apply();
     }
     stopIfInterrupted();
-    note(
+    addResult(
         new CheckResult(
             AcceptanceCheck.CREATION,
             Outcome.PASSED,
@@ -127,9 +127,9 @@ public final class Acceptance {
     enter(Phase.TESTING);
   }
 
-  /** Terraform may be at work still, or may have been killed before it could save its state. */
+  /** Recovers from a Terraform that is still running or was killed before it saved its state. */
   private boolean recover() throws ClusterClientException {
-    terraform.awaitFormer();
+    terraform.awaitPrevious();
     boolean stateWasLost = terraform.restoreState();
     terraform.init();
     return new Unrecorded(terraform, site.ids(run.id()), progress).adopt(stateWasLost);
@@ -148,11 +148,11 @@ public final class Acceptance {
   private void test() throws ClusterClientException {
     JsonObject outputs = terraform.outputs();
     try (Testbed testbed = site.open(outputs, progress)) {
-      new Checks(testbed, time, progress, this::note).run(run, this::measured);
+      new Checks(testbed, time, progress, this::addResult).run(run, this::saveFailovers);
     }
   }
 
-  private void measured(List<Failover> failovers) {
+  private void saveFailovers(List<Failover> failovers) {
     run = run.with(new ArrayList<>(failovers));
     folder.write(run);
   }
@@ -160,16 +160,16 @@ public final class Acceptance {
   /**
    * Removes everything that the run has created, and nothing else.
    *
-   * @throws Failure if something is left; the message says what to do
+   * @throws ClusterClientException if something is left; the message says what to do
    */
   public Run remove() throws ClusterClientException {
     if (run.phase() == Phase.REMOVED) {
       return run;
     }
-    terraform.awaitFormer();
+    terraform.awaitPrevious();
     if (!terraform.hasBegunToCreate()) {
       progress.accept("nothing was created");
-      return over();
+      return markRemoved();
     }
     enter(Phase.REMOVING);
     progress.accept("removing everything");
@@ -184,17 +184,17 @@ public final class Acceptance {
       destroy();
     }
     List<String> left = new ArrayList<>(terraform.state());
-    left.addAll(site.remains(run.id()));
+    left.addAll(site.remainingResources(run.id()));
     if (!left.isEmpty()) {
       String what = "still there: " + String.join(", ", left);
-      note(CheckResult.failed(AcceptanceCheck.REMOVAL, what));
+      addResult(CheckResult.failed(AcceptanceCheck.REMOVAL, what));
       throw new ClusterClientException(what, true);
     }
-    note(new CheckResult(AcceptanceCheck.REMOVAL, Outcome.PASSED, "nothing is left"));
-    return over();
+    addResult(new CheckResult(AcceptanceCheck.REMOVAL, Outcome.PASSED, "nothing is left"));
+    return markRemoved();
   }
 
-  private Run over() {
+  private Run markRemoved() {
     run = run.removedAt(time.now());
     folder.write(run);
     return run;
@@ -206,8 +206,8 @@ public final class Acceptance {
     List<String> foreign = new OwnResources(Run.TAG, run.id()).foreign(plan);
     if (!foreign.isEmpty()) {
       throw new ClusterClientException(
-          ("nothing was removed: %s lost the tag %s=%s, so this run may not have created them;"
-                  + " give the tag back and say --destroy, or remove them yourself")
+          ("nothing was removed: %s lost the tag %s=%s, so this run may not have created"
+                  + " them; restore the tag and use --destroy, or remove them yourself")
               .formatted(String.join(", ", foreign), Run.TAG, run.id()),
           true);
     }

@@ -1,6 +1,6 @@
 package dev.handoff.console.acceptance;
 
-/** What an acceptance run checks, in the order of the report. */
+/** The checks of an acceptance run, in report order. */
 public enum AcceptanceCheck {
   CREATION(
       "Everything is created",
@@ -17,20 +17,22 @@ public enum AcceptanceCheck {
       "Urgent heartbeats arrive within 2 s",
       "The controller decides at most 2 s after a node has noticed a failure."),
   ALERTS("Alerts arrive", "A subscriber of the topic gets an alert for each unplanned failover."),
-  DOCTOR("'handoff doctor' reports no failure", "Permissions, tags, network and triggers fit."),
+  DOCTOR(
+      "'handoff doctor' reports no failure",
+      "Permissions, tags, network and triggers are correct."),
   OWN_HEARTBEAT_ONLY(
       "A node writes its own heartbeat only",
       "The policy of the nodes refuses another node's item, and what the controller writes."),
   TAG_REQUIRED(
       "An address without the tag is not moved",
-      "The policy of the controller refuses it, the journal says so, and the tag is enough to go"
-          + " on."),
+      "The controller's policy denies the move, the journal reports it, and adding "
+          + "the tag resumes it."),
   SNAPSHOT(
       "The function starts from a snapshot",
       "Its log has no error after a restore, and says that everything was loaded."),
   SILENT_ALARM(
       "The alarm 'controller-silent' is raised",
-      "People get a mail when the controller no longer runs."),
+      "Operators get a mail when the controller stops running."),
   MAIL("Alerts are mailed", "The subscription is confirmed, and a failover arrives as mail."),
   FIRST_ANSWER(
       "The function answers after an idle night",
@@ -50,12 +52,12 @@ public enum AcceptanceCheck {
     this.proves = proves;
   }
 
-  /** The check as a short sentence. */
+  /** Returns the check as a short sentence. */
   public String title() {
     return title;
   }
 
-  /** What is known once it has passed: the row of the checklist in the documentation. */
+  /** Returns what a pass proves: the row of the checklist in the documentation. */
   public String proves() {
     return proves;
   }

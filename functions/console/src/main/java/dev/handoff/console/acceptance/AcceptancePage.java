@@ -11,7 +11,7 @@ public final class AcceptancePage {
 
   private AcceptancePage() {}
 
-  /** The whole file. */
+  /** Returns the complete file. */
   public static String html(AcceptanceReport report) {
     Run run = report.run();
     Html html = Html.page("Acceptance run " + run.id());
@@ -22,21 +22,21 @@ public final class AcceptancePage {
             List.of("Run", run.id()),
             List.of("Where", run.target().describe()),
             List.of("Begun", Timestamps.iso(run.begun())),
-            List.of("Ended", run.ended() == null ? "not over" : Timestamps.iso(run.ended()))));
+            List.of("Ended", run.ended() == null ? "not finished" : Timestamps.iso(run.ended()))));
     if (!report.standIns().isEmpty()) {
       html.element("h2", "Simulated");
-      html.element("p", "This run had no account. These stood in for the cloud:");
+      html.element("p", "This run used no account. These parts were simulated:");
       html.raw("<ul>\n");
       report.standIns().forEach(each -> html.element("li", each));
       html.raw("</ul>\n");
     }
     html.element("h2", "Checks");
     html.table(
-        List.of("Outcome", "Check", "What was seen"),
+        List.of("Outcome", "Check", "Details"),
         report.results().stream()
             .map(result ->
                 List.of(
-                    ReportText.words(result.outcome()),
+                    ReportText.label(result.outcome()),
                     result.check().title() + ". " + result.check().proves(),
                     result.detail()))
             .toList());
@@ -49,7 +49,7 @@ public final class AcceptancePage {
       return;
     }
     html.element("h2", "Failovers");
-    html.facts(ReportText.MEASURED);
+    html.facts(ReportText.LEGEND);
     List<List<String>> rows = new ArrayList<>();
     for (Failover failover : failovers) {
       for (Failover.Arrival arrival : failover.arrivals()) {
@@ -59,7 +59,7 @@ public final class AcceptancePage {
                 arrival.address(),
                 DurationFormat.describe(failover.noticed()),
                 DurationFormat.describe(failover.decided()),
-                ReportText.known(arrival.accepted()),
+                ReportText.orUnknown(arrival.accepted()),
                 DurationFormat.describe(arrival.seen()),
                 DurationFormat.describe(arrival.waited()) + ", " + arrival.client()));
       }

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The report of a run. Text, JSON and HTML show the same list of results.
+ * The report of a run. Text, JSON and HTML show the same results.
  *
- * @param standIns what was not the cloud itself, a line each; none on a real account
+ * @param standIns the simulated parts, one per line; empty on a real account
  * @param results in the order of {@link AcceptanceCheck}
  */
 public record AcceptanceReport(
@@ -19,15 +19,15 @@ public record AcceptanceReport(
     results = List.copyOf(results);
   }
 
-  /** Puts it together from a run that is over. */
+  /** Builds the report of a finished run. */
   public static AcceptanceReport of(Run run, Site site) {
     List<CheckResult> results = new ArrayList<>(run.results());
-    results.addAll(site.forPeople(run));
+    results.addAll(site.manualChecks(run));
     results.sort(Comparator.comparing(CheckResult::check));
     return new AcceptanceReport(run, site.standIns(), results, run.isPassed());
   }
 
-  /** The outcome of the whole run as a sentence. */
+  /** Returns the overall outcome as a sentence. */
   String summary() {
     long failed = count(Outcome.FAILED);
     String rest =

@@ -6,23 +6,23 @@ import java.util.stream.Collectors;
 /**
  * The outcome of a check.
  *
- * @param detail what was seen, or what a person has to do
+ * @param detail the observation, or the manual step to take
  */
 public record CheckResult(AcceptanceCheck check, Outcome outcome, String detail) {
 
-  /** What a check can come to. */
+  /** The possible outcomes. */
   public enum Outcome {
     PASSED,
     FAILED,
-    /** It passed, on stand-ins for the cloud. */
+    /** Passed on a simulated cloud. */
     SIMULATED,
-    /** It was not made; the detail says why. */
+    /** Skipped. The detail gives the reason. */
     NOT_CHECKED,
-    /** Only a person can see it. */
+    /** Needs a manual check. */
     FOR_A_PERSON
   }
 
-  /** The outcome of {@code handoff doctor}; a warning is not a failure. */
+  /** Summarizes {@code handoff doctor}. A warning is not a failure. */
   public static CheckResult ofDoctor(List<dev.handoff.console.doctor.Check> found) {
     String failures =
         found.stream()

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Makes the checks of a cluster that runs, one after the other. */
+/** Runs the checks of a running cluster in order. */
 final class Checks {
 
   private static final List<AcceptanceCheck> FAILOVERS =
@@ -22,14 +22,14 @@ final class Checks {
           AcceptanceCheck.NODE_STOPPED);
 
   /** Machines boot, fetch the package and install it. */
-  private static final Duration BOOT = Duration.ofMinutes(10);
+  private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(10);
 
-  private static final Duration URGENT = Duration.ofSeconds(2);
-  private static final Duration MAIL = Duration.ofMinutes(1);
+  private static final Duration MAX_URGENT_DELAY = Duration.ofSeconds(2);
+  private static final Duration ALERT_TIMEOUT = Duration.ofMinutes(1);
 
   private final Testbed testbed;
   private final FailoverPlayer player;
-  private final Poller waiting;
+  private final Poller poller;
   private final Time time;
   private final Consumer<String> progress;
   private final Consumer<CheckResult> results;
@@ -40,23 +40,23 @@ final class Checks {
     this.testbed = testbed;
     this.time = time;
     this.player = new FailoverPlayer(testbed, time);
-    this.waiting = new Poller(time);
+    this.poller = new Poller(time);
     this.progress = progress;
     this.results = results;
   }
 
   /**
-   * Makes those that the run has no result of yet.
+   * Runs the checks that have no result yet.
    *
    * @param measured receives all failovers whenever there is a new one
-   * @throws Failure if the cluster does not start
+   * @throws ClusterClientException if the cluster does not start
    */
   void run(Run run, Consumer<List<Failover>> measured) throws ClusterClientException {
     failovers.addAll(run.failovers());
     alertMissing = run.hasFailed(AcceptanceCheck.ALERTS);
     progress.accept("waiting until the cluster is healthy");
     Instant begin = time.now();
-    player.ready(BOOT);
+    player.awaitHealthy(BOOT_TIMEOUT);
     if (!run.has(AcceptanceCheck.START)) {
       pass(
           AcceptanceCheck.START,
@@ -71,7 +71,7 @@ final class Checks {
     urgent();
     testbed.checkCloud(results);
     Failover.AcceptedCalls calls = acceptedCalls();
-    measured.accept(failovers.stream().map(failover -> failover.accepting(calls)).toList());
+    measured.accept(failovers.stream().map(failover -> failover.withAcceptedCalls(calls)).toList());
   }
 
   private void pass(AcceptanceCheck check, String detail) {
@@ -81,9 +81,9 @@ final class Checks {
   private void failover(AcceptanceCheck check) {
     progress.accept(check.title() + " ...");
     try {
-      // What has arrived by now is about something else.
+      // Discard earlier, unrelated alerts.
       boolean mailbox = testbed.alerts().isPresent();
-      Failover failover = player.play(check).accepting(acceptedCalls());
+      Failover failover = player.run(check).withAcceptedCalls(acceptedCalls());
       failovers.add(failover);
       pass(
           check,
@@ -98,7 +98,7 @@ final class Checks {
     }
   }
 
-  /** A failover has not failed because the cloud's record of calls cannot be read. */
+  /** Reads the cloud's call history. A read error does not fail the failover. */
   private Failover.AcceptedCalls acceptedCalls() {
     try {
       return testbed.acceptedCalls();
@@ -115,7 +115,7 @@ final class Checks {
         .ifPresentOrElse(
             failover -> {
               String detail = "decided after " + DurationFormat.describe(failover.reported());
-              if (failover.reported().compareTo(URGENT) <= 0) {
+              if (failover.reported().compareTo(MAX_URGENT_DELAY) <= 0) {
                 pass(AcceptanceCheck.URGENT_HEARTBEAT, detail);
               } else {
                 results.accept(CheckResult.failed(AcceptanceCheck.URGENT_HEARTBEAT, detail));
@@ -129,14 +129,16 @@ final class Checks {
                         "there was no failover of a killed service")));
   }
 
-  /** An alert about a failover names the new node. One that is missing is not made good later. */
+  /**
+   * Waits for an alert that names the new node. Once an alert is missed, the check stays failed.
+   */
   private void alert(Failover failover) {
     if (alertMissing) {
       return;
     }
     try {
       String subject =
-          waiting.until("an alert names the failover", MAIL, () -> alertAbout(failover));
+          poller.until("an alert names the failover", ALERT_TIMEOUT, () -> alertAbout(failover));
       pass(AcceptanceCheck.ALERTS, "for example: " + subject);
     } catch (ClusterClientException e) {
       alertMissing = true;
@@ -147,13 +149,13 @@ final class Checks {
     }
   }
 
-  /** For example: {@code front moved node-a -> node-b}. */
-  private Poller.Look<String> alertAbout(Failover failover) throws ClusterClientException {
+  /** Finds a subject such as {@code front moved node-a -> node-b}. */
+  private Poller.PollResult<String> alertAbout(Failover failover) throws ClusterClientException {
     List<String> arrived = testbed.alerts().orElse(List.of());
     return arrived.stream()
         .filter(subject -> subject.contains("-> " + failover.to()))
         .findFirst()
-        .map(Poller.Look::found)
-        .orElseGet(() -> Poller.Look.missing("arrived: " + arrived));
+        .map(Poller.PollResult::found)
+        .orElseGet(() -> Poller.PollResult.missing("arrived: " + arrived));
   }
 }

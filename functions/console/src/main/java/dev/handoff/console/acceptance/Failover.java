@@ -7,9 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A measured failover. All durations begin with the cause, on the clock of the machine that it
- * happened to; the controller and the nodes have clocks of their own, which a cloud keeps within
- * some milliseconds.
+ * A measured failover. All durations start at the cause, on the clock of the affected machine. The
+ * controller and the nodes have their own clocks, which a cloud keeps within a few milliseconds.
  *
  * @param check the check that it was made for
  * @param at when the cause happened
@@ -27,15 +26,15 @@ public record Failover(
     Duration reported,
     List<Arrival> arrivals) {
 
-  /** What a call does may show before it is answered; it was accepted by then. */
-  private static final Duration ANSWER = Duration.ofSeconds(10);
+  /** A call's effect may be visible before its response. It was accepted by then. */
+  private static final Duration RESPONSE_MARGIN = Duration.ofSeconds(10);
 
   public Failover {
     arrivals = List.copyOf(arrivals);
   }
 
   /**
-   * How one address got to the new node.
+   * The move of one address to the new node.
    *
    * @param kind for example {@code elastic-ip}
    * @param accepted until the cloud accepted the call; null: not known
@@ -51,13 +50,13 @@ public record Failover(
       Duration waited,
       String client) {}
 
-  /** The longest time that any client waited. */
+  /** Returns the longest wait of any client. */
   public Duration waited() {
     return arrivals.stream().map(Arrival::waited).max(Duration::compareTo).orElse(Duration.ZERO);
   }
 
-  /** The same failover with the times at which the cloud accepted the calls. */
-  Failover accepting(AcceptedCalls calls) {
+  /** Returns a copy with the times at which the cloud accepted the calls. */
+  Failover withAcceptedCalls(AcceptedCalls calls) {
     List<Arrival> known =
         arrivals.stream()
             .map(
@@ -71,16 +70,16 @@ public record Failover(
       return arrival.accepted;
     }
     return calls
-        .of(arrival.address, at, at.plus(arrival.seen).plus(ANSWER))
+        .of(arrival.address, at, at.plus(arrival.seen).plus(RESPONSE_MARGIN))
         .map(call -> Duration.between(at, call))
         .map(taken -> taken.compareTo(arrival.seen) < 0 ? taken : arrival.seen)
         .orElse(null);
   }
 
-  /** When the cloud accepted calls that move an address. */
+  /** The times at which the cloud accepted address moves. */
   @FunctionalInterface
   public interface AcceptedCalls {
-    /** The last such call between two moments; empty if there is none, or it is not known. */
+    /** Returns the last such call in the interval, or empty if none is known. */
     Optional<Instant> of(String address, Instant from, Instant until);
   }
 }

@@ -23,9 +23,7 @@ import java.util.Optional;
 /** Causes a failover of the cluster's only group, and measures it step by step. */
 final class FailoverPlayer {
 
-  /**
-   * How often the cloud is asked where the addresses are: EC2 permits some 20 such calls a second.
-   */
+  /** Poll interval for address locations. EC2 allows about 20 such calls per second. */
   static final Duration INTERVAL = Duration.ofMillis(250);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
@@ -33,37 +31,37 @@ final class FailoverPlayer {
   private static final int ENTRIES = 50;
 
   private final Testbed testbed;
-  private final Poller waiting;
+  private final Poller poller;
   private final Time time;
 
   FailoverPlayer(Testbed testbed, Time time) {
     this.testbed = testbed;
     this.time = time;
-    this.waiting = new Poller(time);
+    this.poller = new Poller(time);
   }
 
   /**
    * Waits until one node serves every address, and the other one could take over.
    *
    * @return the group
-   * @throws Failure if that takes too long; the message says what is missing
+   * @throws ClusterClientException if that takes too long; the message says what is missing
    */
-  GroupView ready(Duration timeout) throws ClusterClientException {
-    return waiting.until("the cluster is healthy", timeout, this::healthy);
+  GroupView awaitHealthy(Duration timeout) throws ClusterClientException {
+    return poller.until("the cluster is healthy", timeout, this::healthy);
   }
 
-  private Poller.Look<GroupView> healthy() throws ClusterClientException {
-    ClusterView view = testbed.contact().status();
+  private Poller.PollResult<GroupView> healthy() throws ClusterClientException {
+    ClusterView view = testbed.controller().status();
     GroupView group = view.groups().getFirst();
     if (!group.state().equals("active") || group.owner() == null) {
-      return Poller.Look.missing(group.name() + " is " + group.state());
+      return Poller.PollResult.missing(group.name() + " is " + group.state());
     }
     if (group.reserve().isEmpty()) {
-      return Poller.Look.missing("no other node could take over " + group.barred());
+      return Poller.PollResult.missing("no other node could take over " + group.barred());
     }
     for (AddressView address : view.addresses()) {
       if (!group.owner().equals(address.node())) {
-        return Poller.Look.missing(address.name() + " is " + address.place());
+        return Poller.PollResult.missing(address.name() + " is " + address.place());
       }
     }
     return served(group);
@@ -72,10 +70,10 @@ final class FailoverPlayer {
   /**
    * Causes a failover and waits until clients are served again; then repairs the cause.
    *
-   * @throws Failure if it cannot be caused, or the group does not move
+   * @throws ClusterClientException if it cannot be caused, or the group does not move
    */
-  Failover play(AcceptanceCheck check) throws ClusterClientException {
-    GroupView group = ready(TIMEOUT);
+  Failover run(AcceptanceCheck check) throws ClusterClientException {
+    GroupView group = awaitHealthy(TIMEOUT);
     String owner = Objects.requireNonNull(group.owner());
     long last = newest();
     for (Client client : testbed.clients().values()) {
@@ -83,7 +81,7 @@ final class FailoverPlayer {
     }
     Failover failover;
     try {
-      failover = measured(check, cause(check, group, owner), group, last);
+      failover = measure(check, cause(check, group, owner), group, last);
     } catch (ClusterClientException e) {
       repairAfter(e, check, group, owner);
       throw e;
@@ -92,7 +90,7 @@ final class FailoverPlayer {
     return failover;
   }
 
-  /** The first failure is the one to report. */
+  /** Repairs the cause without masking the first failure. */
   private void repairAfter(
       ClusterClientException first, AcceptanceCheck check, GroupView group, String owner) {
     try {
@@ -109,7 +107,7 @@ final class FailoverPlayer {
     }
     Instant now = time.now();
     testbed
-        .contact()
+        .controller()
         .operate(new OperatorCommand.Move(group.name(), group.reserve().getFirst(), MOVE));
     return now;
   }
@@ -117,28 +115,28 @@ final class FailoverPlayer {
   private void repair(AcceptanceCheck check, GroupView group, String owner)
       throws ClusterClientException {
     if (check == AcceptanceCheck.OPERATOR_MOVE) {
-      testbed.contact().operate(new OperatorCommand.Clear(group.name(), null));
+      testbed.controller().operate(new OperatorCommand.Clear(group.name(), null));
       return;
     }
     testbed.repair(check, owner);
-    testbed.contact().operate(new OperatorCommand.Cleanup(group.name(), null));
+    testbed.controller().operate(new OperatorCommand.Cleanup(group.name(), null));
   }
 
   private long newest() throws ClusterClientException {
-    return testbed.contact().history(1).stream().mapToLong(JournalEntry::number).max().orElse(0);
+    return testbed.controller().history(1).stream().mapToLong(JournalEntry::number).max().orElse(0);
   }
 
-  private Failover measured(AcceptanceCheck check, Instant at, GroupView group, long last)
+  private Failover measure(AcceptanceCheck check, Instant at, GroupView group, long last)
       throws ClusterClientException {
     Map<String, Instant> seen = new HashMap<>();
     String owner = Objects.requireNonNull(group.owner());
     JournalEntry end =
-        waiting.until(
+        poller.until(
             group.name() + " has left " + owner, TIMEOUT, () -> moved(group, owner, last, seen));
-    waiting.until("clients are served again", TIMEOUT, () -> served(group));
+    poller.until("clients are served again", TIMEOUT, () -> served(group));
     ClusterEvent.OwnerChanged changed = (ClusterEvent.OwnerChanged) end.happening();
     List<JournalEntry> entries =
-        testbed.contact().history(ENTRIES).stream().filter(e -> e.number() > last).toList();
+        testbed.controller().history(ENTRIES).stream().filter(e -> e.number() > last).toList();
     return new Failover(
         check,
         owner,
@@ -159,49 +157,50 @@ final class FailoverPlayer {
         .findFirst();
   }
 
-  /** Clocks of two machines may differ by more than a step takes. */
+  /** Clamps to zero, because clock skew may exceed a step's duration. */
   private static Duration since(Instant begin, Instant end) {
     Duration between = Duration.between(begin, end);
     return between.isNegative() ? Duration.ZERO : between;
   }
 
-  private Poller.Look<JournalEntry> moved(
+  private Poller.PollResult<JournalEntry> moved(
       GroupView group, String former, long last, Map<String, Instant> seen)
       throws ClusterClientException {
-    ClusterView view = testbed.contact().status();
+    ClusterView view = testbed.controller().status();
     for (AddressView address : view.addresses()) {
       if (address.node() != null && !address.node().equals(former)) {
         seen.putIfAbsent(address.name(), time.now());
       }
     }
     if (seen.size() < view.addresses().size()) {
-      return Poller.Look.missing("only " + seen.keySet() + " have moved");
+      return Poller.PollResult.missing("only " + seen.keySet() + " have moved");
     }
-    return testbed.contact().history(ENTRIES).stream()
+    return testbed.controller().history(ENTRIES).stream()
         .filter(entry -> entry.number() > last)
         .filter(entry ->
             entry.happening() instanceof ClusterEvent.OwnerChanged changed
                 && changed.group().equals(group.name())
                 && !changed.to().equals(former))
         .findFirst()
-        .map(Poller.Look::found)
-        .orElseGet(() -> Poller.Look.missing("the handover is not complete"));
+        .map(Poller.PollResult::found)
+        .orElseGet(() -> Poller.PollResult.missing("the handover is not complete"));
   }
 
-  /** Finds the group if all clients get answers. */
-  private Poller.Look<GroupView> served(GroupView group) throws ClusterClientException {
+  /** Returns the group if all clients get responses. */
+  private Poller.PollResult<GroupView> served(GroupView group) throws ClusterClientException {
     for (Map.Entry<String, Client> client : testbed.clients().entrySet()) {
       if (!client.getValue().isServed()) {
-        return Poller.Look.missing("the client of " + client.getKey() + " gets no steady answers");
+        return Poller.PollResult.missing(
+            "the client of " + client.getKey() + " gets no steady answers");
       }
     }
-    return Poller.Look.found(group);
+    return Poller.PollResult.found(group);
   }
 
   private List<Arrival> arrivals(Instant at, Map<String, Instant> seen)
       throws ClusterClientException {
     List<Arrival> arrivals = new ArrayList<>();
-    for (AddressView address : testbed.contact().status().addresses()) {
+    for (AddressView address : testbed.controller().status().addresses()) {
       Client client = Objects.requireNonNull(testbed.clients().get(address.name()));
       arrivals.add(
           new Arrival(

@@ -3,15 +3,15 @@ package dev.handoff.console.acceptance;
 import java.math.BigDecimal;
 import java.time.Instant;
 
-/** Times that machines of a run print. */
+/** Parses timestamps from a run's machines. */
 public final class NodeClock {
 
   private NodeClock() {}
 
   /**
-   * Reads what {@code date +%s.%N} printed.
+   * Parses the output of {@code date +%s.%N}.
    *
-   * @throws NumberFormatException if it is something else
+   * @throws NumberFormatException if it is malformed
    */
   public static Instant read(String printed) {
     BigDecimal seconds = new BigDecimal(printed.strip());

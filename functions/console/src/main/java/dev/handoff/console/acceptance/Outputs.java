@@ -5,20 +5,17 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 
-/**
- * Reads outputs of the Terraform modules of this package, as {@code terraform output -json} has
- * them.
- */
+/** Reads module outputs in the format of {@code terraform output -json}. */
 public final class Outputs {
 
   private Outputs() {}
 
-  /** An output that is a text. */
+  /** Returns a string output. */
   public static String text(JsonObject outputs, String name) {
     return outputs.getAsJsonObject(name).get("value").getAsString();
   }
 
-  /** The cluster that was created. */
+  /** Returns the created cluster's spec. */
   public static ClusterSpec spec(JsonObject outputs) {
     return switch (SpecReader.read("cluster.yaml", text(outputs, "spec"))) {
       case SpecResult.Valid valid -> valid.spec();

@@ -5,10 +5,10 @@ import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for something to become true, for a limited time. */
+/** Polls a condition with a timeout. */
 public final class Poller {
 
-  private static final Duration PERMISSIONS = Duration.ofMinutes(5);
+  private static final Duration PERMISSIONS_TIMEOUT = Duration.ofMinutes(5);
 
   private final Time time;
 
@@ -16,70 +16,75 @@ public final class Poller {
     this.time = time;
   }
 
-  /** Looks once. */
+  /** A condition to poll. */
   @FunctionalInterface
   public interface Condition<T> {
-    Look<T> look() throws ClusterClientException;
+    PollResult<T> poll() throws ClusterClientException;
   }
 
   /**
-   * What a look found.
+   * The result of one poll.
    *
-   * @param value null: what is waited for is not there yet
+   * @param value null if the condition is not met yet
    * @param missing what is missing, for the message
    */
-  public record Look<T>(@Nullable T value, String missing) {
+  public record PollResult<T>(@Nullable T value, String missing) {
 
-    public static <T> Look<T> found(T value) {
-      return new Look<>(value, "");
+    public static <T> PollResult<T> found(T value) {
+      return new PollResult<>(value, "");
     }
 
-    public static <T> Look<T> missing(String what) {
-      return new Look<>(null, what);
+    public static <T> PollResult<T> missing(String what) {
+      return new PollResult<>(null, what);
     }
   }
 
-  /** Something that needs permissions. */
+  /** A call that needs permissions. */
   @FunctionalInterface
   public interface Call {
     Object send() throws ClusterClientException;
   }
 
-  /** Repeats a call until new permissions are in force, which takes clouds up to some minutes. */
+  /** Retries a call until new permissions take effect, which can take minutes. */
   public static void forPermissions(Time time, Call call) throws ClusterClientException {
     new Poller(time)
-        .until("the controller accepts a command", PERMISSIONS, () -> Look.found(call.send()));
+        .until(
+            "the controller accepts a command",
+            PERMISSIONS_TIMEOUT,
+            () -> PollResult.found(call.send()));
   }
 
   /**
-   * Looks again and again. A look that fails counts as one that found nothing: clouds refuse calls
-   * for a moment, and a failover interrupts connections.
+   * Polls until the condition is met. Retries after errors, because clouds reject calls briefly and
+   * a failover interrupts connections.
    *
-   * @param what is waited for, for the message
-   * @throws Failure if it does not become true in time
+   * @param what describes the condition in the error message
+   * @throws ClusterClientException on timeout
    */
   public <T> T until(String what, Duration timeout, Condition<T> condition)
       throws ClusterClientException {
     long end = time.nanos() + timeout.toNanos();
     while (true) {
-      Look<T> look;
+      PollResult<T> poll;
       try {
-        look = condition.look();
+        poll = condition.poll();
       } catch (ClusterClientException e) {
-        look = Look.missing(String.valueOf(e.getMessage()));
+        poll = PollResult.missing(String.valueOf(e.getMessage()));
       }
-      if (look.value() != null) {
-        return look.value();
+      if (poll.value() != null) {
+        return poll.value();
       }
       if (time.nanos() > end) {
         throw new ClusterClientException(
-            "waited %s until %s: %s".formatted(words(timeout), what, look.missing()), true);
+            "timed out after %s waiting until %s: %s"
+                .formatted(format(timeout), what, poll.missing()),
+            true);
       }
       time.pause(FailoverPlayer.INTERVAL);
     }
   }
 
-  private static String words(Duration duration) {
+  private static String format(Duration duration) {
     return dev.handoff.cli.text.DurationFormat.describe(duration);
   }
 }

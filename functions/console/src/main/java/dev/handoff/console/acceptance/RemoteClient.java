@@ -11,8 +11,8 @@ import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 
 /**
- * The client on the run's third instance, which asks for an address that only the network's own
- * machines reach. It is {@code client.py} of the Terraform module, which documents what it writes.
+ * The client on the run's third instance. It polls an address that is reachable only inside the
+ * network. See {@code client.py} in the Terraform module for its output format.
  */
 public final class RemoteClient implements Client {
 
@@ -32,7 +32,7 @@ public final class RemoteClient implements Client {
   }
 
   /**
-   * @param url which of its URLs is meant
+   * @param url the polled URL to report on
    */
   public RemoteClient(Source source, String url) {
     this.source = source;
@@ -49,7 +49,7 @@ public final class RemoteClient implements Client {
     JsonObject all = read();
     JsonObject seen = seen(all);
     if (!(seen.get("last") instanceof JsonPrimitive last)) {
-      return false; // It has never been answered.
+      return false; // No response yet.
     }
     double lastGap = 0;
     for (JsonElement gap : seen.getAsJsonArray("gaps")) {
@@ -80,7 +80,7 @@ public final class RemoteClient implements Client {
     try {
       return JsonParser.parseString(text).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new ClusterClientException("the client instance has written no JSON: " + text, false);
+      throw new ClusterClientException("the client instance wrote invalid JSON: " + text, false);
     }
   }
 
@@ -88,7 +88,8 @@ public final class RemoteClient implements Client {
     if (all.getAsJsonObject("urls").get(url) instanceof JsonObject seen) {
       return seen;
     }
-    throw new ClusterClientException("the client instance does not ask " + url + ": " + all, false);
+    throw new ClusterClientException(
+        "the client instance does not poll " + url + ": " + all, false);
   }
 
   @Override

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The report as text for a terminal. */
 public final class ReportText {
 
-  /** What the durations are, as text and HTML explain them. */
-  static final List<List<String>> MEASURED =
+  /** The legend of the durations, for text and HTML. */
+  static final List<List<String>> LEGEND =
       List.of(
           List.of("noticed", "from the cause to the controller's first journal entry about it"),
           List.of("decided", "from the cause to the decision to move the group"),
@@ -23,17 +23,17 @@ public final class ReportText {
 
   private ReportText() {}
 
-  /** A result as one line. */
+  /** Formats a result as one line. */
   static String line(CheckResult result) {
     return "%-12s  %s: %s"
-        .formatted(words(result.outcome()), result.check().title(), result.detail());
+        .formatted(label(result.outcome()), result.check().title(), result.detail());
   }
 
-  static String words(CheckResult.Outcome outcome) {
+  static String label(CheckResult.Outcome outcome) {
     return Kebab.of(outcome).replace('-', ' ');
   }
 
-  /** All lines, without line ends. */
+  /** Returns all lines, without line breaks. */
   public static List<String> lines(AcceptanceReport report) {
     Run run = report.run();
     List<String> lines = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class ReportText {
         "from %s to %s"
             .formatted(
                 Timestamps.iso(run.begun()),
-                run.ended() == null ? "(not over)" : Timestamps.iso(run.ended())));
+                run.ended() == null ? "(not finished)" : Timestamps.iso(run.ended())));
     if (!report.standIns().isEmpty()) {
       lines.add("");
       lines.add("SIMULATED. These stood in for the cloud:");
@@ -52,7 +52,7 @@ public final class ReportText {
     report.results().forEach(result -> lines.add(line(result)));
     if (!run.failovers().isEmpty()) {
       lines.add("");
-      MEASURED.forEach(each -> lines.add("%-8s  %s".formatted(each.getFirst(), each.getLast())));
+      LEGEND.forEach(each -> lines.add("%-8s  %s".formatted(each.getFirst(), each.getLast())));
       run.failovers().forEach(failover -> lines.addAll(lines(failover)));
     }
     lines.add("");
@@ -76,7 +76,7 @@ public final class ReportText {
           "  %-11s  accepted %-8s  seen %-8s  waited %-8s  client: %s"
               .formatted(
                   arrival.address(),
-                  known(arrival.accepted()),
+                  orUnknown(arrival.accepted()),
                   DurationFormat.describe(arrival.seen()),
                   DurationFormat.describe(arrival.waited()),
                   arrival.client()));
@@ -84,7 +84,7 @@ public final class ReportText {
     return lines;
   }
 
-  static String known(@Nullable Duration duration) {
+  static String orUnknown(@Nullable Duration duration) {
     return duration == null ? "unknown" : DurationFormat.describe(duration);
   }
 }

@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An acceptance run, as its folder keeps it. It is written before anything is created, so that a
- * run which was killed can be continued or removed.
+ * The stored state of an acceptance run. It is written before anything is created, so a killed run
+ * can be resumed or removed.
  *
- * @param id name of the run: part of all names, and the value of the tag {@value #TAG}
- * @param target what it runs in; a later command must have the same
- * @param variables of the Terraform module, the same from creation to removal
- * @param phase what is being done, or was being done when it was killed
- * @param ended null: not everything is removed yet
+ * @param id the run's name: part of all names, and the value of the tag {@value #TAG}
+ * @param target where it runs; later commands must use the same target
+ * @param variables the Terraform variables, fixed from creation to removal
+ * @param phase the current phase, or the phase in which it was killed
+ * @param ended null until everything is removed
  */
 public record Run(
     String id,
@@ -27,10 +27,10 @@ public record Run(
     List<CheckResult> results,
     List<Failover> failovers) {
 
-  /** Everything that can have tags has this one. */
+  /** The tag on every taggable resource. */
   public static final String TAG = "handoff-acceptance";
 
-  /** Without those that look like others. */
+  /** Excludes ambiguous characters. */
   private static final String ID_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789";
 
   private static final int ID_LENGTH = 6;
@@ -50,7 +50,7 @@ public record Run(
    */
   public record Target(String cloud, String region, String account, @Nullable String endpoint) {
 
-    /** The target as people call it. */
+    /** Describes the target for display. */
     public String describe() {
       return endpoint == null
           ? "%s, account %s, region %s"
@@ -59,7 +59,7 @@ public record Run(
     }
   }
 
-  /** What a run does, one after the other. */
+  /** The phases of a run, in order. */
   public enum Phase {
     CREATING,
     TESTING,
@@ -67,7 +67,7 @@ public record Run(
     REMOVED
   }
 
-  /** A new run with a name that no other has. */
+  /** Creates a run with a unique name. */
   public static Run begin(Target target, Instant now) {
     StringBuilder id = new StringBuilder("acceptance-");
     new SecureRandom()
@@ -110,7 +110,7 @@ public record Run(
         .anyMatch(r -> r.check() == check && r.outcome() == CheckResult.Outcome.FAILED);
   }
 
-  /** Whether no check has failed. */
+  /** Returns true if no check failed. */
   public boolean isPassed() {
     return results.stream().noneMatch(result -> result.outcome() == CheckResult.Outcome.FAILED);
   }

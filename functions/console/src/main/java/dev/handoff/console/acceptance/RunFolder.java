@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder of a run: what it is doing, Terraform's state, a copy of the modules that it was
- * created with, and the reports.
+ * The folder of a run. It holds the run's state, Terraform's state, a copy of the modules, and the
+ * reports.
  */
 public final class RunFolder implements AutoCloseable {
 
@@ -33,10 +33,10 @@ public final class RunFolder implements AutoCloseable {
   }
 
   /**
-   * Opens it for this process alone; creates it if it is not there.
+   * Opens and locks the folder, creating it if needed.
    *
-   * @throws InvalidInput if it cannot be used, holds other files than a run's, or another process
-   *     uses it
+   * @throws InvalidInput if it is unusable, contains unrelated files, or is locked by another
+   *     process
    */
   public static RunFolder open(Path folder) throws InvalidInput {
     FileChannel channel = null;
@@ -67,9 +67,9 @@ public final class RunFolder implements AutoCloseable {
   }
 
   /**
-   * The run that it holds; empty if there is none.
+   * Returns the stored run, if any.
    *
-   * @throws InvalidInput if its file cannot be understood
+   * @throws InvalidInput if its file cannot be parsed
    */
   public Optional<Run> read() throws InvalidInput {
     Path file = runFile();
@@ -85,7 +85,7 @@ public final class RunFolder implements AutoCloseable {
     }
   }
 
-  /** Replaces the run in one step: whenever this process is killed, one of both is there. */
+  /** Replaces the stored run atomically. */
   public void write(Run run) {
     Path next = folder.resolve("run.json.next");
     try {
@@ -97,8 +97,8 @@ public final class RunFolder implements AutoCloseable {
   }
 
   /**
-   * Begins a new run, in place of an earlier one that is over. Everything that it needs is copied,
-   * so that it can be removed also when nothing else is there any more.
+   * Starts a new run, replacing a finished one. Copies all inputs, so the run can be removed even
+   * if the originals are gone.
    *
    * @param infra the folder with the Terraform modules
    */
@@ -111,7 +111,7 @@ public final class RunFolder implements AutoCloseable {
         Files.copy(file.getValue(), files.resolve(file.getKey()));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("what is to be installed cannot be copied to " + files, e);
+      throw new UncheckedIOException("cannot copy the files to install to " + files, e);
     }
     Run begun = run.with(site.variables(files));
     write(begun);
@@ -123,8 +123,8 @@ public final class RunFolder implements AutoCloseable {
   }
 
   /**
-   * Copies the modules, in place of those of an earlier run. A later version of Handoff so removes
-   * a run with the modules that created it.
+   * Copies the modules over those of an earlier run. This lets a later version of Handoff remove a
+   * run with the modules that created it.
    *
    * @param infra the folder with {@code terraform} and {@code policies}
    */
@@ -145,7 +145,7 @@ public final class RunFolder implements AutoCloseable {
     }
   }
 
-  /** Leaves out what Terraform writes into a module that was used in place. */
+  /** Copies a module, skipping Terraform's working files. */
   private static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -162,9 +162,9 @@ public final class RunFolder implements AutoCloseable {
     return folder.resolve("modules");
   }
 
-  /** Where a report is, by the ending of its name. */
-  public Path report(String ending) {
-    return folder.resolve("report." + ending);
+  /** Returns the report's path for a file extension. */
+  public Path report(String extension) {
+    return folder.resolve("report." + extension);
   }
 
   @Override

@@ -10,45 +10,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What differs between clouds, and between a cloud and a local server. */
+/** The parts of a run that are specific to a cloud or a local server. */
 public interface Site {
 
   /**
-   * The account that would be used.
+   * Returns the account to use.
    *
-   * @throws Failure if the cloud does not say, for example because there are no credentials
+   * @throws ClusterClientException if the lookup fails, for example without credentials
    */
   Run.Target target() throws ClusterClientException;
 
-  /** Name of the root module in {@code infra/terraform/acceptance}. */
+  /** Returns the root module's name in {@code infra/terraform/acceptance}. */
   String module();
 
-  /** The variables of Terraform's process, without those of the module. */
+  /** Returns Terraform's environment, without the module's variables. */
   Map<String, String> environment();
 
-  /** What is installed: files by the names that the run's folder gives them. */
+  /** Returns the files to install, keyed by their name in the run's folder. */
   Map<String, Path> files();
 
   /**
-   * The variables of the root module, without {@code run}.
+   * Returns the root module's variables, except {@code run}.
    *
    * @param files the folder with the {@link #files}
    */
   Map<String, String> variables(Path files) throws ClusterClientException;
 
-  /** What is created, a line each. */
+  /** Lists the resources to create, one per line. */
   List<String> creates();
 
-  /** What an hour of it costs. */
+  /** Returns the cost per hour. */
   Cost hourlyCost();
 
-  /** How long a run takes, as far as that is known. */
+  /** Returns the estimated duration of a run. */
   Duration expected();
 
-  /** What is not the cloud itself in this run, a line each; none on a real account. */
+  /** Lists the simulated parts, one per line. Empty on a real account. */
   List<String> standIns();
 
-  /** How Terraform's import calls what this cloud has. */
+  /** Returns the lookup for Terraform import ids. */
   Unrecorded.Ids ids(String run);
 
   /**
@@ -59,15 +59,15 @@ public interface Site {
   Testbed open(JsonObject outputs, Consumer<String> progress) throws ClusterClientException;
 
   /**
-   * Makes everything ready to be removed by Terraform; called again after a crash.
+   * Prepares for removal by Terraform. Called again after a crash.
    *
-   * @param outputs of the root module, as far as there are any yet
+   * @param outputs the root module's outputs so far
    */
   void prepareRemoval(Run run, JsonObject outputs) throws ClusterClientException;
 
-  /** What of a run the cloud still lists after everything was removed. */
-  List<String> remains(String run) throws ClusterClientException;
+  /** Returns the run's resources that the cloud still lists after removal. */
+  List<String> remainingResources(String run) throws ClusterClientException;
 
-  /** What only a person can see. */
-  List<CheckResult> forPeople(Run run);
+  /** Returns the manual checks. */
+  List<CheckResult> manualChecks(Run run);
 }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The running cluster of an acceptance run, and the means to break it. */
+/** The running cluster of an acceptance run, with fault injection. */
 public interface Testbed extends AutoCloseable {
 
-  /** The cluster's controller. */
-  ClusterClient contact();
+  /** Returns the controller's client. */
+  ClusterClient controller();
 
-  /** The clients, by the name of the address that they ask for. */
+  /** Returns the clients, keyed by the name of the address they poll. */
   Map<String, Client> clients();
 
   /**
@@ -23,41 +23,41 @@ public interface Testbed extends AutoCloseable {
    * AcceptanceCheck#STORE_CUT_OFF} or {@link AcceptanceCheck#NODE_STOPPED}.
    *
    * @return when it happened, on the node's clock where that can be read
-   * @throws Failure if it cannot be done
+   * @throws ClusterClientException if it cannot be done
    */
   Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException;
 
-  /** Repairs what {@link #cause} did; does nothing if nothing was done. */
+  /** Undoes {@link #cause}, if it changed anything. */
   void repair(AcceptanceCheck failure, String node) throws ClusterClientException;
 
-  /** When the cloud accepted the calls that moved addresses, as far as that is known by now. */
+  /** Returns the times known so far at which the cloud accepted address moves. */
   Failover.AcceptedCalls acceptedCalls() throws ClusterClientException;
 
   /**
-   * Subjects of the alerts that have arrived since the last time; empty if this cloud delivers them
-   * to people only.
+   * Returns the subjects of alerts received since the last call, or empty if a run cannot receive
+   * alerts on this cloud.
    */
   Optional<List<String>> alerts() throws ClusterClientException;
 
-  /** Makes the checks that only this cloud has. The cluster works when it is called. */
+  /** Runs the cloud-specific checks. Requires a working cluster. */
   void checkCloud(Consumer<CheckResult> results) throws ClusterClientException;
 
   @Override
   void close();
 
-  /** A client that asks for one address all the time. */
+  /** A client that continuously polls one address. */
   interface Client {
 
-    /** From now on waiting is measured anew. */
+    /** Starts a new measurement. */
     void mark() throws ClusterClientException;
 
-    /** Whether it has been answered for a second without a noticeable pause. */
+    /** Returns whether responses were steady for one second. */
     boolean isServed() throws ClusterClientException;
 
-    /** The longest time without an answer since {@link #mark}. */
+    /** Returns the longest time without a response since {@link #mark}. */
     Duration waited() throws ClusterClientException;
 
-    /** Where it runs. */
+    /** Returns where the client runs. */
     String place();
   }
 }

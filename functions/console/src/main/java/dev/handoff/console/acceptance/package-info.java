@@ -1,6 +1,6 @@
 /**
- * An acceptance run: creates an installation and two nodes in an account, plays failovers, measures
- * them, and removes everything.
+ * An acceptance run creates an installation and two nodes in an account, causes and measures
+ * failovers, and removes everything.
  */
 @NullMarked
 package dev.handoff.console.acceptance;

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     footer = "Exit codes: 0 all promises were kept, 1 a promise was broken.")
 public final class ChaosCommand implements Callable<Integer> {
 
-  private static final int MOST_STORIES = 3;
+  private static final int MAX_TRACES = 3;
 
   @Option(
       names = "--seeds",
@@ -93,7 +93,7 @@ public final class ChaosCommand implements Callable<Integer> {
     if (calm && dense) {
       throw new ParameterException(command.commandLine(), "--calm and --dense exclude each other");
     }
-    if (played().findAny().isEmpty()) {
+    if (selectedSeeds().findAny().isEmpty()) {
       throw new ParameterException(
           command.commandLine(),
           dense
@@ -101,11 +101,12 @@ public final class ChaosCommand implements Callable<Integer> {
               : "none of these seeds is calm: about one of sixteen is");
     }
     Chaos chaos = new Chaos(cloud, Set.of(), jobs);
-    ProgressReporter sign = new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
-    Report report = chaos.run(played().iterator(), result -> seen(result, sign));
-    report.broken().stream().limit(MOST_STORIES).forEach(result -> tell(chaos, result));
-    if (report.broken().size() > MOST_STORIES) {
-      report.broken().stream().skip(MOST_STORIES).forEach(this::mention);
+    ProgressReporter progress =
+        new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
+    Report report = chaos.run(selectedSeeds().iterator(), result -> onResult(result, progress));
+    report.broken().stream().limit(MAX_TRACES).forEach(result -> printTraces(chaos, result));
+    if (report.broken().size() > MAX_TRACES) {
+      report.broken().stream().skip(MAX_TRACES).forEach(this::printBriefly);
     }
     if (json) {
       out().println(result(report));
@@ -115,39 +116,39 @@ public final class ChaosCommand implements Callable<Integer> {
     return report.broken().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private LongStream played() {
+  private LongStream selectedSeeds() {
     return LongStream.range(first, first + seeds)
         .filter(seed -> !calm || !Scenes.isDense(seed))
         .filter(seed -> !dense || Scenes.isDense(seed));
   }
 
-  private boolean seen(Result result, ProgressReporter sign) {
+  private boolean onResult(Result result, ProgressReporter progress) {
     simulated = simulated.plusNanos(result.nanos());
     if (!result.violations().isEmpty()) {
       broken++;
-      // The stories come at the end, and a long run is long.
+      // Report it now, because traces are printed only at the end.
       command.commandLine().getErr().println("... broken at seed " + result.scene().seed());
     }
-    sign.give(() ->
-        "at seed %d: %,d hours so far, %d worlds broken"
+    progress.report(() ->
+        "at seed %d: %,d hours so far, %d simulations failed"
             .formatted(result.scene().seed(), simulated.toHours(), broken));
     return true;
   }
 
-  private void tell(Chaos chaos, Result result) {
+  private void printTraces(Chaos chaos, Result result) {
     for (Violation violation : result.violations()) {
-      List<String> story = Trace.of(chaos, result, violation);
+      List<String> trace = Trace.of(chaos, result, violation);
       if (json) {
-        out().println(violation(result, violation, story));
+        out().println(violation(result, violation, trace));
       } else {
-        story.forEach(out()::println);
+        trace.forEach(out()::println);
         out().println();
       }
     }
   }
 
-  /** One whose story would be one too many. */
-  private void mention(Result result) {
+  /** Prints violations without their traces. */
+  private void printBriefly(Result result) {
     for (Violation violation : result.violations()) {
       if (json) {
         out().println(violation(result, violation, List.of()));
@@ -159,7 +160,7 @@ public final class ChaosCommand implements Callable<Integer> {
     }
   }
 
-  private JsonObject violation(Result result, Violation violation, List<String> story) {
+  private JsonObject violation(Result result, Violation violation, List<String> trace) {
     JsonObject line = event("violation");
     line.addProperty("seed", result.scene().seed());
     line.addProperty("promise", violation.promise());
@@ -167,7 +168,7 @@ public final class ChaosCommand implements Callable<Integer> {
     line.addProperty("detail", violation.words());
     line.addProperty("replay", Trace.replay(result.scene().seed(), cloud));
     JsonArray lines = new JsonArray();
-    story.forEach(lines::add);
+    trace.forEach(lines::add);
     line.add("story", lines);
     return line;
   }

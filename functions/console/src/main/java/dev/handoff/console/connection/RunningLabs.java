@@ -17,8 +17,7 @@ public final class RunningLabs {
     try {
       return LabFile.running(LabFile.directory());
     } catch (IOException e) {
-      throw new NoController(
-          "what labs are running cannot be read from " + LabFile.directory() + ": " + e);
+      throw new NoController("cannot list the running labs in " + LabFile.directory() + ": " + e);
     }
   }
 
@@ -36,7 +35,7 @@ public final class RunningLabs {
         running.stream().filter(lab -> cluster == null || lab.cluster().equals(cluster)).toList();
     if (matching.isEmpty()) {
       throw new InvalidInput(
-          "no lab of cluster '%s' is running, but of %s"
+          "no lab of cluster '%s' is running; running labs: %s"
               .formatted(cluster, running.stream().map(LabFile.Endpoint::cluster).toList()));
     }
     if (changes && matching.size() > 1) {

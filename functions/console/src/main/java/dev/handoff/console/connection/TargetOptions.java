@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import software.amazon.awssdk.regions.Region;
 
-/** Which controller a command talks to: that of an installation, or that of a running lab. */
+/** Options that select a controller: an installation or a running lab. */
 public final class TargetOptions {
 
   private static final String TOKEN = "HANDOFF_TOKEN";
@@ -86,12 +86,12 @@ public final class TargetOptions {
   private final Map<String, String> environment;
   private @Nullable AwsAccess access;
 
-  /** Makes a connection; {@code environment} holds variables as a process has them. */
+  /** Creates the options with the given environment variables. */
   public TargetOptions(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
   }
 
-  /** No controller can be addressed. The message says what would help. */
+  /** No controller was found. The message suggests a fix. */
   public static final class NoController extends Exception {
     public NoController(String message) {
       super(message);
@@ -99,16 +99,16 @@ public final class TargetOptions {
   }
 
   /**
-   * Finds the cluster that is meant.
+   * Connects to the selected cluster.
    *
-   * @throws InvalidInput if more than one controller is named, or if what names it cannot be used
-   * @throws NoController if there is none, or if it cannot be found out
+   * @throws InvalidInput if several controllers are selected, or the selection is invalid
+   * @throws NoController if there is none, or the lookup fails
    */
   public ClusterClient open() throws NoController, InvalidInput {
     return connect(false);
   }
 
-  /** Like {@link #open}, for a command that changes something: it does not guess among labs. */
+  /** Connects like {@link #open}, but for a change: never guesses among labs. */
   public ClusterClient openToChange() throws NoController, InvalidInput {
     return connect(true);
   }
@@ -124,7 +124,7 @@ public final class TargetOptions {
     return new InstallationClient(installation(site), cluster);
   }
 
-  /** An installation that is named. */
+  /** A selected installation. */
   private sealed interface Site {
     record OnAws(Deployment deployment) implements Site {
       @Override
@@ -168,7 +168,7 @@ public final class TargetOptions {
     };
   }
 
-  /** Made only where it is needed: who talks to a lab need not wait for the SDK. */
+  /** Initializes lazily, so lab commands do not wait for the SDK. */
   private AwsAccess access() {
     if (access == null) {
       access = AwsAccess.of(environment);
@@ -180,27 +180,27 @@ public final class TargetOptions {
     try {
       access().check();
     } catch (NoCredentials e) {
-      throw new NoController(e.getMessage() + "; " + NoCredentials.MEND);
+      throw new NoController(e.getMessage() + "; " + NoCredentials.FIX);
     }
   }
 
-  /** The installation that is named, where only one will do. */
+  /** Returns the selected installation. Does not accept a lab. */
   public Installation installation() throws NoController, InvalidInput {
     Site site = site();
     if (site == null) {
       throw new InvalidInput(
-          "this looks at an installation, and none is named:"
-              + " --stack NAME, --deployment FILE, %s, %s".formatted(STACK, DEPLOYMENT));
+          "this command needs an installation; use one of: --stack NAME, --deployment "
+              + "FILE, %s, %s".formatted(STACK, DEPLOYMENT));
     }
     return installation(site);
   }
 
-  /** The cluster that is named; null: none is. */
+  /** Returns the selected cluster, or null. */
   public @Nullable String cluster() {
     return cluster;
   }
 
-  /** The installation that is named; null: none is, so a lab is meant. */
+  /** Returns the selected installation, or null for a lab. */
   private @Nullable Site site() throws NoController, InvalidInput {
     if (Stream.of(stack, deployment, endpoint).filter(given -> given != null).count() > 1) {
       throw new InvalidInput(
@@ -208,7 +208,7 @@ public final class TargetOptions {
     }
     if (endpoint != null) {
       if (cloud != null) {
-        throw new InvalidInput("--cloud is of an installation; --endpoint names a lab");
+        throw new InvalidInput("--cloud applies to an installation; --endpoint names a lab");
       }
       return null;
     }
@@ -235,8 +235,8 @@ public final class TargetOptions {
     }
     if (!stackVariable.isEmpty() && !fileVariable.isEmpty()) {
       throw new InvalidInput(
-          "both %s and %s are set; unset one, or say which with --stack, --deployment or --cloud"
-              .formatted(STACK, DEPLOYMENT));
+          "both %s and %s are set; unset one, or choose with --stack, --deployment or "
+              + "--cloud".formatted(STACK, DEPLOYMENT));
     }
     if (!stackVariable.isEmpty()) {
       refuseIfALabRuns(STACK, stackVariable, "--stack " + stackVariable);
@@ -248,7 +248,7 @@ public final class TargetOptions {
     }
     if (cloud != null) {
       throw new InvalidInput(
-          "which installation on %s? Say %s"
+          "no installation on %s is selected; use %s"
               .formatted(
                   cloud.describe(),
                   cloud == CloudName.oci
@@ -258,19 +258,20 @@ public final class TargetOptions {
     return null;
   }
 
-  /** Who plays in a lab and has a variable left over must not destroy what is in production. */
+  /** Keeps a leftover variable from sending a lab command to production. */
   private static void refuseIfALabRuns(String variable, String value, String option)
       throws NoController, InvalidInput {
     List<LabFile.Endpoint> running = RunningLabs.all();
     if (!running.isEmpty()) {
       throw new InvalidInput(
-          "%s=%s names an installation, and a lab of cluster %s is running; say which: %s, or %s"
-              .formatted(
-                  variable,
-                  value,
-                  running.getFirst().cluster(),
-                  option,
-                  "--endpoint " + running.getFirst().url()));
+          "%s=%s names an installation, and a lab of cluster %s is running; choose one:"
+              + " %s, or %s"
+                  .formatted(
+                      variable,
+                      value,
+                      running.getFirst().cluster(),
+                      option,
+                      "--endpoint " + running.getFirst().url()));
     }
   }
 
@@ -278,7 +279,7 @@ public final class TargetOptions {
     Region where = region == null ? access().region().orElse(null) : Region.of(region);
     if (where == null) {
       throw new InvalidInput(
-          "in which region is the stack '%s'? Say --region, or set AWS_REGION".formatted(name));
+          "the region of stack '%s' is unknown; use --region, or set AWS_REGION".formatted(name));
     }
     check();
     try {
@@ -323,8 +324,8 @@ public final class TargetOptions {
           .filter(lab -> lab.url().equals(endpoint))
           .findFirst()
           .map(LabClient::new)
-          .orElseThrow(
-              () -> new NoController("no lab runs at " + endpoint + "; else set " + TOKEN));
+          .orElseThrow(() ->
+              new NoController("no lab runs at " + endpoint + "; check the URL, or set " + TOKEN));
     }
     if (running.isEmpty()) {
       throw new NoController(

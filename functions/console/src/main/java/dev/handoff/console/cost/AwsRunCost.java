@@ -4,12 +4,12 @@ import dev.handoff.console.cost.Cost.Line;
 import java.time.Duration;
 import java.util.List;
 
-/** An hour of an acceptance run on AWS. */
+/** The hourly cost of an acceptance run on AWS. */
 public final class AwsRunCost {
 
   private static final int INSTANCES = 3;
 
-  /** Each instance has one, and one is the Elastic IP. */
+  /** One per instance, plus the Elastic IP. */
   private static final int PUBLIC_ADDRESSES = 4;
 
   private static final double GIGABYTES_OF_DISK = 8;
@@ -18,7 +18,7 @@ public final class AwsRunCost {
 
   private AwsRunCost() {}
 
-  /** Calculates it. AWS bills most of it by the second. */
+  /** Calculates the cost. AWS bills most of it by the second. */
   public static Cost ofAnHour() {
     double hours = Cost.MONTH.toHours();
     return new Cost(
@@ -27,13 +27,13 @@ public final class AwsRunCost {
             Line.of("their public addresses", PUBLIC_ADDRESSES, AwsPrice.PUBLIC_ADDRESS),
             Line.of("their disks", INSTANCES * GIGABYTES_OF_DISK / hours, AwsPrice.DISK),
             new Line(
-                "the installation, as 'handoff cost' has it",
+                "the installation (see 'handoff cost')",
                 1,
                 "hours",
-                "a month's bill by its hours",
+                "prorated monthly cost",
                 AwsCost.of(NODES, BEAT, false).usd() / hours,
                 false)),
-        "list prices of us-east-1 found in " + AwsPrice.FOUND + ", no taxes",
+        "list prices of us-east-1 found in " + AwsPrice.AS_OF + ", no taxes",
         AwsPrice.FREE);
   }
 }

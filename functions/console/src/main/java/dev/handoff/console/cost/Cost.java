@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A month of one cluster, in which nothing happens: what a failover adds is less than a cent.
+ * The monthly cost of one idle cluster. A failover adds less than a cent.
  *
- * @param lines what is used, and what that costs
- * @param prices what the prices are, and when they were found
- * @param free what the cloud gives everybody for nothing
+ * @param lines the line items
+ * @param prices the source and date of the prices
+ * @param free describes the free tier
  */
 public record Cost(List<Line> lines, String prices, String free) {
 
-  /** Of 730 hours, as AWS itself calculates. */
+  /** AWS counts 730 hours per month. */
   static final Duration MONTH = Duration.ofHours(730);
 
-  /** A node reads the beats of so many peers at most. */
+  /** The maximum number of peers whose beats a node reads. */
   static final int PEERS = 2;
 
   public Cost {
@@ -23,14 +23,14 @@ public record Cost(List<Line> lines, String prices, String free) {
   }
 
   /**
-   * One thing that is used.
+   * A line item.
    *
-   * @param what for
-   * @param quantity in a month
-   * @param unit what is counted
-   * @param price of a unit, in words
-   * @param usd a month
-   * @param coveredForFree the cloud gives everybody more than that for nothing
+   * @param what the purpose
+   * @param quantity per month
+   * @param unit the unit of the quantity
+   * @param price the unit price as text
+   * @param usd per month
+   * @param coveredForFree whether the free tier covers it
    */
   public record Line(
       String what, double quantity, String unit, String price, double usd, boolean coveredForFree) {
@@ -47,23 +47,23 @@ public record Cost(List<Line> lines, String prices, String free) {
   }
 
   /**
-   * How many beats all nodes send.
+   * Returns the monthly beats of all nodes.
    *
-   * @throws IllegalArgumentException if there is no node, or a beat takes no time
+   * @throws IllegalArgumentException if an argument is not positive
    */
   static double beats(int nodes, Duration beat) {
     if (nodes < 1 || !beat.isPositive()) {
-      throw new IllegalArgumentException("at least one node, and a beat that takes time");
+      throw new IllegalArgumentException("the node count and the beat interval must be positive");
     }
     return nodes * (MONTH.toMillis() / (double) beat.toMillis());
   }
 
-  /** All lines together, in USD. */
+  /** Returns the total in USD. */
   public double usd() {
     return lines.stream().mapToDouble(Line::usd).sum();
   }
 
-  /** What is left where nothing else uses up what is given for nothing. */
+  /** Returns the total if the whole free tier is available. */
   public double usdAfterFreeTier() {
     return lines.stream().filter(line -> !line.coveredForFree).mapToDouble(Line::usd).sum();
   }

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
     })
 public final class CostCommand implements Callable<Integer> {
 
-  private static final int MOST_NODES = 1_000;
-  private static final Duration SHORTEST = Duration.ofMillis(100);
+  private static final int MAX_NODES = 1_000;
+  private static final Duration MIN_BEAT = Duration.ofMillis(100);
 
   @Option(
       names = "--nodes",
@@ -66,12 +66,12 @@ public final class CostCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (nodes < 1 || nodes > MOST_NODES) {
+    if (nodes < 1 || nodes > MAX_NODES) {
       throw new ParameterException(
-          command.commandLine(), "--nodes is " + nodes + "; it must be 1 to " + MOST_NODES);
+          command.commandLine(), "--nodes is " + nodes + "; it must be 1 to " + MAX_NODES);
     }
-    if (beat.compareTo(SHORTEST) < 0) {
-      throw new ParameterException(command.commandLine(), "--beat is at least 100ms");
+    if (beat.compareTo(MIN_BEAT) < 0) {
+      throw new ParameterException(command.commandLine(), "--beat must be at least 100ms");
     }
     if (metrics && cloud != CloudName.aws) {
       throw new ParameterException(
@@ -86,16 +86,16 @@ public final class CostCommand implements Callable<Integer> {
       cost.lines().forEach(line -> out().println(json(line)));
       out().println(result(cost));
     } else {
-      tell(cost);
+      print(cost);
     }
     return ExitCode.DONE;
   }
 
-  private void tell(Cost cost) {
+  private void print(Cost cost) {
     out()
         .printf(
             "A month of one cluster: nodes %d, a beat every %s%n(%s)%n%n",
-            nodes, Durations.shown(beat), cost.prices());
+            nodes, Durations.format(beat), cost.prices());
     for (Cost.Line line : cost.lines()) {
       String quantity =
           line.quantity() < 100 && line.quantity() != Math.rint(line.quantity())
@@ -115,7 +115,7 @@ public final class CostCommand implements Callable<Integer> {
     out()
         .printf(
             Locale.ROOT,
-            "%8.2f  where nothing else uses up what %s%n",
+            "%8.2f with the full free tier that %s%n",
             cost.usdAfterFreeTier(),
             cost.free());
   }

@@ -4,7 +4,7 @@ import dev.handoff.console.cost.Cost.Line;
 import java.time.Duration;
 import java.util.List;
 
-/** An hour of an acceptance run on Oracle Cloud. */
+/** The hourly cost of an acceptance run on Oracle Cloud. */
 public final class OciRunCost {
 
   private static final int INSTANCES = 3;
@@ -15,7 +15,7 @@ public final class OciRunCost {
 
   private OciRunCost() {}
 
-  /** Calculates it. Oracle bills instances by the second; public addresses cost nothing. */
+  /** Calculates the cost. Oracle bills instances by the second. Public addresses are free. */
   public static Cost ofAnHour() {
     double hours = Cost.MONTH.toHours();
     return new Cost(
@@ -24,13 +24,13 @@ public final class OciRunCost {
             Line.of("nodes and client, memory", INSTANCES * GIGABYTES_OF_MEMORY, OciPrice.MEMORY),
             Line.of("their disks", INSTANCES * GIGABYTES_OF_DISK / hours, OciPrice.DISK),
             new Line(
-                "the installation, as 'handoff cost --cloud oci' has it",
+                "the installation (see 'handoff cost --cloud oci')",
                 1,
                 "hours",
-                "a month's bill by its hours",
+                "prorated monthly cost",
                 OciCost.of(NODES, BEAT).usd() / hours,
                 false)),
-        "list prices of Oracle Cloud found in " + OciPrice.FOUND + ", no taxes",
+        "list prices of Oracle Cloud found in " + OciPrice.AS_OF + ", no taxes",
         OciPrice.FREE);
   }
 }

@@ -5,20 +5,20 @@ interface Price {
 
   double usd();
 
-  /** For so many units. */
+  /** Returns how many units the price covers. */
   int units();
 
   String unit();
 
-  /** Whether the cloud gives every account so much for nothing, if nothing else uses that up. */
+  /** Returns whether an otherwise unused free tier covers the quantity. */
   boolean isCoveredForFree(double quantity);
 
-  /** What so many units cost. */
+  /** Returns the cost of a quantity. */
   default double of(double quantity) {
     return quantity / units() * usd();
   }
 
-  /** In words, for example {@code 0.625 a million}. */
+  /** Formats the price, for example {@code 0.625 a million}. */
   default String describe() {
     if (usd() == 0) {
       return "nothing";

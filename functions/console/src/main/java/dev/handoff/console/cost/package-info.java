@@ -1,4 +1,4 @@
-/** What an installation costs: list prices times what it uses. Pure. */
+/** Calculates an installation's cost from list prices and usage. Pure. */
 @NullMarked
 package dev.handoff.console.cost;
 

@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Do beats arrive, and are clocks and plans in order? Pure. That a node lives is told by its
- * sequence, which moves between two readings; what the node's clock says decides nothing.
+ * Checks beats, clocks and plans. Pure. A node is alive if its sequence number changed between two
+ * readings. Its clock does not affect that.
  */
 final class BeatChecks {
 
@@ -24,11 +24,11 @@ final class BeatChecks {
   private static final String PLANS = "plans";
   private static final String VERSIONS = "versions";
 
-  /** The server's date has whole seconds, and a beat is a while on its way. */
-  private static final Duration IMPRECISION = Duration.ofSeconds(3);
+  /** Allows for the server date's one-second resolution and a beat's latency. */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(3);
 
-  /** The schedule comes every minute, with a minute's precision. */
-  private static final Duration LOOKS = Duration.ofSeconds(150);
+  /** The schedule fires every minute, with one-minute precision. */
+  private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(150);
 
   private final ClusterSpec spec;
   private final @Nullable String version;
@@ -40,10 +40,10 @@ final class BeatChecks {
   }
 
   /**
-   * What was read of a cluster, twice.
+   * Two readings of a cluster.
    *
-   * @param between how long after the first the second was
-   * @param server the server's time at the second; null: it does not tell
+   * @param between the time between them
+   * @param server the server's time at the second reading, or null if unknown
    * @param committed when the function last wrote the cluster's record
    */
   record Readings(
@@ -54,61 +54,59 @@ final class BeatChecks {
       Instant committed) {}
 
   /**
-   * Judges them.
+   * Checks the readings.
    *
    * @param version of this command line; null if it was not packaged
    */
   static List<Check> of(ClusterSpec spec, @Nullable String version, Readings readings) {
-    BeatChecks judge = new BeatChecks(spec, version);
+    BeatChecks checker = new BeatChecks(spec, version);
     boolean anyMoved = false;
     for (var node : spec.nodes()) {
       NodeReading before = readings.first.getOrDefault(node.name(), new NodeReading.NotHeard());
       NodeReading after = readings.second.getOrDefault(node.name(), new NodeReading.NotHeard());
-      anyMoved |= judge.node(node.name(), before, after, readings);
+      anyMoved |= checker.node(node.name(), before, after, readings);
     }
-    judge.looks(readings, anyMoved);
-    return List.copyOf(judge.checks);
+    checker.checkSchedule(readings, anyMoved);
+    return List.copyOf(checker.checks);
   }
 
-  /** Judges one node; true: its beats move. */
+  /** Checks one node. Returns true if it sends beats. */
   private boolean node(String node, NodeReading before, NodeReading after, Readings readings) {
-    String who = spec.cluster() + ": " + node;
+    String label = spec.cluster() + ": " + node;
     switch (after) {
       case NodeReading.NotHeard _ ->
           checks.add(
               Check.fail(
                   BEATS,
-                  who + " has never been heard",
-                  "install the beacon there; then 'handoff-beacon check' and 'journalctl -u"
-                      + " handoff-beacon' on that machine say what it lacks"));
+                  label + " has never sent a beat",
+                  "install the beacon there; then run 'handoff-beacon check' and 'journalctl -u"
+                      + " handoff-beacon' on that machine"));
       case NodeReading.Malformed malformed ->
           checks.add(
               Check.fail(
                   BEATS,
-                  who + " has written what is no beat of it: " + malformed.detail(),
-                  "does its beacon.yaml name this cluster and this node?"));
+                  label + " wrote a malformed beat: " + malformed.detail(),
+                  "check the cluster and node names in its beacon.yaml"));
       case NodeReading.Unreadable unreadable ->
           checks.add(
               Check.fail(
                   BEATS,
-                  who + " could not be read: " + unreadable.detail(),
-                  "who may look has the viewer's policy"));
+                  label + " could not be read: " + unreadable.detail(),
+                  "read access needs the viewer policy"));
       case NodeReading.Heard heard -> {
-        return heard(who, before, heard, readings);
+        return heard(label, before, heard, readings);
       }
     }
     return false;
   }
 
   private boolean heard(
-      String who, NodeReading before, NodeReading.Heard after, Readings readings) {
+      String label, NodeReading before, NodeReading.Heard after, Readings readings) {
     Beat beat = after.beat();
     if (beat.leaving()) {
       checks.add(
           Check.warn(
-              BEATS,
-              who + " has said goodbye",
-              "start its beacon when the node is to serve again"));
+              BEATS, label + " has shut down", "start its beacon to put the node back in service"));
       return false;
     }
     if (!hasMoved(before, beat)) {
@@ -116,14 +114,14 @@ final class BeatChecks {
           Check.fail(
               BEATS,
               "%s has not sent a beat in %s; its last is number %d"
-                  .formatted(who, seconds(readings.between), beat.sequence()),
-              "does the machine run? 'journalctl -u handoff-beacon' there says why it is silent"));
+                  .formatted(label, seconds(readings.between), beat.sequence()),
+              "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
       return false;
     }
-    checks.add(Check.ok(BEATS, who + " beats, number " + beat.sequence()));
-    clock(who, beat, readings.server);
-    plan(who, beat, after.orders());
-    version(who, beat.attributes().get(Beat.VERSION));
+    checks.add(Check.ok(BEATS, label + " beats, number " + beat.sequence()));
+    clock(label, beat, readings.server);
+    plan(label, beat, after.orders());
+    version(label, beat.attributes().get(Beat.VERSION));
     return true;
   }
 
@@ -133,85 +131,85 @@ final class BeatChecks {
         || heard.beat().sequence() != beat.sequence();
   }
 
-  private void clock(String who, Beat beat, @Nullable Instant server) {
+  private void clock(String label, Beat beat, @Nullable Instant server) {
     if (server == null) {
       return;
     }
     Duration age = Duration.between(beat.sent(), server);
-    Duration oldest = spec.beat().interval().plus(IMPRECISION);
-    if (age.compareTo(IMPRECISION.negated()) < 0 || age.compareTo(oldest) > 0) {
+    Duration oldest = spec.beat().interval().plus(CLOCK_TOLERANCE);
+    if (age.compareTo(CLOCK_TOLERANCE.negated()) < 0 || age.compareTo(oldest) > 0) {
       checks.add(
           Check.warn(
               CLOCKS,
-              "%s: its clock is some %s %s"
-                  .formatted(who, seconds(age.abs()), age.isNegative() ? "ahead" : "behind"),
-              "no decision hangs on it, but AWS refuses calls at five minutes: run chrony with"
-                  + " 169.254.169.123"));
+              "%s: its clock is about %s %s"
+                  .formatted(label, seconds(age.abs()), age.isNegative() ? "ahead" : "behind"),
+              "decisions do not depend on it, but AWS rejects calls at five minutes of "
+                  + "skew: run chrony with 169.254.169.123"));
     }
   }
 
-  /** A beacon that was not packaged does not tell its version. */
-  private void version(String who, @Nullable String beacon) {
+  /** Compares versions. An unpackaged beacon reports none. */
+  private void version(String label, @Nullable String beacon) {
     if (version != null && beacon != null && !version.equals(beacon)) {
       checks.add(
           Check.warn(
               VERSIONS,
               "%s: its beacon is version %s, and this command line %s"
-                  .formatted(who, beacon, version),
-              "bring both to the same version; no failover comes of it, because services outlive"
-                  + " their beacon's upgrade"));
+                  .formatted(label, beacon, version),
+              "bring both to the same version; this causes no failover, because services "
+                  + "keep running during a beacon upgrade"));
     }
   }
 
-  private void plan(String who, Beat beat, @Nullable Orders orders) {
+  private void plan(String label, Beat beat, @Nullable Orders orders) {
     String refused = beat.attributes().get(Beat.REFUSED_PLAN);
     if (orders == null) {
       checks.add(
           Check.warn(
               PLANS,
-              who + " has no orders yet",
-              "the function gives them at its next look, within a minute"));
+              label + " has no orders yet",
+              "the function sends them at its next evaluation, within a minute"));
     } else if (refused != null) {
       checks.add(
           Check.fail(
               PLANS,
-              "%s refuses the plan that it should hold, and keeps '%s': %s"
-                  .formatted(who, beat.planVersion(), refused),
+              "%s rejects the current plan and keeps '%s': %s"
+                  .formatted(label, beat.planVersion(), refused),
               "is its beacon as new as the function? Otherwise another program wrote that plan"));
     } else if (!orders.planVersion().equals(beat.planVersion())) {
       checks.add(
           Check.warn(
               PLANS,
               "%s holds the plan '%s', and should hold '%s'"
-                  .formatted(who, beat.planVersion(), orders.planVersion()),
-              "it fetches it at its next beat; if this stays so, its role does not permit"
-                  + " dynamodb:GetItem on its own key"));
+                  .formatted(label, beat.planVersion(), orders.planVersion()),
+              "it fetches the plan at its next beat; if this persists, its role lacks "
+                  + "dynamodb:GetItem on its own key"));
     } else {
-      checks.add(Check.ok(PLANS, who + " holds the plan that it should"));
+      checks.add(Check.ok(PLANS, label + " has the current plan"));
     }
   }
 
-  /** Beats that arrive are noted by the schedule: a record that stands still tells of its end. */
-  private void looks(Readings readings, boolean anyMoved) {
+  /** Checks the schedule. It records incoming beats, so a stale record means it has stopped. */
+  private void checkSchedule(Readings readings, boolean anyMoved) {
     Instant now = Objects.requireNonNullElseGet(readings.server, Instant::now);
     Duration ago = Duration.between(readings.committed, now);
     String last =
-        "%s: the function last noted something at %s"
+        "%s: the function last wrote the record at %s"
             .formatted(spec.cluster(), readings.committed.truncatedTo(ChronoUnit.SECONDS));
-    if (ago.compareTo(LOOKS) <= 0) {
+    if (ago.compareTo(MAX_RECORD_AGE) <= 0) {
       checks.add(Check.ok("schedule", last));
     } else if (anyMoved) {
       checks.add(
           Check.fail(
               "schedule",
               last + ", although beats arrive: its schedule does not reach it",
-              "is the schedule there and enabled, and what does the function's log say?"));
+              "check that the schedule exists and is enabled, and read the function's log"));
     } else {
       checks.add(
           Check.warn(
               "schedule",
-              last + "; no beats arrive, so it may have had nothing to note",
-              "mend the beats first"));
+              last + "; no beats arrive, so it may have had nothing to write",
+              "fix the beats first"));
     }
   }
 

@@ -3,20 +3,20 @@ package dev.handoff.console.doctor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that was looked at.
+ * The result of one check.
  *
- * @param area what it belongs to, a word
- * @param found what there is, in words
- * @param fix what to do about it; null: nothing has to be done
+ * @param area a one-word category
+ * @param found describes the finding
+ * @param fix the suggested action, or null if none is needed
  */
 public record Check(String area, Outcome outcome, String found, @Nullable String fix) {
 
-  /** How well it is. */
+  /** The severity. */
   public enum Outcome {
     OK,
-    /** It may be well, or may become a fault. */
+    /** May be harmless, or may become a fault. */
     WARN,
-    /** A failover would not work, or nobody would be told. */
+    /** Failover or alerting would not work. */
     FAIL
   }
 
@@ -24,11 +24,11 @@ public record Check(String area, Outcome outcome, String found, @Nullable String
     return new Check(area, Outcome.OK, found, null);
   }
 
-  static Check warn(String area, String found, String mend) {
-    return new Check(area, Outcome.WARN, found, mend);
+  static Check warn(String area, String found, String fix) {
+    return new Check(area, Outcome.WARN, found, fix);
   }
 
-  static Check fail(String area, String found, String mend) {
-    return new Check(area, Outcome.FAIL, found, mend);
+  static Check fail(String area, String found, String fix) {
+    return new Check(area, Outcome.FAIL, found, fix);
   }
 }

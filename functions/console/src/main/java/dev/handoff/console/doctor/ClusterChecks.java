@@ -19,27 +19,27 @@ import org.jspecify.annotations.Nullable;
 /** Reads every cluster, and its beats twice. */
 final class ClusterChecks {
 
-  /** Between the two readings of a cluster whose beats are rarer than that. */
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
+  /** Caps the wait between the two readings when the beat interval is long. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-  /** A beat that is due may take so long to arrive. */
+  /** The allowed latency of a beat. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final Installation installation;
   private final @Nullable String version;
-  private final Consumer<Check> told;
-  private final Map<String, ClusterReading> patients = new LinkedHashMap<>();
+  private final Consumer<Check> results;
+  private final Map<String, ClusterReading> readings = new LinkedHashMap<>();
   private long readAt;
 
   /**
-   * Prepares them.
+   * Creates the checks.
    *
    * @param version of this command line; null if it was not packaged
    */
-  ClusterChecks(Installation installation, @Nullable String version, Consumer<Check> told) {
+  ClusterChecks(Installation installation, @Nullable String version, Consumer<Check> results) {
     this.installation = installation;
     this.version = version;
-    this.told = told;
+    this.results = results;
   }
 
   /** A record as it was read. */
@@ -50,35 +50,38 @@ final class ClusterChecks {
       return record.spec();
     }
 
-    /** When the record was written: its version is the time in microseconds. */
+    /** Returns when the record was written. Its version is the time in microseconds. */
     Instant committed() {
       return Instant.EPOCH.plus(version, ChronoUnit.MICROS);
     }
   }
 
   /**
-   * Reads the clusters for the first time.
+   * Takes the first reading.
    *
-   * @param cluster the only one to look at; null: all
-   * @param viewer what whoever may look has
+   * @param cluster the cluster to check, or null for all
+   * @param viewer the policy that grants read access
    */
   List<ClusterSpec> read(@Nullable String cluster, String viewer) {
     for (String name : names(cluster, viewer)) {
       switch (installation.store().read(name)) {
         case Reading.Found found -> {
           var nodes = installation.channel().read(found.record().spec());
-          patients.put(name, new ClusterReading(found.record(), found.version(), nodes));
+          readings.put(name, new ClusterReading(found.record(), found.version(), nodes));
         }
         case Reading.Absent _ ->
-            told.accept(
+            results.accept(
                 Check.fail("clusters", "there is no cluster " + name, "handoff apply FILE"));
         case Reading.Unreadable(String detail) ->
-            told.accept(
-                Check.fail("clusters", detail, "restore its record from a backup, or apply anew"));
+            results.accept(
+                Check.fail(
+                    "clusters",
+                    detail,
+                    "restore its record from a backup, or apply the spec again"));
       }
     }
     readAt = installation.time().nanos();
-    return patients.values().stream().map(ClusterReading::spec).toList();
+    return readings.values().stream().map(ClusterReading::spec).toList();
   }
 
   private List<String> names(@Nullable String cluster, String viewer) {
@@ -89,29 +92,31 @@ final class ClusterChecks {
               ? installation.store().clusters().stream().sorted().toList()
               : List.of(cluster);
     } catch (CloudUnavailable e) {
-      told.accept(
+      results.accept(
           Check.fail(
-              "clusters", String.valueOf(e.getMessage()), "who may look has the policy " + viewer));
+              "clusters",
+              String.valueOf(e.getMessage()),
+              "read access needs the policy " + viewer));
       return List.of();
     }
     if (names.isEmpty()) {
-      told.accept(Check.warn("clusters", "there is no cluster yet", "handoff apply FILE"));
+      results.accept(Check.warn("clusters", "there is no cluster yet", "handoff apply FILE"));
     }
     return names;
   }
 
   /**
-   * Reads the beats again, once each node must have sent one, and judges them.
+   * Waits until each node should have sent a beat, then rereads and checks the beats.
    *
-   * @param clock the server's time; null from it: it does not tell
+   * @param clock supplies the server's time, or null if unknown
    */
   void beats(Supplier<@Nullable Instant> clock) {
-    patients.values().forEach(reading -> beats(reading, clock));
+    readings.values().forEach(reading -> beats(reading, clock));
   }
 
   private void beats(ClusterReading reading, Supplier<@Nullable Instant> clock) {
     Duration enough = reading.spec().beat().interval().plus(GRACE);
-    Duration wait = enough.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : enough;
+    Duration wait = enough.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : enough;
     Duration left = wait.minusNanos(installation.time().nanos() - readAt);
     if (left.isPositive()) {
       installation.time().pause(left);
@@ -123,6 +128,6 @@ final class ClusterChecks {
             version,
             new BeatChecks.Readings(
                 reading.nodes(), again, between, clock.get(), reading.committed()))
-        .forEach(told);
+        .forEach(results);
   }
 }

@@ -11,67 +11,67 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sns.SnsClient;
 
-/** Looks an installation over, from the caller's credentials to the beats of every node. */
+/** Checks an installation, from the caller's credentials to every node's beats. */
 public final class Doctor {
 
   private final AwsInstallation installation;
   private final @Nullable String cluster;
   private final @Nullable String version;
-  private final Consumer<Check> told;
+  private final Consumer<Check> results;
 
   /**
-   * Makes a doctor.
+   * Creates a doctor.
    *
-   * @param cluster the only one to look at; null: all
-   * @param version of this command line; null if it was not packaged
-   * @param told hears of each check as it is made
+   * @param cluster the cluster to check, or null for all
+   * @param version the CLI version, or null if unpackaged
+   * @param results receives each result immediately
    */
   public Doctor(
       AwsInstallation installation,
       @Nullable String cluster,
       @Nullable String version,
-      Consumer<Check> told) {
+      Consumer<Check> results) {
     this.installation = installation;
     this.cluster = cluster;
     this.version = version;
-    this.told = told;
+    this.results = results;
   }
 
-  /** Makes every check. */
+  /** Runs all checks. */
   public void run() {
     if (!identity()) {
       return;
     }
     Deployment deployment = installation.deployment();
-    ServerClock clock = ServerClock.ask(installation.dynamoDb(), installation.tables());
-    told.accept(clock.check());
-    new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(told);
-    ClusterChecks clusters = new ClusterChecks(installation, version, told);
+    ServerClock clock = ServerClock.measure(installation.dynamoDb(), installation.tables());
+    results.accept(clock.check());
+    new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
+    ClusterChecks clusters = new ClusterChecks(installation, version, results);
     List<ClusterSpec> specs = clusters.read(cluster, deployment.tables() + "-viewer");
-    new FunctionChecks(deployment, installation.function(), version).run().forEach(told);
+    new FunctionChecks(deployment, installation.function(), version).run().forEach(results);
     for (ClusterSpec spec : specs) {
       NetworkChecks.of(spec, Network.read(installation.ec2(), spec), deployment.tables())
-          .forEach(told);
+          .forEach(results);
     }
     try (SnsClient sns = installation.sns()) {
-      new TopicChecks(sns, deployment.topic()).run(specs).forEach(told);
+      new TopicChecks(sns, deployment.topic()).run(specs).forEach(results);
     }
     clusters.beats(clock::now);
   }
 
-  /** Who calls; false: nobody, and then nothing else can be said. */
+  /** Checks the caller's identity. Returns false if there are no credentials. */
   private boolean identity() {
     AwsAccess access = installation.access();
     try {
       access.check();
     } catch (NoCredentials e) {
-      told.accept(Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentials.MEND));
+      results.accept(Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentials.FIX));
       return false;
     }
     try {
       String caller = access.caller(installation.region());
       String account = installation.deployment().account();
-      told.accept(
+      results.accept(
           caller.contains(":" + account + ":")
               ? Check.ok("credentials", "you are " + caller)
               : Check.warn(
@@ -79,11 +79,9 @@ public final class Doctor {
                   "you are %s, and the installation is in account %s".formatted(caller, account),
                   "unless you mean to cross accounts, choose another profile (AWS_PROFILE)"));
     } catch (SdkException e) {
-      told.accept(
+      results.accept(
           Check.fail(
-              "credentials",
-              "AWS does not say who you are: " + e.getMessage(),
-              NoCredentials.MEND));
+              "credentials", "cannot get your AWS identity: " + e.getMessage(), NoCredentials.FIX));
     }
     return true;
   }

@@ -21,11 +21,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Looks an installation over. */
+/** Checks an installation. */
 @Command(
     name = "doctor",
     description = {
-      "Look an installation over: what would keep it from failing over, and how to mend it.",
+      "Look an installation over: what would keep it from failing over, and how to fix it.",
       "Nothing is changed. What you may not look at is said, and is no fault."
     },
     footer = "Exit codes: 0 nothing failed, 1 something did.")
@@ -50,9 +50,9 @@ public final class DoctorCommand implements Callable<Integer> {
       String version = DoctorCommand.class.getPackage().getImplementationVersion();
       switch (installation) {
         case AwsInstallation aws ->
-            new Doctor(aws, connection.cluster(), version, this::tell).run();
+            new Doctor(aws, connection.cluster(), version, this::print).run();
         case OciInstallation oci ->
-            new OciDoctor(oci, connection.cluster(), version, this::tell).run();
+            new OciDoctor(oci, connection.cluster(), version, this::print).run();
       }
     }
     boolean ok = !counts.containsKey(Check.Outcome.FAIL);
@@ -71,7 +71,7 @@ public final class DoctorCommand implements Callable<Integer> {
     return ok ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private void tell(Check check) {
+  private void print(Check check) {
     counts.merge(check.outcome(), 1, Integer::sum);
     String outcome = Kebab.of(check.outcome());
     if (json) {
@@ -80,13 +80,13 @@ public final class DoctorCommand implements Callable<Integer> {
       line.addProperty("outcome", outcome);
       line.addProperty("found", check.found());
       if (check.fix() != null) {
-        line.addProperty("mend", check.fix());
+        line.addProperty("fix", check.fix());
       }
       out().println(line);
     } else {
       out().printf("%-4s  %-11s  %s%n", outcome, check.area(), check.found());
       if (check.fix() != null) {
-        out().printf("                   mend: %s%n", check.fix());
+        out().printf("                   fix: %s%n", check.fix());
       }
     }
     out().flush();

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.console.installation.ControllerFunctionClient;
-import dev.handoff.console.installation.ControllerFunctionClient.Unknown;
+import dev.handoff.console.installation.ControllerFunctionClient.LookupFailed;
 import dev.handoff.console.installation.Deployment;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Is the function there, does its stream reach it, and what is it permitted? */
+/** Checks the function, its stream trigger and its permissions. */
 final class FunctionChecks {
 
   private static final String AREA = "function";
   private static final String LOG_GROUP = "/aws/lambda/";
   private static final String SOURCES = "stream";
 
-  /** It must outlast a whole beat timeout between two looks. */
+  /** The function must outlast a full beat timeout between two reads. */
   private static final int TIMEOUT_SECONDS = 150;
 
   private final Deployment deployment;
@@ -28,7 +28,7 @@ final class FunctionChecks {
   private final @Nullable String version;
 
   /**
-   * Makes them.
+   * Creates the checks.
    *
    * @param version of this command line; null if it was not packaged
    */
@@ -56,8 +56,8 @@ final class FunctionChecks {
       return configuration(
           deployment,
           function.read(qualifier.isEmpty() ? path : path + "?Qualifier=" + encoded(qualifier)));
-    } catch (Unknown e) {
-      return unsaid(AREA, "lambda:GetFunctionConfiguration", e);
+    } catch (LookupFailed e) {
+      return lookupFailed(AREA, "lambda:GetFunctionConfiguration", e);
     }
   }
 
@@ -67,7 +67,7 @@ final class FunctionChecks {
       return Check.fail(
           AREA,
           "it is " + state + ": " + text(found, "StateReason"),
-          "publish a new version and lead the alias to it: deploy again");
+          "deploy again to publish a new version and point the alias to it");
     }
     String tables = text(found, "Environment", "Variables", "HANDOFF_TABLES");
     String account = text(found, "Environment", "Variables", "HANDOFF_ACCOUNT");
@@ -79,15 +79,13 @@ final class FunctionChecks {
     }
     if (!account.isEmpty() && !account.equals(deployment.account())) {
       return Check.fail(
-          AREA,
-          "it takes nodes for those of account " + account,
-          "set HANDOFF_ACCOUNT: deploy again");
+          AREA, "it expects nodes in account " + account, "set HANDOFF_ACCOUNT: deploy again");
     }
     String timeout = text(found, "Timeout");
     if (timeout.matches("[0-9]{1,4}") && Integer.parseInt(timeout) < TIMEOUT_SECONDS) {
       return Check.warn(
           AREA,
-          "its timeout is " + timeout + " s: too short for two looks at a slow node",
+          "its timeout is " + timeout + " s: too short to check a slow node twice",
           "set it to " + TIMEOUT_SECONDS + " s");
     }
     return Check.ok(AREA, deployment.function() + " is there");
@@ -98,8 +96,8 @@ final class FunctionChecks {
       return sources(
           deployment,
           function.read("event-source-mappings?FunctionName=" + encoded(deployment.function())));
-    } catch (Unknown e) {
-      return unsaid(SOURCES, "lambda:ListEventSourceMappings", e);
+    } catch (LookupFailed e) {
+      return lookupFailed(SOURCES, "lambda:ListEventSourceMappings", e);
     }
   }
 
@@ -116,7 +114,8 @@ final class FunctionChecks {
     if (ours.isEmpty()) {
       return Check.fail(
           SOURCES,
-          "no event source leads from the nodes' table to the function: urgent beats wake nobody",
+          "no event source connects the nodes table to the function: urgent beats "
+              + "trigger nothing",
           "deploy again");
     }
     JsonObject source = ours.getFirst();
@@ -131,17 +130,18 @@ final class FunctionChecks {
   }
 
   private String remedy() {
-    return "tag what is to be moved with handoff = %s, and compare the role %s-function"
+    return "tag the resources to move with handoff = %s, and check the role %s-function"
         .formatted(deployment.tables(), deployment.tables());
   }
 
-  private static Check unsaid(String area, String action, Unknown e) {
+  private static Check lookupFailed(String area, String action, LookupFailed e) {
     if (e.isMissing()) {
-      return Check.fail(area, "it is not there: " + e.getMessage(), "deploy again");
+      return Check.fail(area, "it does not exist: " + e.getMessage(), "deploy again");
     }
     return e.isForbidden()
-        ? Check.warn(area, "you may not look at it", "to have it checked, ask for " + action)
-        : Check.fail(area, String.valueOf(e.getMessage()), "is the network in order?");
+        ? Check.warn(
+            area, "you are not allowed to read it", "to have it checked, ask for " + action)
+        : Check.fail(area, String.valueOf(e.getMessage()), "check your network connection");
   }
 
   private static String encoded(String text) {

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What EC2 shows of the things that a spec names.
+ * The EC2 resources that a spec refers to.
  *
- * @param items by id; what EC2 does not show is not there
- * @param unread why some kind could not be read, a line each
+ * @param items the resources that EC2 returned, by id
+ * @param unread one error for each kind that could not be read
  */
 record Network(Map<String, Item> items, List<String> unread) {
 
-  /** Values that one filter may have. */
+  /** The maximum number of values per filter. */
   private static final int VALUES_PER_FILTER = 200;
 
   Network {
@@ -31,7 +31,7 @@ record Network(Map<String, Item> items, List<String> unread) {
   }
 
   /**
-   * One thing.
+   * One resource.
    *
    * @param kind as EC2's calls name it, for example {@code NetworkInterfaces}
    * @param tags by key
@@ -46,12 +46,12 @@ record Network(Map<String, Item> items, List<String> unread) {
     return id == null ? null : items.get(id);
   }
 
-  /** Whether a kind could be read at all. */
-  boolean knows(String kind) {
+  /** Returns whether a kind could be read. */
+  boolean wasRead(String kind) {
     return unread.stream().noneMatch(line -> line.startsWith("Describe" + kind));
   }
 
-  /** Asks EC2; a call for each kind of thing that the spec names. */
+  /** Queries EC2, with one call per resource kind in the spec. */
   static Network read(Ec2Query ec2, ClusterSpec spec) {
     Map<String, Item> items = new HashMap<>();
     List<String> unread = new ArrayList<>();
@@ -93,7 +93,7 @@ record Network(Map<String, Item> items, List<String> unread) {
     return new Network(items, unread);
   }
 
-  /** How EC2 lists things of a kind. */
+  /** EC2's names for a resource kind. */
   private record Kind(String name, String set, String id) {}
 
   private static void list(
@@ -106,7 +106,7 @@ record Network(Map<String, Item> items, List<String> unread) {
     List<String> ids = wanted.flatMap(Stream::ofNullable).distinct().toList();
     for (int from = 0; from < ids.size(); from += VALUES_PER_FILTER) {
       int to = Math.min(from + VALUES_PER_FILTER, ids.size());
-      ask(ec2, kind, parameters(filter, ids.subList(from, to)), items, unread);
+      query(ec2, kind, parameters(filter, ids.subList(from, to)), items, unread);
     }
   }
 
@@ -119,7 +119,7 @@ record Network(Map<String, Item> items, List<String> unread) {
     return parameters;
   }
 
-  private static void ask(
+  private static void query(
       Ec2Query ec2,
       Kind kind,
       Map<String, String> parameters,

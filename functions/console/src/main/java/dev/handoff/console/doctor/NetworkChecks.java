@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Could the addresses of a spec be led to each of its nodes? Pure: judges what EC2 showed. */
+/** Checks that a spec's addresses can move to every node. Pure: uses data already read from EC2. */
 final class NetworkChecks {
 
   private static final String AREA = "network";
@@ -31,24 +31,24 @@ final class NetworkChecks {
   }
 
   /**
-   * Judges a spec.
+   * Checks a spec.
    *
-   * @param installation the name that what may be moved is tagged with
+   * @param installation the tag value that movable resources must have
    */
   static List<Check> of(ClusterSpec spec, Network network, String installation) {
-    NetworkChecks judge = new NetworkChecks(spec, network, installation);
-    judge.judge();
-    return List.copyOf(judge.checks);
+    NetworkChecks check = new NetworkChecks(spec, network, installation);
+    check.check();
+    return List.copyOf(check.checks);
   }
 
-  private void judge() {
+  private void check() {
     network
         .unread()
         .forEach(why ->
             checks.add(
                 Check.warn(
                     AREA,
-                    name("EC2 does not show you what the spec names: " + why),
+                    name("cannot read the spec's resources from EC2: " + why),
                     "to have it checked, ask for ec2:Describe…")));
     List<Address> addresses = spec.addresses().toList();
     if (!addresses.isEmpty()) {
@@ -64,13 +64,13 @@ final class NetworkChecks {
               AREA,
               name(
                   addresses.isEmpty()
-                      ? "the cloud has no address of it"
-                      : "its addresses can be led to each of its nodes")));
+                      ? "it has no cloud addresses"
+                      : "its addresses can be moved to every node")));
     }
   }
 
-  private String name(String words) {
-    return spec.cluster() + ": " + words;
+  private String name(String message) {
+    return spec.cluster() + ": " + message;
   }
 
   private void networkInterface(NodeSpec node) {
@@ -95,7 +95,7 @@ final class NetworkChecks {
           Check.fail(
               AREA,
               name(
-                  "%s of %s drops what a route leads to it: its source/dest check is on"
+                  "%s of %s drops routed traffic: its source/dest check is on"
                       .formatted(id, node.name())),
               "aws ec2 modify-network-interface-attribute --no-source-dest-check"
                   + " --network-interface-id "
@@ -113,8 +113,8 @@ final class NetworkChecks {
           checks.add(
               Check.fail(
                   AREA,
-                  name(other.name() + " is a public-ip, which is OCI's"),
-                  "on AWS it is an elastic-ip"));
+                  name(other.name() + " is a public-ip, which exists only on OCI"),
+                  "use an elastic-ip on AWS"));
     }
   }
 
@@ -143,25 +143,25 @@ final class NetworkChecks {
                               .map(e -> String.join(", ", e.getValue()) + " in " + e.getKey())
                               .collect(Collectors.joining(" and ")),
                           zones.size() > 1
-                              ? ", and so not its zone (" + String.join(", ", zones) + ")"
+                              ? " or its zone (" + String.join(", ", zones) + ")"
                               : "")),
               "use a route to an address outside of the VPC's own range, or an elastic-ip; or put"
                   + " the nodes' interfaces into one subnet"));
     }
   }
 
-  /** What the function may move carries the installation's name. */
-  private @Nullable Item tagged(String kind, @Nullable String id, String whose) {
+  /** Checks for the installation's tag, which the function needs to move a resource. */
+  private @Nullable Item tagged(String kind, @Nullable String id, String label) {
     Item item = network.item(id);
-    if (id == null || !network.knows(kind)) {
+    if (id == null || !network.wasRead(kind)) {
       return null;
     }
     if (item == null) {
       checks.add(
           Check.fail(
               AREA,
-              name("EC2 shows no %s (%s)".formatted(id, whose)),
-              "is it in this account and region, and spelt as in the spec?"));
+              name("EC2 shows no %s (%s)".formatted(id, label)),
+              "check the account, the region and the id in the spec"));
       return null;
     }
     String tag = item.tags().get(TAG);
@@ -173,7 +173,7 @@ final class NetworkChecks {
                   "%s (%s) %s, so the function may not move it"
                       .formatted(
                           id,
-                          whose,
+                          label,
                           tag == null
                               ? "has no tag " + TAG
                               : "has the tag %s = %s, not %s".formatted(TAG, tag, installation))),

@@ -9,39 +9,39 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks an installation on Oracle Cloud over: the caller, the bucket, the function and what it is
- * permitted, the network of each cluster, its topic, and the beats of every node.
+ * Checks an installation on Oracle Cloud: the caller, the bucket, the function and its permissions,
+ * each cluster's network and topic, and every node's beats.
  */
 public final class OciDoctor {
 
   private final OciInstallation installation;
   private final @Nullable String cluster;
   private final @Nullable String version;
-  private final Consumer<Check> told;
+  private final Consumer<Check> results;
 
   /**
-   * Makes a doctor.
+   * Creates a doctor.
    *
-   * @param cluster the only one to look at; null: all
-   * @param version of this command line; null if it was not packaged
-   * @param told hears of each check as it is made
+   * @param cluster the cluster to check, or null for all
+   * @param version the CLI version, or null if unpackaged
+   * @param results receives each result immediately
    */
   public OciDoctor(
       OciInstallation installation,
       @Nullable String cluster,
       @Nullable String version,
-      Consumer<Check> told) {
+      Consumer<Check> results) {
     this.installation = installation;
     this.cluster = cluster;
     this.version = version;
-    this.told = told;
+    this.results = results;
   }
 
-  /** Makes every check. */
+  /** Runs all checks. */
   public void run() {
     OciDeployment deployment = installation.deployment();
-    told.accept(Check.ok("credentials", "you are " + installation.caller()));
-    ClusterChecks clusters = new ClusterChecks(installation, version, told);
+    results.accept(Check.ok("credentials", "you are " + installation.caller()));
+    ClusterChecks clusters = new ClusterChecks(installation, version, results);
     List<ClusterSpec> specs = clusters.read(cluster, "viewer, as in infra/policies/oci");
     new SelfTestChecks(
             "Oracle Cloud",
@@ -49,23 +49,24 @@ public final class OciDoctor {
             "of application " + deployment.name(),
             "compare the function's policy with infra/policies/oci")
         .of(installation.invoke(SelfTestChecks.EVENT))
-        .forEach(told);
+        .forEach(results);
     for (ClusterSpec spec : specs) {
       network(spec);
       topic(spec, deployment);
     }
-    // Object Storage does not tell the time in a way that whoever may look could ask for.
+    // A viewer cannot get the server time from Object Storage.
     clusters.beats(() -> null);
   }
 
   private void network(ClusterSpec spec) {
     List<NetworkFinding> findings = installation.inspection().of(spec);
     if (findings.isEmpty()) {
-      told.accept(Check.ok("network", spec.cluster() + ": its addresses can be led to every node"));
+      results.accept(
+          Check.ok("network", spec.cluster() + ": its addresses can be moved to every node"));
     }
     for (NetworkFinding finding : findings) {
       String what = spec.cluster() + ": " + finding.what();
-      told.accept(
+      results.accept(
           switch (finding.weight()) {
             case FAIL -> Check.fail("network", what, finding.remedy());
             case WARN -> Check.warn("network", what, finding.remedy());
@@ -77,15 +78,15 @@ public final class OciDoctor {
     String topic = spec.topic();
     String own = deployment.topic();
     if (topic == null) {
-      told.accept(
+      results.accept(
           Check.warn(
               "topic",
-              spec.cluster() + ": nobody is told of a failover",
+              spec.cluster() + ": failovers send no alerts",
               "alerts: {topic: %s} in its spec".formatted(own.isEmpty() ? "OCID" : own)));
     } else if (topic.equals(own)) {
-      told.accept(Check.ok("topic", spec.cluster() + ": its alerts go to " + topic));
+      results.accept(Check.ok("topic", spec.cluster() + ": its alerts go to " + topic));
     } else {
-      told.accept(
+      results.accept(
           Check.warn(
               "topic",
               spec.cluster() + ": its alerts go to " + topic + ", which is not the installation's",

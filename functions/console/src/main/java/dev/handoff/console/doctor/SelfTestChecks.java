@@ -15,55 +15,54 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the function says of itself, and of what it is permitted.
+ * Checks the function's report on itself and its permissions.
  *
- * @param cloud who permits
- * @param version of this command line; null if it was not packaged
- * @param log where the function's log is
- * @param remedy of a call that is refused
+ * @param cloud the cloud's name
+ * @param version the CLI version, or null if unpackaged
+ * @param log the location of the function's log
+ * @param remedy the fix for a denied call
  */
 record SelfTestChecks(String cloud, @Nullable String version, String log, String remedy) {
 
-  /** What it is asked with. */
+  /** The self-test request. */
   static final String EVENT = "{\"doctor\": {}}";
 
   private static final String AREA = "function";
   private static final String PERMISSIONS = "permissions";
 
-  /** Judges its answer to {@link #EVENT}. */
+  /** Checks the response to {@link #EVENT}. */
   List<Check> of(InvocationResult invocation) {
     return switch (invocation) {
       case InvocationResult.NotInvoked(String why, boolean forbidden) when forbidden ->
           List.of(
               Check.warn(
                   PERMISSIONS,
-                  "the function was not asked what it may do: " + why,
-                  "only it can say; let somebody who may command run this"));
+                  "the function's permissions were not checked: " + why,
+                  "only the function can check them; run this with operator permissions"));
       case InvocationResult.NotInvoked not ->
           List.of(Check.fail(PERMISSIONS, not.why(), "no command would reach it either"));
-      case InvocationResult.Indeterminate doubtful ->
-          List.of(Check.fail(PERMISSIONS, doubtful.why(), "read its log " + log));
+      case InvocationResult.Indeterminate indeterminate ->
+          List.of(Check.fail(PERMISSIONS, indeterminate.why(), "read its log " + log));
       case InvocationResult.Answered(String payload) -> answered(payload);
     };
   }
 
   private List<Check> answered(String payload) {
     try {
-      return said(Json.read(payload, DoctorReport.class));
+      return checkReport(Json.read(payload, DoctorReport.class));
     } catch (MalformedEvent e) {
       return List.of(
           refusal(payload)
-              .map(why ->
-                  Check.fail(PERMISSIONS, why, "write the description of the installation anew"))
+              .map(why -> Check.fail(PERMISSIONS, why, "regenerate the deployment file"))
               .orElseGet(() ->
                   Check.fail(
                       PERMISSIONS,
-                      "its answer is none that this version understands: " + e.getMessage(),
+                      "this version cannot parse its response: " + e.getMessage(),
                       "bring the function and this command line to the same version")));
     }
   }
 
-  /** What a function says that accepts no checks: on Oracle Cloud there are two. */
+  /** Returns the refusal of a function that accepts no checks. Oracle Cloud has two functions. */
   private static Optional<String> refusal(String payload) {
     try {
       return Json.read(payload, Reply.class) instanceof Reply.Refused(String why)
@@ -74,24 +73,24 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
     }
   }
 
-  private List<Check> said(DoctorReport checkup) {
+  private List<Check> checkReport(DoctorReport report) {
     List<Check> checks = new ArrayList<>();
-    if (version != null && !checkup.version().isEmpty() && !version.equals(checkup.version())) {
+    if (version != null && !report.version().isEmpty() && !version.equals(report.version())) {
       checks.add(
           Check.warn(
               AREA,
-              "it is version " + checkup.version() + ", and this command line " + version,
+              "it is version " + report.version() + ", and this command line " + version,
               "bring both to the same version"));
     }
-    checkup
+    report
         .unreadable()
         .forEach((cluster, why) ->
             checks.add(
                 Check.fail(
                     PERMISSIONS,
                     cluster + ": the function cannot read its record: " + why,
-                    "may it read the table? Else restore the record from a backup")));
-    checkup
+                    "check that it may read the table, or restore the record from a backup")));
+    report
         .permissions()
         .forEach((cluster, permissions) -> checks.addAll(permissions(cluster, permissions)));
     return checks;
@@ -121,9 +120,9 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
                 Check.warn(
                     PERMISSIONS,
                     what + " could not be tried: " + permission.detail(),
-                    "is it there, and spelt as in the spec?"));
+                    "check that it exists and matches the spec"));
         case PERMITTED, NOT_TRIED -> {
-          // Summed up below.
+          // Summarized below.
         }
       }
     }
@@ -145,7 +144,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
     return permissions.stream().filter(permission -> permission.ruling() == ruling).toList();
   }
 
-  /** One line for all calls that only a real move can try. */
+  /** Returns one line for all calls that only a real move can test. */
   private Check notTried(String cluster, List<Permission> permissions) {
     return Check.warn(
         PERMISSIONS,
@@ -159,7 +158,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
         "move the group once while you watch: 'handoff standby NODE', then 'handoff online NODE'");
   }
 
-  private static String joined(Stream<String> words) {
-    return words.distinct().collect(Collectors.joining(", "));
+  private static String joined(Stream<String> values) {
+    return values.distinct().collect(Collectors.joining(", "));
   }
 }

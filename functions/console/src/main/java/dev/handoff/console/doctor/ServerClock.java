@@ -15,11 +15,11 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** How far this machine's clock is from that of DynamoDB, by the date in its answers. */
+/** The skew between this machine's clock and the date in DynamoDB's responses. */
 final class ServerClock {
 
-  /** The date has whole seconds, and the answer is a while on its way. */
-  private static final Duration TOLERATED = Duration.ofSeconds(3);
+  /** Allows for the date's one-second resolution and for latency. */
+  private static final Duration MAX_SKEW = Duration.ofSeconds(3);
 
   private final @Nullable Duration ahead;
 
@@ -27,8 +27,8 @@ final class ServerClock {
     this.ahead = ahead;
   }
 
-  /** Asks for an item that is never there; whoever may look may do that. */
-  static ServerClock ask(DynamoDbClient client, Tables tables) {
+  /** Requests an item that never exists. Needs only read access. */
+  static ServerClock measure(DynamoDbClient client, Tables tables) {
     Instant before = Instant.now();
     SdkHttpResponse head;
     try {
@@ -65,7 +65,7 @@ final class ServerClock {
     }
   }
 
-  /** The server's time now; null: it has not told. */
+  /** Returns the server's time, or null if unknown. */
   @Nullable Instant now() {
     return ahead == null ? null : Instant.now().minus(ahead);
   }
@@ -74,19 +74,20 @@ final class ServerClock {
     return check(ahead);
   }
 
-  /** Judges a difference; null: it is not known. */
+  /** Checks the skew. Null means unknown. */
   static Check check(@Nullable Duration ahead) {
     if (ahead == null) {
       return Check.warn(
           "clocks", "DynamoDB's answers have no date, so no clock was compared", "run it again");
     }
-    if (ahead.abs().compareTo(TOLERATED) <= 0) {
+    if (ahead.abs().compareTo(MAX_SKEW) <= 0) {
       return Check.ok("clocks", "this machine's clock agrees with AWS's");
     }
     return Check.warn(
         "clocks",
         "this machine's clock is %d s %s AWS's"
             .formatted(ahead.abs().toSeconds(), ahead.isNegative() ? "behind" : "ahead of"),
-        "set it by NTP: AWS refuses calls at five minutes, and ends of lifetimes seem shifted");
+        "set it by NTP: AWS rejects calls at five minutes of skew, and expiry times "
+            + "appear shifted");
   }
 }

@@ -12,11 +12,11 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 
-/** Are the two tables as the controller needs them? */
+/** Checks the configuration of the two tables. */
 final class TableChecks {
 
   private static final String AREA = "tables";
-  private static final String DEPLOY = "deploy the installation again, which puts it right";
+  private static final String DEPLOY = "deploy the installation again";
 
   private final DynamoDbClient client;
   private final Tables tables;
@@ -44,9 +44,9 @@ final class TableChecks {
           Check.fail(
               AREA,
               "there is no table " + table,
-              "is this the right deployment, and the right region? Else deploy it again"));
+              "check the deployment and the region, or deploy again"));
     } catch (SdkException e) {
-      checks.add(unsaid("describe " + table, "dynamodb:DescribeTable", e));
+      checks.add(lookupFailed("describe " + table, "dynamodb:DescribeTable", e));
     }
   }
 
@@ -59,10 +59,10 @@ final class TableChecks {
         table.streamSpecification() != null
             && Boolean.TRUE.equals(table.streamSpecification().streamEnabled());
     if (!on) {
-      return Check.fail(AREA, name + " has no stream: urgent beats wake nobody", DEPLOY);
+      return Check.fail(AREA, name + " has no stream: urgent beats trigger nothing", DEPLOY);
     }
     return table.streamSpecification().streamViewType() == StreamViewType.NEW_IMAGE
-        ? Check.ok(AREA, name + " is there, and its stream is on")
+        ? Check.ok(AREA, name + " exists, and its stream is on")
         : Check.fail(
             AREA,
             "the stream of %s shows %s, not NEW_IMAGE"
@@ -78,7 +78,7 @@ final class TableChecks {
         table.globalSecondaryIndexes().stream()
             .anyMatch(index -> "clusters".equals(index.indexName()));
     return indexed
-        ? Check.ok(AREA, table.tableName() + " is there, and its index of clusters")
+        ? Check.ok(AREA, table.tableName() + " exists, and has its cluster index")
         : Check.fail(
             AREA,
             table.tableName() + " has no index 'clusters': the schedule finds no cluster",
@@ -89,7 +89,7 @@ final class TableChecks {
     return Check.fail(
         AREA,
         table.tableName() + " is " + table.tableStatusAsString(),
-        "wait until it is ACTIVE; a table whose key is out of reach needs that key back");
+        "wait until it is ACTIVE; if its key is inaccessible, restore access to the " + "key");
   }
 
   private void timeToLive(List<Check> checks) {
@@ -110,13 +110,13 @@ final class TableChecks {
                     + " --time-to-live-specification Enabled=true,AttributeName=expires"));
       }
     } catch (ResourceNotFoundException e) {
-      // That the table is missing has been said.
+      // The missing table was already reported.
     } catch (SdkException e) {
-      checks.add(unsaid("read the TTL of " + table, "dynamodb:DescribeTimeToLive", e));
+      checks.add(lookupFailed("read the TTL of " + table, "dynamodb:DescribeTimeToLive", e));
     }
   }
 
-  private static Check unsaid(String what, String action, SdkException e) {
+  private static Check lookupFailed(String what, String action, SdkException e) {
     boolean forbidden =
         e instanceof AwsServiceException service
             && service.awsErrorDetails() != null
@@ -124,6 +124,6 @@ final class TableChecks {
     return forbidden
         ? Check.warn(AREA, "you may not " + what, "to have it checked, ask for " + action)
         : Check.fail(
-            AREA, "nobody could " + what + ": " + e.getMessage(), "is the network in order?");
+            AREA, "cannot " + what + ": " + e.getMessage(), "check your network connection");
   }
 }

@@ -11,22 +11,22 @@ import software.amazon.awssdk.services.sns.model.AuthorizationErrorException;
 import software.amazon.awssdk.services.sns.model.InvalidParameterException;
 import software.amazon.awssdk.services.sns.model.NotFoundException;
 
-/** Would anybody hear of a failover? */
+/** Checks that alerts reach a subscriber. */
 final class TopicChecks {
 
   private static final String AREA = "topic";
 
   private final SnsClient client;
-  private final String installations;
+  private final String installationTopic;
 
   /**
-   * Makes them.
+   * Creates the checks.
    *
-   * @param installations topic to which alone the function may publish; empty: not known
+   * @param installationTopic the only topic the function may publish to; empty if unknown
    */
-  TopicChecks(SnsClient client, String installations) {
+  TopicChecks(SnsClient client, String installationTopic) {
     this.client = client;
-    this.installations = installations;
+    this.installationTopic = installationTopic;
   }
 
   List<Check> run(List<ClusterSpec> specs) {
@@ -38,24 +38,24 @@ final class TopicChecks {
         checks.add(
             Check.warn(
                 AREA,
-                spec.cluster() + " has no topic: nobody is told of a failover",
+                spec.cluster() + " has no topic: failovers send no alerts",
                 "alerts: {topic: "
-                    + (installations.isEmpty() ? "arn:aws:sns:…" : installations)
+                    + (installationTopic.isEmpty() ? "arn:aws:sns:…" : installationTopic)
                     + "} in its spec"));
         continue;
       }
       topics.add(topic);
-      if (!installations.isEmpty() && !topic.equals(installations)) {
+      if (!installationTopic.isEmpty() && !topic.equals(installationTopic)) {
         checks.add(
             Check.warn(
                 AREA,
-                "%s tells %s, and the function may publish to %s as it was installed"
-                    .formatted(spec.cluster(), topic, installations),
+                "%s sends alerts to %s, but the function was installed to publish to %s"
+                    .formatted(spec.cluster(), topic, installationTopic),
                 "name that topic in the spec, or permit sns:Publish on the other"));
       }
     }
-    if (!installations.isEmpty()) {
-      topics.add(installations);
+    if (!installationTopic.isEmpty()) {
+      topics.add(installationTopic);
     }
     topics.forEach(topic -> checks.add(topic(topic)));
     return checks;
@@ -73,10 +73,10 @@ final class TopicChecks {
     } catch (AuthorizationErrorException e) {
       return Check.warn(
           AREA,
-          "you may not look at " + topic,
+          "you are not allowed to read " + topic,
           "to have it checked, ask for sns:GetTopicAttributes");
     } catch (SdkException e) {
-      return Check.fail(AREA, topic + ": " + e.getMessage(), "is the network in order?");
+      return Check.fail(AREA, topic + ": " + e.getMessage(), "check your network connection");
     }
   }
 
@@ -89,13 +89,13 @@ final class TopicChecks {
     return pending.equals("0")
         ? Check.fail(
             AREA,
-            topic + " has no subscription: nobody is told",
+            topic + " has no subscription: alerts are not delivered",
             "aws sns subscribe --protocol email --notification-endpoint YOU@EXAMPLE.ORG"
                 + " --topic-arn "
                 + topic)
         : Check.fail(
             AREA,
             "nobody has confirmed the subscription to " + topic + " yet",
-            "follow the link in the mail that SNS has sent; look into the spam folder, too");
+            "follow the link in the mail from SNS; also check the spam folder");
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Looks an installation over: what would keep it from failing over when it has to, and how to mend
- * it. What was read is judged by pure functions; nothing is changed.
+ * Finds problems that would prevent a failover, and suggests fixes. Pure functions evaluate the
+ * data. Nothing is changed.
  */
 @NullMarked
 package dev.handoff.console.doctor;

@@ -25,26 +25,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rehearses a failover on purpose: looks first whether it can go well, moves the group, and waits
- * until it serves. It takes the way of {@code handoff move}, so that nothing is broken for it.
+ * Runs a failover drill: checks preconditions, moves the group, and waits until it is served. It
+ * works like {@code handoff move} and injects no fault.
  */
 public final class Drill {
 
-  private static final Duration PACE = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** The drill's wish ends by itself after this, should nobody be left to take it back. */
-  public static final Duration LASTS = Duration.ofMinutes(10);
+  /** The drill's manual move expires after this time, in case it is never cleared. */
+  public static final Duration MOVE_DURATION = Duration.ofMinutes(10);
 
-  private static final Lifetime WISH = Lifetime.of(LASTS);
+  private static final Lifetime MOVE_LIFETIME = Lifetime.of(MOVE_DURATION);
 
-  /** A handover and what follows it leave fewer entries than this. */
+  /** An upper bound on the journal entries of a handover and its follow-up. */
   private static final int ENTRIES = 50;
 
   private final ClusterClient client;
   private final Time time;
 
   /**
-   * @param time for the pauses between two looks
+   * @param time used to pause between polls
    */
   public Drill(ClusterClient client, Time time) {
     this.client = client;
@@ -52,13 +52,12 @@ public final class Drill {
   }
 
   /**
-   * What is to be rehearsed.
+   * A planned drill.
    *
-   * @param epoch which the move has to exceed
-   * @param nodes how many are online
-   * @param url where the lab serves an address of the group; null: outside of a lab
-   * @param kept an operator's wish for the group to be where it is, which is to be in force again
-   *     in the end; null: there is none
+   * @param epoch the epoch that the move must exceed
+   * @param nodes the number of online nodes
+   * @param url the lab's URL for an address of the group; null outside a lab
+   * @param kept a manual move to the current owner, to restore afterwards; null if none
    */
   public record Exercise(
       String group,
@@ -70,31 +69,31 @@ public final class Drill {
       @Nullable OperatorConstraint kept) {}
 
   /**
-   * Looks whether the drill can go well. Nothing is changed.
+   * Checks the preconditions. Changes nothing.
    *
-   * @param named a group, or a resource of it
-   * @param node where it is to go; null: to any that could take it
-   * @throws Failure if it should not be begun; the message says each reason
+   * @param named a group or one of its resources
+   * @param node the target node, or null for any eligible node
+   * @throws ClusterClientException if the drill should not start; the message lists all reasons
    */
   public Exercise check(String named, @Nullable String node) throws ClusterClientException {
     ClusterView view = client.status();
     ClusterRecord record = client.record();
     GroupView group = group(view, record.spec(), named);
-    List<OperatorConstraint> wishes = wishes(record, group.name());
-    List<String> reasons = new ArrayList<>(troubles(view, group));
-    wishes.stream()
-        .filter(wish -> !wish.isOn(String.valueOf(group.owner())))
-        .forEach(wish ->
+    List<OperatorConstraint> manualMoves = manualMoves(record, group.name());
+    List<String> reasons = new ArrayList<>(problems(view, group));
+    manualMoves.stream()
+        .filter(manualMove -> !manualMove.isOn(String.valueOf(group.owner())))
+        .forEach(manualMove ->
             reasons.add(
-                "somebody has moved it to %s ('%s' takes that back)"
-                    .formatted(wish.node(), wish.lift())));
+                "it was manually moved to %s ('%s' undoes that)"
+                    .formatted(manualMove.node(), manualMove.lift())));
     String to = node == null && !group.reserve().isEmpty() ? group.reserve().getFirst() : node;
     if (to == null) {
-      reasons.add("no other node could take " + group.name() + barred(group));
+      reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
     } else if (to.equals(group.owner())) {
       reasons.add(group.name() + " is on " + to + " already");
     } else if (!group.reserve().contains(to)) {
-      reasons.add(to + " could not take " + group.name() + barred(group, to));
+      reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
     }
     if (!reasons.isEmpty()) {
       throw new ClusterClientException(
@@ -108,11 +107,11 @@ public final class Drill {
         group.epoch(),
         online,
         url(view, group),
-        wishes.isEmpty() ? null : wishes.getFirst());
+        manualMoves.isEmpty() ? null : manualMoves.getFirst());
   }
 
-  /** The moves in force, which a drill's own would replace. */
-  private List<OperatorConstraint> wishes(ClusterRecord record, String group) {
+  /** Returns the active manual moves that the drill would replace. */
+  private List<OperatorConstraint> manualMoves(ClusterRecord record, String group) {
     return record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group) && !constraint.isOver(time.now()))
         .filter(constraint ->
@@ -134,39 +133,39 @@ public final class Drill {
         .orElseThrow(() -> new ClusterClientException("there is no group '" + name + "'", true));
   }
 
-  /** A drill must not make worse what is not well. */
-  private static List<String> troubles(ClusterView view, GroupView group) {
-    List<String> troubles = new ArrayList<>();
+  /** Returns existing problems that a drill could make worse. */
+  private static List<String> problems(ClusterView view, GroupView group) {
+    List<String> problems = new ArrayList<>();
     if (view.maintenance()) {
-      troubles.add("maintenance is on ('handoff maintenance off' ends it)");
+      problems.add("maintenance is on ('handoff maintenance off' ends it)");
     }
     if (view.hold() != null) {
-      troubles.add("the cluster is on hold: " + view.hold());
+      problems.add("the cluster is on hold: " + view.hold());
     }
     if (!group.state().equals("active") || group.owner() == null) {
-      troubles.add(group.name() + " is " + group.state() + ", not active");
+      problems.add(group.name() + " is " + group.state() + ", not active");
     } else if (!group.service().isServed()) {
-      troubles.add(group.service().sentence(group.name()));
+      problems.add(group.service().sentence(group.name()));
     }
     view.nodes().stream()
         .filter(node -> node.presence().equals("silent"))
         .map(NodeView::name)
-        .forEach(node -> troubles.add(node + " is silent"));
-    return troubles;
+        .forEach(node -> problems.add(node + " is unreachable"));
+    return problems;
   }
 
-  private static String barred(GroupView group) {
+  private static String ineligibleReasons(GroupView group) {
     List<String> why = group.barred().stream().map(bar -> bar.node() + ": " + bar.why()).toList();
     return why.isEmpty() ? "" : " (" + String.join("; ", why) + ")";
   }
 
-  private static String barred(GroupView group, String node) {
+  private static String ineligibleReasons(GroupView group, String node) {
     return group.barred().stream()
         .filter(bar -> bar.node().equals(node))
         .map(BarView::why)
         .findFirst()
         .map(why -> ": " + why)
-        .orElse(": there is no such node beside its owner");
+        .orElse(": there is no such node");
   }
 
   private static @Nullable URI url(ClusterView view, GroupView group) {
@@ -180,83 +179,86 @@ public final class Drill {
   }
 
   /**
-   * Moves the group, and waits until it serves.
+   * Moves the group and waits until it is served.
    *
-   * @param within how long it may take
-   * @return what the journal says of it
-   * @throws Failure if it did not come about
+   * @param timeout the timeout
+   * @return the journal event
+   * @throws ClusterClientException if the move fails or times out
    */
-  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration within)
+  public ClusterEvent.OwnerChanged move(Exercise exercise, Duration timeout)
       throws ClusterClientException {
-    return move(exercise.group(), exercise.to(), WISH, exercise.epoch(), within);
+    return move(exercise.group(), exercise.to(), MOVE_LIFETIME, exercise.epoch(), timeout);
   }
 
   /**
-   * Moves the group back, waits until it serves, and leaves no more wishes than there were.
+   * Moves the group back, waits until it is served, and leaves no extra manual move.
    *
-   * @param there how it had come about
-   * @param within how long it may take
-   * @return what the journal says of it
-   * @throws Failure if it did not come about
+   * @param firstMove the event of the first move
+   * @param timeout the timeout
+   * @return the journal event
+   * @throws ClusterClientException if the move fails or times out
    */
   public ClusterEvent.OwnerChanged moveBack(
-      Exercise exercise, ClusterEvent.OwnerChanged there, Duration within)
+      Exercise exercise, ClusterEvent.OwnerChanged firstMove, Duration timeout)
       throws ClusterClientException {
     OperatorConstraint kept = exercise.kept();
     Instant now = time.now();
     if (kept != null && !kept.isOver(now)) {
-      return move(exercise.group(), exercise.from(), left(kept, now), there.epoch(), within);
+      return move(
+          exercise.group(), exercise.from(), remaining(kept, now), firstMove.epoch(), timeout);
     }
     ClusterEvent.OwnerChanged back =
-        move(exercise.group(), exercise.from(), WISH, there.epoch(), within);
-    // Of this node only: what bars the group from others is none of the drill's.
+        move(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
+    // Clear only this node. Bans on other nodes do not belong to the drill.
     client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
 
-  private static Lifetime left(OperatorConstraint wish, Instant now) {
-    return wish.until() == null
+  private static Lifetime remaining(OperatorConstraint manualMove, Instant now) {
+    return manualMove.until() == null
         ? Lifetime.FOREVER
-        : Lifetime.of(Duration.between(now, wish.until()));
+        : Lifetime.of(Duration.between(now, manualMove.until()));
   }
 
   private ClusterEvent.OwnerChanged move(
-      String group, String to, Lifetime wish, long former, Duration within)
+      String group, String to, Lifetime manualMove, long previousEpoch, Duration timeout)
       throws ClusterClientException {
-    client.operate(new OperatorCommand.Move(group, to, wish));
-    long end = time.nanos() + within.toNanos();
+    client.operate(new OperatorCommand.Move(group, to, manualMove));
+    long end = time.nanos() + timeout.toNanos();
     while (true) {
-      Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, former);
+      Optional<ClusterEvent.OwnerChanged> arrived = arrived(group, to, previousEpoch);
       if (arrived.isPresent()) {
         return arrived.get();
       }
       if (time.nanos() >= end) {
         throw new ClusterClientException(
-            "%s did not arrive at %s within %s s; 'handoff status' shows how things are, 'handoff clear %s' takes the wish back"
-                .formatted(group, to, within.toSeconds(), group),
+            "%s did not arrive at %s within %s s; 'handoff status' shows the current "
+                + "state, 'handoff clear %s' cancels the move"
+                    .formatted(group, to, timeout.toSeconds(), group),
             true);
       }
-      time.pause(PACE);
+      time.pause(POLL_INTERVAL);
     }
   }
 
-  /** A node that could not start it will not be asked again, so there is nothing to wait for. */
-  private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long former)
+  /** Returns the completed move, if any. Throws after a failed start, which is never retried. */
+  private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long previousEpoch)
       throws ClusterClientException {
     for (JournalEntry entry : client.history(ENTRIES).reversed()) {
       if (entry.happening() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
           && to.equals(changed.to())
-          && changed.epoch() > former) {
+          && changed.epoch() > previousEpoch) {
         return Optional.of(changed);
       }
       if (entry.happening() instanceof ClusterEvent.StartFailed failed
           && failed.group().equals(group)
           && to.equals(failed.node())
-          && failed.epoch() > former) {
+          && failed.epoch() > previousEpoch) {
         throw new ClusterClientException(
-            "%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff clear %s' takes the wish back, 'handoff cleanup %s %s' lets it try again"
-                .formatted(group, to, failed.detail(), group, group, to),
+            "%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff "
+                + "clear %s' cancels the move, 'handoff cleanup %s %s' lets it try again"
+                    .formatted(group, to, failed.detail(), group, group, to),
             true);
       }
     }

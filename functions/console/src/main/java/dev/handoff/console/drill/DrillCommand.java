@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Rehearses a failover, and says what it cost. */
+/** Runs a failover drill and reports the downtime. */
 @Command(
     name = "drill",
     description = {
@@ -46,10 +46,10 @@ public final class DrillCommand implements Callable<Integer> {
 
   private static final Duration STEADY = Duration.ofSeconds(1);
 
-  /** For so long a client may go without steady answers where the group has arrived. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  /** The maximum wait for steady responses after the move. */
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration PACE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or a resource of it")
   private String group = "";
@@ -102,8 +102,8 @@ public final class DrillCommand implements Callable<Integer> {
     if (url != null && !String.valueOf(url.getScheme()).matches("https?")) {
       throw new InvalidInput("--url " + url + ": it must begin with http:// or https://");
     }
-    if (within.compareTo(Drill.LASTS) > 0) {
-      throw new InvalidInput("--within: at most 10m, for then the drill's own wish ends");
+    if (within.compareTo(Drill.MOVE_DURATION) > 0) {
+      throw new InvalidInput("--within: at most 10m, because the drill's move expires then");
     }
     if (output != null && !isWritable(output.toAbsolutePath())) {
       throw new InvalidInput(output + ": it cannot be written; no drill, and nothing was changed");
@@ -111,92 +111,92 @@ public final class DrillCommand implements Callable<Integer> {
     try (ClusterClient client = connection.openToChange()) {
       Drill drill = new Drill(client, time);
       Exercise exercise = drill.check(group, node);
-      tell(
+      print(
           "checked  %s is served by %s; %s could take it; %d nodes are online"
               .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.nodes()));
-      URI asked = url == null ? exercise.url() : url;
-      if (asked == null) {
-        tell("client   none; --url URL tells what one would see");
-        rehearse(client, drill, exercise, null);
+      URI probeUrl = url == null ? exercise.url() : url;
+      if (probeUrl == null) {
+        print("client   none; use --url URL to measure the downtime");
+        runDrill(client, drill, exercise, null);
       } else {
-        try (ProbeClient probe = ProbeClient.start(new UrlProbe(asked))) {
-          rehearse(client, drill, exercise, ready(probe.gaps(), asked));
+        try (ProbeClient probe = ProbeClient.start(new UrlProbe(probeUrl))) {
+          runDrill(client, drill, exercise, ready(probe.gaps(), probeUrl));
         }
       }
     }
     return ExitCode.DONE;
   }
 
-  /** Asked first: once the group has moved, a report that cannot be written is of no use. */
+  /** Checks the report file. Called before the group moves. */
   private static boolean isWritable(Path file) {
     return Files.exists(file)
         ? Files.isWritable(file) && !Files.isDirectory(file)
         : Files.isWritable(file.getParent());
   }
 
-  /** A client that gets no answers before anything has happened would measure nothing. */
-  private OutageLog ready(OutageLog client, URI asked) throws ClusterClientException {
+  /** Requires steady responses before the move. Otherwise there is nothing to measure. */
+  private OutageLog ready(OutageLog client, URI probeUrl) throws ClusterClientException {
     if (!isSteady(client, STEADY.multipliedBy(5))) {
       throw new ClusterClientException(
-          "no drill, and nothing was changed: " + asked + " does not answer steadily", true);
+          "no drill, and nothing was changed: " + probeUrl + " does not answer steadily", true);
     }
     return client;
   }
 
-  private boolean isSteady(OutageLog client, Duration patience) {
-    long end = time.nanos() + patience.toNanos();
+  private boolean isSteady(OutageLog client, Duration timeout) {
+    long end = time.nanos() + timeout.toNanos();
     while (client.steadyFor(time.nanos()).compareTo(STEADY) < 0) {
       if (time.nanos() > end) {
         return false;
       }
-      time.pause(PACE);
+      time.pause(POLL_INTERVAL);
     }
     return true;
   }
 
-  private void rehearse(
+  private void runDrill(
       ClusterClient client, Drill drill, Exercise exercise, @Nullable OutageLog outages)
       throws ClusterClientException, InvalidInput {
     OutageLog seen = outages == null ? new OutageLog(time.nanos()) : outages;
     seen.mark(time.nanos());
-    ClusterEvent.OwnerChanged there = drill.move(exercise, within);
-    boolean served = told(there, outages);
+    ClusterEvent.OwnerChanged firstMove = drill.move(exercise, within);
+    boolean served = reportMove(firstMove, outages);
     if (back) {
       seen.mark(time.nanos());
-      served &= told(drill.moveBack(exercise, there, within), outages);
+      served &= reportMove(drill.moveBack(exercise, firstMove, within), outages);
     }
     if (output != null) {
-      write(HandoverReport.of(client, exercise.group(), there.epoch()), output);
+      write(HandoverReport.of(client, exercise.group(), firstMove.epoch()), output);
     }
     if (!served) {
       throw new ClusterClientException(
           "a client of " + exercise.group() + " was not served steadily again", true);
     }
-    tell(
+    print(
         back
             ? "done     %s is on %s again".formatted(exercise.group(), exercise.from())
             : "done     %s stays on %s for 10 minutes; then, or after 'handoff clear %s %s', the spec alone decides"
                 .formatted(exercise.group(), exercise.to(), exercise.group(), exercise.to()));
   }
 
-  /** Tells of a move, once its client is served again; whether that is so in the end. */
-  private boolean told(ClusterEvent.OwnerChanged changed, @Nullable OutageLog client) {
-    tell(
+  /** Prints a move and waits for the client. Returns whether it is served again. */
+  private boolean reportMove(ClusterEvent.OwnerChanged changed, @Nullable OutageLog client) {
+    print(
         "moved    %s -> %s; its addresses arrived after %s, it served after %s"
             .formatted(
                 changed.from(), changed.to(), seconds(changed.move()), seconds(changed.serve())));
     if (client == null) {
       return true;
     }
-    boolean served = isSteady(client, PATIENCE);
-    tell("client   waited %s at most".formatted(seconds(client.largest(time.nanos()))));
+    boolean served = isSteady(client, RECOVERY_TIMEOUT);
+    print("client   waited %s at most".formatted(seconds(client.largest(time.nanos()))));
     return served;
   }
 
   private void write(HandoverReport report, Path file) throws InvalidInput {
     try {
       Files.writeString(file, ReportPage.html(report));
-      tell("report   %s".formatted(file));
+      print("report   %s".formatted(file));
     } catch (IOException e) {
       throw new InvalidInput(file + ": it cannot be written: " + e);
     }
@@ -206,7 +206,7 @@ public final class DrillCommand implements Callable<Integer> {
     return String.format(Locale.ROOT, "%.2f s", duration.toMillis() / 1000.0);
   }
 
-  private void tell(String line) {
+  private void print(String line) {
     command.commandLine().getOut().println(line);
     command.commandLine().getOut().flush();
   }

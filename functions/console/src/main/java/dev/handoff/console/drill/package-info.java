@@ -1,4 +1,4 @@
-/** Failovers that are rehearsed on purpose. */
+/** Failover drills. */
 @NullMarked
 package dev.handoff.console.drill;
 

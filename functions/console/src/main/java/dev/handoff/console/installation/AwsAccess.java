@@ -19,27 +19,27 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
 
 /**
- * How this process reaches AWS.
+ * The settings for calling AWS.
  *
- * @param environment variables; the SDK's own {@code AWS_ENDPOINT_URL} and {@code
- *     AWS_ENDPOINT_URL_LAMBDA} and so on lead to servers other than AWS
- * @param credentials who calls
+ * @param environment environment variables; the SDK's {@code AWS_ENDPOINT_URL}, {@code
+ *     AWS_ENDPOINT_URL_LAMBDA} and so on override endpoints
+ * @param credentials the caller's credentials
  */
 public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider credentials) {
 
-  /** Who calls is worth a moment, and no more: a command goes on without it. */
-  private static final Duration STS = Duration.ofSeconds(6);
+  /** The timeout is short, because commands work without the caller's identity. */
+  private static final Duration STS_TIMEOUT = Duration.ofSeconds(6);
 
   public AwsAccess {
     environment = Map.copyOf(environment);
   }
 
-  /** As people call AWS: environment, profile, single sign-on. */
+  /** Uses the default chain: environment, profile, single sign-on. */
   public static AwsAccess of(Map<String, String> environment) {
     return new AwsAccess(environment, DefaultCredentialsProvider.builder().build());
   }
 
-  /** The region that the environment or the profile chooses. */
+  /** Returns the region from the environment or the profile. */
   public Optional<Region> region() {
     for (String name : new String[] {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
       String region = environment.getOrDefault(name, "");
@@ -56,7 +56,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /**
-   * Makes sure that there are credentials, before anything needs them.
+   * Checks early that credentials exist.
    *
    * @throws NoCredentials if there are none
    */
@@ -66,21 +66,21 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     } catch (SdkException e) {
       throw new NoCredentials(
           "there are no AWS credentials: neither in the environment, nor by a profile (%s)"
-              .formatted(troubleWithProfile()));
+              .formatted(profileError()));
     }
   }
 
-  /** The chain's own words are a page; what people wait for is nearly always the profile. */
-  private static String troubleWithProfile() {
+  /** Returns the profile's error. It is usually the relevant part of the chain's long message. */
+  private static String profileError() {
     try (ProfileCredentialsProvider profile = ProfileCredentialsProvider.create()) {
       profile.resolveCredentials();
-      return "which has some by now";
+      return "the profile has credentials now";
     } catch (SdkException e) {
       return String.valueOf(e.getMessage());
     }
   }
 
-  /** The settings of a deployment's function, as this process would have them. */
+  /** Returns the function's settings for use in this process. */
   public AwsSettings settings(Deployment deployment) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.put("AWS_REGION", deployment.region());
@@ -89,7 +89,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
     return AwsSettings.of(variables);
   }
 
-  /** Where a service is; {@code service} as it is signed for, for example {@code lambda}. */
+  /** Returns the endpoint for a signing name such as {@code lambda}. */
   public URI endpoint(String service, Region region) {
     return custom(service)
         .orElseGet(() -> URI.create("https://" + ServiceMetadata.of(service).endpointFor(region)));
@@ -104,10 +104,10 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   }
 
   /**
-   * Who calls, as AWS itself says.
+   * Asks AWS for the caller's identity.
    *
    * @return the caller's ARN
-   * @throws SdkException if AWS does not say; the message tells why
+   * @throws SdkException if the call fails
    */
   public String caller(Region region) {
     StsClientBuilder builder =
@@ -115,7 +115,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
             .region(region)
             .credentialsProvider(credentials)
             .httpClient(UrlConnectionHttpClient.create())
-            .overrideConfiguration(o -> o.apiCallTimeout(STS));
+            .overrideConfiguration(o -> o.apiCallTimeout(STS_TIMEOUT));
     custom("sts").ifPresent(builder::endpointOverride);
     try (StsClient sts = builder.build()) {
       return sts.getCallerIdentity().arn();
@@ -125,7 +125,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   /**
    * Finds the deployment of a CloudFormation stack.
    *
-   * @throws NoDeployment if there is none, or CloudFormation does not say
+   * @throws NoDeployment if there is none, or the call fails
    */
   public Deployment deployment(String stack, Region region) throws NoDeployment {
     try (SignedCalls calls = new SignedCalls(region, credentials)) {

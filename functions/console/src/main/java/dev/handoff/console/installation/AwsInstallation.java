@@ -86,7 +86,7 @@ public final class AwsInstallation implements Installation {
     try {
       return access.caller(region());
     } catch (SdkException e) {
-      // A command is not held up by who gives it; whether that is allowed, Lambda itself decides.
+      // An unknown identity must not block a command. Lambda does the authorization.
       return System.getProperty("user.name");
     }
   }
@@ -102,7 +102,7 @@ public final class AwsInstallation implements Installation {
         deployment, access.endpoint("lambda", region()), calls, time);
   }
 
-  /** The store's client itself, for what no port tells. */
+  /** Returns the raw client, for data that no port exposes. */
   public DynamoDbClient dynamoDb() {
     return dynamoDb;
   }
@@ -111,7 +111,7 @@ public final class AwsInstallation implements Installation {
     return ec2;
   }
 
-  /** A client for topics; to be closed by the caller. */
+  /** Creates an SNS client. The caller must close it. */
   public SnsClient sns() {
     return new AwsClients(access.settings(deployment), access.credentials()).sns();
   }

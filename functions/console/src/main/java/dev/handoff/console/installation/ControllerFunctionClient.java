@@ -21,7 +21,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 
-/** The function that operators' commands go to, by Lambda's Invoke, waiting for the answer. */
+/** Sends operator commands to the function with a synchronous Lambda Invoke. */
 public final class ControllerFunctionClient {
 
   private static final int ATTEMPTS = 4;
@@ -29,7 +29,7 @@ public final class ControllerFunctionClient {
   private static final BackoffStrategy BACKOFF =
       BackoffStrategy.exponentialDelay(Duration.ofMillis(200), Duration.ofSeconds(2));
 
-  private static final int TOO_MANY = 429;
+  private static final int TOO_MANY_REQUESTS = 429;
 
   private final Deployment deployment;
   private final URI endpoint;
@@ -37,10 +37,10 @@ public final class ControllerFunctionClient {
   private final Time time;
 
   /**
-   * Makes it.
+   * Creates the client.
    *
-   * @param endpoint Lambda's, in the deployment's region
-   * @param time for the pauses before a throttled call is repeated
+   * @param endpoint the Lambda endpoint in the deployment's region
+   * @param time used for backoff after throttling
    */
   ControllerFunctionClient(Deployment deployment, URI endpoint, SignedCalls calls, Time time) {
     this.deployment = deployment;
@@ -49,7 +49,7 @@ public final class ControllerFunctionClient {
     this.time = time;
   }
 
-  /** Invokes it with an event. What was throttled was not invoked, and is tried again. */
+  /** Invokes the function. Retries throttled calls, which never ran. */
   public InvocationResult invoke(String event) {
     for (int attempt = 1; ; attempt++) {
       Answer answer;
@@ -68,8 +68,8 @@ public final class ControllerFunctionClient {
       } catch (SdkException e) {
         return new InvocationResult.NotInvoked("no AWS credentials: " + e.getMessage(), false);
       }
-      if (answer.status() != TOO_MANY || attempt == ATTEMPTS) {
-        return understood(answer);
+      if (answer.status() != TOO_MANY_REQUESTS || attempt == ATTEMPTS) {
+        return toResult(answer);
       }
       time.pause(BACKOFF.computeDelay(attempt));
     }
@@ -93,7 +93,7 @@ public final class ControllerFunctionClient {
         : new InvocationResult.Indeterminate(why);
   }
 
-  private InvocationResult understood(Answer answer) {
+  private InvocationResult toResult(Answer answer) {
     if (answer.isSuccess()) {
       return answer.header("X-Amz-Function-Error").isEmpty()
           ? new InvocationResult.Answered(answer.body())
@@ -103,36 +103,36 @@ public final class ControllerFunctionClient {
                   + "; its log group is /aws/lambda/"
                   + deployment.functionName());
     }
-    String said = "%s [status %d]".formatted(message(answer.body()), answer.status());
+    String detail = "%s [status %d]".formatted(message(answer.body()), answer.status());
     if (answer.status() >= 500) {
-      return new InvocationResult.Indeterminate("Lambda failed: " + said);
+      return new InvocationResult.Indeterminate("Lambda failed: " + detail);
     }
     String function = deployment.function();
     String type = errorType(answer);
     return new InvocationResult.NotInvoked(
         switch (type) {
           case "ResourceNotFoundException" ->
-              "there is no function " + function + "; was it removed or renamed? " + said;
+              "there is no function " + function + "; was it removed or renamed? " + detail;
           case "AccessDeniedException" ->
               "you may not invoke "
                   + function
-                  + ": who may command has the policy "
+                  + ": commands need the policy "
                   + deployment.tables()
                   + "-operator; "
-                  + said;
+                  + detail;
           case "TooManyRequestsException" ->
-              "Lambda throttles " + function + ", try again in a moment: " + said;
-          default -> "Lambda refuses to invoke " + function + ": " + said;
+              "Lambda throttles " + function + ", try again in a moment: " + detail;
+          default -> "Lambda refuses to invoke " + function + ": " + detail;
         },
         type.equals("AccessDeniedException"));
   }
 
   /**
-   * Reads what Lambda knows of the function: {@code GET} of a path below {@code /2015-03-31/}.
+   * Reads function metadata with a {@code GET} of a path below {@code /2015-03-31/}.
    *
-   * @throws Unknown if it does not say
+   * @throws Unknown if the request fails
    */
-  public JsonObject read(String path) throws Unknown {
+  public JsonObject read(String path) throws LookupFailed {
     try {
       Answer answer =
           calls.call(
@@ -145,45 +145,45 @@ public final class ControllerFunctionClient {
         return known;
       }
       String type = errorType(answer);
-      throw new Unknown(
+      throw new LookupFailed(
           "%s [%s, status %d]".formatted(message(answer.body()), type, answer.status()),
           type.equals("ResourceNotFoundException"),
           type.equals("AccessDeniedException"));
     } catch (IOException | JsonParseException | SdkException e) {
-      throw new Unknown("Lambda at " + endpoint + ": " + e, false, false);
+      throw new LookupFailed("Lambda at " + endpoint + ": " + e, false, false);
     }
   }
 
-  /** Lambda did not say. */
-  public static final class Unknown extends Exception {
+  /** A Lambda lookup failed. */
+  public static final class LookupFailed extends Exception {
     private final boolean missing;
     private final boolean forbidden;
 
-    Unknown(String message, boolean missing, boolean forbidden) {
+    LookupFailed(String message, boolean missing, boolean forbidden) {
       super(message);
       this.missing = missing;
       this.forbidden = forbidden;
     }
 
-    /** There is no such thing. */
+    /** Returns whether the resource is missing. */
     public boolean isMissing() {
       return missing;
     }
 
-    /** The caller may not ask. */
+    /** Returns whether access was denied. */
     public boolean isForbidden() {
       return forbidden;
     }
   }
 
-  /** Without what follows a colon, which is an address in the web. */
+  /** Returns the error type without the URL after the colon. */
   private static String errorType(Answer answer) {
     String type = answer.header("x-amzn-ErrorType");
     int colon = type.indexOf(':');
     return colon < 0 ? type : type.substring(0, colon);
   }
 
-  /** The message of an error of Lambda's or of the function's; all of the body if it has none. */
+  /** Returns the error message from Lambda or the function, or else the whole body. */
   private static String message(String body) {
     try {
       if (JsonParser.parseString(body) instanceof JsonObject object) {
@@ -195,7 +195,7 @@ public final class ControllerFunctionClient {
         }
       }
     } catch (JsonParseException e) {
-      // Some proxy between here and Lambda: its own words are all that there is.
+      // The response came from a proxy. Use its body unchanged.
     }
     return body.strip();
   }

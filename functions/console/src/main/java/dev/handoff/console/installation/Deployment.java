@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where an installation is: what it gives as its output {@code Deployment} (SAM) or {@code
- * deployment} (Terraform).
+ * The location of an installation, from its output {@code Deployment} (SAM) or {@code deployment}
+ * (Terraform).
  *
  * @param account the twelve digits of the account that owns the nodes
  * @param tables prefix of the two tables' names
@@ -22,11 +22,11 @@ public record Deployment(
   private static final Pattern FUNCTION =
       Pattern.compile("arn:[a-z-]+:lambda:([a-z0-9-]+):([0-9]{12}):function:([\\w-]+)(:[\\w$-]+)?");
 
-  private static final String WANTED =
+  private static final String EXPECTED_FORMAT =
       "a deployment is a JSON object with region, account, tables, function and topic, as the"
           + " installation's output has it; or what 'terraform output -json' prints";
 
-  /** It is no deployment. The message says what is wrong with it. */
+  /** The deployment is invalid. The message gives the reason. */
   public static final class Malformed extends Exception {
     Malformed(String message) {
       super(message);
@@ -34,16 +34,16 @@ public record Deployment(
   }
 
   /**
-   * Reads the object itself, or what {@code terraform output -json} prints with it.
+   * Parses a deployment object or the output of {@code terraform output -json}.
    *
-   * @throws Malformed if it is neither, or if a member is missing or makes no sense
+   * @throws Malformed if it is neither, or a member is missing or invalid
    */
   public static Deployment parse(String json) throws Malformed {
     return of(outputOf(json));
   }
 
   /**
-   * The object itself, or what {@code terraform output -json} prints with it.
+   * Returns the object, given directly or in {@code terraform output -json}.
    *
    * @throws Malformed if it is neither
    */
@@ -59,11 +59,11 @@ public record Deployment(
   static Deployment of(JsonObject object) throws Malformed {
     Deployment deployment =
         new Deployment(
-            text(object, "region", WANTED),
-            text(object, "account", WANTED),
-            text(object, "tables", WANTED),
-            text(object, "function", WANTED),
-            object.has("topic") ? text(object, "topic", WANTED) : "");
+            text(object, "region", EXPECTED_FORMAT),
+            text(object, "account", EXPECTED_FORMAT),
+            text(object, "tables", EXPECTED_FORMAT),
+            text(object, "function", EXPECTED_FORMAT),
+            object.has("topic") ? text(object, "topic", EXPECTED_FORMAT) : "");
     deployment.check();
     return deployment;
   }
@@ -74,21 +74,21 @@ public record Deployment(
         return object;
       }
     } catch (JsonParseException e) {
-      throw new Malformed("not JSON: " + e.getMessage() + "; " + WANTED);
+      throw new Malformed("not JSON: " + e.getMessage() + "; " + EXPECTED_FORMAT);
     }
-    throw new Malformed("no JSON object; " + WANTED);
+    throw new Malformed("not a JSON object; " + EXPECTED_FORMAT);
   }
 
   /**
-   * A member that must be there.
+   * Returns a required member.
    *
-   * @param wanted what a deployment is, for the message
-   * @throws Malformed if it is missing, or no text
+   * @param expectedFormat the expected format, for the message
+   * @throws Malformed if it is missing or not a string
    */
-  static String text(JsonObject object, String name, String wanted) throws Malformed {
+  static String text(JsonObject object, String name, String expectedFormat) throws Malformed {
     JsonElement value = object.get(name);
     if (value == null || !value.isJsonPrimitive() || value.getAsString().isBlank()) {
-      throw new Malformed("'" + name + "' is missing or no text; " + wanted);
+      throw new Malformed("'" + name + "' is missing or not a string; " + expectedFormat);
     }
     return value.getAsString();
   }
@@ -115,12 +115,12 @@ public record Deployment(
     }
   }
 
-  /** The function's own name, without its alias. */
+  /** Returns the function name without the alias. */
   public String functionName() {
     return part(3);
   }
 
-  /** The alias or version that the ARN ends with; empty: none. */
+  /** Returns the ARN's alias or version, or an empty string. */
   public String qualifier() {
     String qualifier = part(4);
     return qualifier.isEmpty() ? "" : qualifier.substring(1);

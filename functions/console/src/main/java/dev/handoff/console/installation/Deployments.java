@@ -3,15 +3,15 @@ package dev.handoff.console.installation;
 import com.google.gson.JsonElement;
 import dev.handoff.console.installation.Deployment.Malformed;
 
-/** Tells the outputs of installations apart: that on Oracle Cloud says {@code "cloud": "oci"}. */
+/** Detects a deployment's cloud. Oracle Cloud deployments contain {@code "cloud": "oci"}. */
 public final class Deployments {
 
   private Deployments() {}
 
   /**
-   * Whether it is of an installation on Oracle Cloud.
+   * Returns whether the deployment is on Oracle Cloud.
    *
-   * @throws Malformed if it is no JSON object
+   * @throws Malformed if it is not a JSON object
    */
   public static boolean isOnOci(String json) throws Malformed {
     JsonElement cloud = Deployment.outputOf(json).get("cloud");
@@ -19,9 +19,9 @@ public final class Deployments {
   }
 
   /**
-   * Reads that of an installation on Oracle Cloud.
+   * Parses an Oracle Cloud deployment.
    *
-   * @throws Malformed if a member is missing or makes no sense
+   * @throws Malformed if a member is missing or invalid
    */
   public static OciDeployment onOci(String json) throws Malformed {
     return OciDeployment.of(Deployment.outputOf(json));

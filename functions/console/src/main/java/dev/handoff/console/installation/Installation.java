@@ -6,7 +6,7 @@ import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
 
-/** What there is of a deployment to read, by the function's own adapters; and its function. */
+/** Reads a deployment through the function's adapters, and invokes the function. */
 public sealed interface Installation extends AutoCloseable
     permits AwsInstallation, OciInstallation {
 
@@ -23,10 +23,10 @@ public sealed interface Installation extends AutoCloseable
   /** Calls the function with an event, and waits for its answer. */
   InvocationResult invoke(String event);
 
-  /** Who calls, for the log and the journal: a remark that nobody relies on. */
+  /** Returns the caller's identity for the log and journal. Informational only. */
   String caller();
 
-  /** The installation in words. */
+  /** Describes the installation. */
   String where();
 
   @Override

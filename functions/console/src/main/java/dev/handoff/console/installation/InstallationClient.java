@@ -25,24 +25,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of a deployed installation. Commands go to the function; all else is read from the
- * tables, so that it works for whoever may look, and also when the function does not.
+ * A client for a deployed cluster. Commands go to the function. Reads go to the tables, so they
+ * need only read access and work while the function is down.
  */
 public final class InstallationClient implements ClusterClient {
 
-  private static final int MOST_ENTRIES = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   private final Installation installation;
   private final @Nullable String named;
 
-  /** The clusters that there were when it was first asked which one is meant. */
-  private volatile @Nullable List<String> choice;
+  /** The cluster names, cached at the first lookup. */
+  private volatile @Nullable List<String> cachedClusters;
 
   /**
-   * Reaches a cluster.
+   * Creates the client.
    *
-   * @param installation closed with this contact
-   * @param cluster its name; null: the only one that there is
+   * @param installation closed with this client
+   * @param cluster the cluster name, or null if there is only one
    */
   public InstallationClient(Installation installation, @Nullable String cluster) {
     this.installation = installation;
@@ -58,28 +58,29 @@ public final class InstallationClient implements ClusterClient {
     String note =
         command instanceof OperatorCommand.Apply(var spec)
                 && installation instanceof OciInstallation
-            ? apart(spec.cluster())
+            ? checkCaseClash(spec.cluster())
             : "";
     return switch (installation.invoke(event(cluster, command))) {
       case InvocationResult.Answered answered -> reply(answered.payload()) + note;
       case InvocationResult.NotInvoked not ->
           throw new ClusterClientException("nothing was changed: " + not.why(), false);
-      case InvocationResult.Indeterminate doubtful ->
+      case InvocationResult.Indeterminate indeterminate ->
           throw new ClusterClientException(
-              "it is not known whether the command took effect: %s. 'handoff status' shows how"
-                      .formatted(doubtful.why())
-                  + " things are; repeating the command does no harm",
+              "it is not known whether the command took effect: %s. 'handoff status' shows "
+                  + "the".formatted(indeterminate.why())
+                  + " current state; repeating the command does no harm",
               false);
     };
   }
 
   /**
-   * Oracle's policies ignore case: nodes of one cluster could read what the other's are told.
+   * Checks for a name clash. Oracle's policies ignore case, so nodes could read the other cluster's
+   * orders.
    *
-   * @return what a person should know; whoever may only command cannot see the clusters
-   * @throws Failure if there is a cluster whose name differs in case only
+   * @return a warning if the caller cannot list clusters
+   * @throws ClusterClientException if another cluster's name differs only in case
    */
-  private String apart(String cluster) throws ClusterClientException {
+  private String checkCaseClash(String cluster) throws ClusterClientException {
     List<String> all;
     try {
       all = installation.store().clusters();
@@ -120,14 +121,14 @@ public final class InstallationClient implements ClusterClient {
       };
     } catch (MalformedEvent e) {
       throw new ClusterClientException(
-          "the function's answer is none that this version understands: " + e.getMessage(), false);
+          "this version cannot parse the function's response: " + e.getMessage(), false);
     }
   }
 
   @Override
   public ClusterView status() throws ClusterClientException {
     ClusterRecord record = record(cluster());
-    // The cloud may be slow. Beats are read after it, so that they do not look older than they are.
+    // The cloud may be slow. Read the beats afterwards, so they do not appear stale.
     List<Located> located = locate(record);
     return ClusterView.of(
         record,
@@ -139,15 +140,15 @@ public final class InstallationClient implements ClusterClient {
 
   @Override
   public boolean isAboutSeveral() throws ClusterClientException {
-    return named == null && choice().size() > 1;
+    return named == null && cachedClusters().size() > 1;
   }
 
-  /** Asked once, by whoever looks again and again; until there is a cluster, each time. */
-  private List<String> choice() throws ClusterClientException {
-    List<String> known = choice;
+  /** Returns the cluster names. Caches the first non-empty result. */
+  private List<String> cachedClusters() throws ClusterClientException {
+    List<String> known = cachedClusters;
     if (known == null || known.isEmpty()) {
       known = clusters();
-      choice = known;
+      cachedClusters = known;
     }
     return known;
   }
@@ -161,7 +162,7 @@ public final class InstallationClient implements ClusterClient {
   public List<JournalEntry> history(int limit) throws ClusterClientException {
     String cluster = cluster();
     try {
-      return installation.journal().newest(cluster, Math.clamp(limit, 1, MOST_ENTRIES));
+      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_ENTRIES));
     } catch (CloudUnavailable e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
@@ -204,12 +205,12 @@ public final class InstallationClient implements ClusterClient {
     return installation.addresses().locate(record.spec(), record.spec().addresses().toList());
   }
 
-  /** The cluster that is meant. */
+  /** Returns the selected cluster. */
   private String cluster() throws ClusterClientException {
     if (named != null) {
       return named;
     }
-    List<String> all = choice();
+    List<String> all = cachedClusters();
     return switch (all.size()) {
       case 0 ->
           throw new ClusterClientException(
@@ -217,7 +218,7 @@ public final class InstallationClient implements ClusterClient {
       case 1 -> all.getFirst();
       default ->
           throw new ClusterClientException(
-              "there are %d clusters, say which: --cluster NAME; %s"
+              "there are %d clusters, choose one: --cluster NAME; %s"
                   .formatted(all.size(), Suggestion.instead("", all)),
               true);
     };

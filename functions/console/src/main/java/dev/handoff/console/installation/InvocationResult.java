@@ -1,18 +1,18 @@
 package dev.handoff.console.installation;
 
-/** What invoking the function came to. */
+/** The result of an invocation. */
 public sealed interface InvocationResult {
 
-  /** It answered; the payload is JSON. */
+  /** The function responded with JSON. */
   record Answered(String payload) implements InvocationResult {}
 
   /**
-   * It was not invoked, so nothing has changed.
+   * The function was not invoked, so nothing changed.
    *
-   * @param forbidden because the caller may not
+   * @param forbidden whether access was denied
    */
   record NotInvoked(String why, boolean forbidden) implements InvocationResult {}
 
-  /** It may have been invoked, and may have done some or all of what it was asked for. */
+  /** The function may have run, and may have done some or all of the work. */
   record Indeterminate(String why) implements InvocationResult {}
 }

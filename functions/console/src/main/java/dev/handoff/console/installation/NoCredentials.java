@@ -1,10 +1,10 @@
 package dev.handoff.console.installation;
 
-/** Nobody's credentials were found, or they have run out. The message says what to do. */
+/** Credentials are missing or expired. The message says what to do. */
 public final class NoCredentials extends Exception {
 
-  /** What a person does about it. */
-  public static final String MEND =
+  /** The suggested fix. */
+  public static final String FIX =
       "choose a profile (AWS_PROFILE), log in (aws sso login), or set AWS_ACCESS_KEY_ID and"
           + " AWS_SECRET_ACCESS_KEY";
 

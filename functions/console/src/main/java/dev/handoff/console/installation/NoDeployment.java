@@ -1,6 +1,6 @@
 package dev.handoff.console.installation;
 
-/** There is no such deployment, as far as AWS tells. The message says what was asked, and where. */
+/** AWS returned no such deployment. The message names the request and its target. */
 public final class NoDeployment extends Exception {
   NoDeployment(String message) {
     super(message);

@@ -6,7 +6,7 @@ import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
 import java.io.IOException;
 import java.util.Map;
 
-/** How people call Oracle Cloud: by a profile of the file that Oracle's own command line uses. */
+/** Loads Oracle Cloud credentials from a profile in the OCI CLI's config file. */
 public final class OciAccess {
 
   private static final String FILE = "OCI_CLI_CONFIG_FILE";
@@ -15,8 +15,8 @@ public final class OciAccess {
   private OciAccess() {}
 
   /**
-   * The credentials of {@code OCI_CLI_PROFILE} (by default {@code DEFAULT}) in {@code
-   * OCI_CLI_CONFIG_FILE} (by default {@code ~/.oci/config}).
+   * Returns the credentials of {@code OCI_CLI_PROFILE} (default {@code DEFAULT}) in {@code
+   * OCI_CLI_CONFIG_FILE} (default {@code ~/.oci/config}).
    *
    * @throws NoCredentials if there are none, or if they cannot be used
    * @see <a href="https://docs.oracle.com/en-us/iaas/Content/API/Concepts/sdkconfig.htm">the

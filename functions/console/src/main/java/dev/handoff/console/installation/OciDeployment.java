@@ -8,14 +8,14 @@ import java.net.URISyntaxException;
 import java.util.Map;
 
 /**
- * Where an installation on Oracle Cloud is: what Terraform gives as its output {@code deployment}.
+ * The location of an installation on Oracle Cloud, from Terraform's output {@code deployment}.
  *
- * @param name of the installation, which is that of its bucket
- * @param compartment OCID of what holds it all
+ * @param name the name of the installation and its bucket
+ * @param compartment OCID of its compartment
  * @param namespace the tenancy's name in Object Storage
  * @param function OCID of the function that accepts commands; beacons invoke another one
- * @param functionEndpoint where it is invoked
- * @param topic OCID of the alerts' topic; empty if there is none
+ * @param functionEndpoint the invoke endpoint
+ * @param topic OCID of the alert topic; empty if there is none
  */
 public record OciDeployment(
     String region,
@@ -26,7 +26,7 @@ public record OciDeployment(
     String functionEndpoint,
     String topic) {
 
-  private static final String WANTED =
+  private static final String EXPECTED_FORMAT =
       "a deployment on Oracle Cloud is a JSON object with cloud, region, compartment, namespace,"
           + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
           + " what 'terraform output -json' prints";
@@ -34,13 +34,13 @@ public record OciDeployment(
   static OciDeployment of(JsonObject object) throws Malformed {
     OciDeployment deployment =
         new OciDeployment(
-            Deployment.text(object, "region", WANTED),
-            Deployment.text(object, "compartment", WANTED),
-            Deployment.text(object, "namespace", WANTED),
-            Deployment.text(object, "bucket", WANTED),
-            Deployment.text(object, "function", WANTED),
-            Deployment.text(object, "functionEndpoint", WANTED),
-            object.has("topic") ? Deployment.text(object, "topic", WANTED) : "");
+            Deployment.text(object, "region", EXPECTED_FORMAT),
+            Deployment.text(object, "compartment", EXPECTED_FORMAT),
+            Deployment.text(object, "namespace", EXPECTED_FORMAT),
+            Deployment.text(object, "bucket", EXPECTED_FORMAT),
+            Deployment.text(object, "function", EXPECTED_FORMAT),
+            Deployment.text(object, "functionEndpoint", EXPECTED_FORMAT),
+            object.has("topic") ? Deployment.text(object, "topic", EXPECTED_FORMAT) : "");
     if (!deployment.function.startsWith("ocid1.fnfunc.")) {
       throw new Malformed(
           "'function' is '" + deployment.function + "'; it must be the function's OCID");
@@ -53,7 +53,7 @@ public record OciDeployment(
     return deployment;
   }
 
-  /** A local server may do without TLS. */
+  /** Also accepts plain HTTP, for local servers. */
   private static boolean isUrl(String text) {
     try {
       URI url = new URI(text);
@@ -64,10 +64,9 @@ public record OciDeployment(
   }
 
   /**
-   * What the function's own adapters need.
+   * Returns the settings for the function's adapters.
    *
-   * @param environment of this process: {@code HANDOFF_OCI_ENDPOINT} leads to a server other than
-   *     Oracle's
+   * @param environment environment variables; {@code HANDOFF_OCI_ENDPOINT} overrides the endpoint
    */
   OciSettings settings(Map<String, String> environment) {
     String endpoint = environment.getOrDefault("HANDOFF_OCI_ENDPOINT", "");

@@ -38,7 +38,7 @@ public final class OciInstallation implements Installation {
   private final RetryingCaller calls = new RetryingCaller(time);
 
   /**
-   * @param environment may lead to another server than Oracle's, see {@link OciDeployment#settings}
+   * @param environment may override the endpoint, see {@link OciDeployment#settings}
    */
   public OciInstallation(
       OciDeployment deployment,
@@ -73,7 +73,7 @@ public final class OciInstallation implements Installation {
     return new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
   }
 
-  /** What can be said of a spec's network by looking. */
+  /** Returns the read-only network checks. */
   public Inspection inspection() {
     return new Inspection(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
   }
@@ -83,7 +83,7 @@ public final class OciInstallation implements Installation {
     return clients.compute();
   }
 
-  /** The objects that an installation keeps, for removing them. */
+  /** Returns the client used to delete the installation's objects. */
   public ObjectStorage objectStorage() {
     return clients.objectStorage();
   }
@@ -114,35 +114,36 @@ public final class OciInstallation implements Installation {
     try (InputStream body = response.getInputStream()) {
       return new InvocationResult.Answered(new String(body.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      return new InvocationResult.Indeterminate("the function's answer broke off: " + e);
+      return new InvocationResult.Indeterminate("the function's response was cut off: " + e);
     }
   }
 
   /**
-   * What became of a call that was not answered with success.
+   * Classifies a failed call.
    *
    * @see <a
    *     href="https://docs.oracle.com/en-us/iaas/Content/Functions/Tasks/functionstroubleshooting.htm">what
    *     the statuses mean</a>
    */
   private InvocationResult refused(BmcException e) {
-    String said =
+    String detail =
         "%s [%s, status %d]".formatted(e.getMessage(), e.getServiceCode(), e.getStatusCode());
     return switch (e.getStatusCode()) {
       case 401 ->
-          new InvocationResult.NotInvoked("Oracle Cloud does not accept who calls: " + said, true);
+          new InvocationResult.NotInvoked(
+              "Oracle Cloud rejected your credentials: " + detail, true);
       case 404 ->
           new InvocationResult.NotInvoked(
               "there is no function %s, or you may not invoke it; %s"
-                  .formatted(deployment.function(), said),
+                  .formatted(deployment.function(), detail),
               true);
-      case 400, 413, 429 -> new InvocationResult.NotInvoked(said, false);
+      case 400, 413, 429 -> new InvocationResult.NotInvoked(detail, false);
       default ->
           new InvocationResult.Indeterminate(
               e.isClientSide() || e.isTimeout()
                   ? "the function at %s did not answer: %s"
                       .formatted(deployment.functionEndpoint(), e.getMessage())
-                  : "the function failed: " + said);
+                  : "the function failed: " + detail);
     };
   }
 

@@ -15,56 +15,56 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
-/** Looks at many clusters at once: two calls each, a few clusters at a time. */
+/** Reads many clusters with limited concurrency, using two calls each. */
 final class Overview {
 
-  /** More at a time would be throttled, and would not be faster. */
-  private static final int AT_A_TIME = 16;
+  /** Higher concurrency would only be throttled. */
+  private static final int MAX_CONCURRENCY = 16;
 
   private Overview() {}
 
-  /** The clusters that are still there when they are looked at, in the order of their names. */
+  /** Returns the clusters that still exist, in name order. */
   static List<ClusterView> of(List<String> clusters, Installation installation)
       throws ClusterClientException {
-    Semaphore turns = new Semaphore(AT_A_TIME);
-    List<Future<Optional<ClusterView>>> looks = new ArrayList<>();
-    try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
+    Semaphore permits = new Semaphore(MAX_CONCURRENCY);
+    List<Future<Optional<ClusterView>>> futures = new ArrayList<>();
+    try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       for (String cluster : clusters) {
-        Callable<Optional<ClusterView>> look =
+        Callable<Optional<ClusterView>> fetch =
             () -> {
-              turns.acquire();
+              permits.acquire();
               try {
-                return look(cluster, installation);
+                return fetch(cluster, installation);
               } finally {
-                turns.release();
+                permits.release();
               }
             };
-        looks.add(each.submit(look));
+        futures.add(executor.submit(fetch));
       }
     }
     List<ClusterView> views = new ArrayList<>();
-    for (Future<Optional<ClusterView>> look : looks) {
-      views.addAll(seen(look).stream().toList());
+    for (Future<Optional<ClusterView>> fetch : futures) {
+      views.addAll(await(fetch).stream().toList());
     }
     return views;
   }
 
-  private static Optional<ClusterView> seen(Future<Optional<ClusterView>> look)
+  private static Optional<ClusterView> await(Future<Optional<ClusterView>> fetch)
       throws ClusterClientException {
     try {
-      return look.get();
+      return fetch.get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof ClusterClientException failure) {
         throw failure;
       }
-      throw new IllegalStateException("a cluster could not be looked at", e.getCause());
+      throw new IllegalStateException("cannot read a cluster", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ClusterClientException("interrupted while looking at the clusters", false);
+      throw new ClusterClientException("interrupted while reading the clusters", false);
     }
   }
 
-  private static Optional<ClusterView> look(String cluster, Installation installation)
+  private static Optional<ClusterView> fetch(String cluster, Installation installation)
       throws ClusterClientException {
     return switch (installation.store().read(cluster)) {
       case Reading.Absent _ -> Optional.empty();

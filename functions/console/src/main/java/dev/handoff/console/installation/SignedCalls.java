@@ -22,31 +22,34 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 
 /**
- * Calls of services whose own SDK clients would be megabytes for a call or two: signed by the SDK's
- * signer, sent once, answered as text.
+ * Calls services whose SDK clients would add megabytes for a call or two. Signs with the SDK's
+ * signer, sends once, and returns text.
  */
 public final class SignedCalls implements AutoCloseable {
 
-  private static final Duration CONNECT = Duration.ofSeconds(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The function's own limit is 150 s, and its answer is waited for. */
-  private static final Duration READ = Duration.ofSeconds(170);
+  /** Must exceed the function's timeout of 150 s. */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(170);
 
-  /** Lambda's answers end at 6 MB. */
+  /** Lambda responses are limited to 6 MB. */
   private static final int MAX_REPLY_BYTES = 8 << 20;
 
   private final Region region;
   private final AwsCredentialsProvider credentials;
   private final AwsV4HttpSigner signer = AwsV4HttpSigner.create();
   private final SdkHttpClient http =
-      UrlConnectionHttpClient.builder().connectionTimeout(CONNECT).socketTimeout(READ).build();
+      UrlConnectionHttpClient.builder()
+          .connectionTimeout(CONNECT_TIMEOUT)
+          .socketTimeout(READ_TIMEOUT)
+          .build();
 
   public SignedCalls(Region region, AwsCredentialsProvider credentials) {
     this.region = region;
     this.credentials = credentials;
   }
 
-  /** A service's answer, whatever its status. */
+  /** A response with any status. */
   public record Answer(SdkHttpResponse head, String body) {
 
     public int status() {
@@ -57,7 +60,7 @@ public final class SignedCalls implements AutoCloseable {
       return head.isSuccessful();
     }
 
-    /** A header's first value; empty if there is none. */
+    /** Returns a header's first value, or an empty string. */
     public String header(String name) {
       return head.firstMatchingHeader(name).orElse("");
     }
@@ -66,7 +69,7 @@ public final class SignedCalls implements AutoCloseable {
   /**
    * Calls once.
    *
-   * @param service the name that is signed for
+   * @param service the signing name
    * @throws IOException if there is no answer
    * @throws software.amazon.awssdk.core.exception.SdkException if there are no credentials
    */

@@ -22,23 +22,24 @@ final class Stacks {
   private final SignedCalls calls;
 
   /**
-   * Makes it.
+   * Creates the client.
    *
-   * @param endpoint CloudFormation's, in the stack's region
+   * @param endpoint the CloudFormation endpoint in the stack's region
    */
   Stacks(URI endpoint, SignedCalls calls) {
     this.endpoint = endpoint;
     this.calls = calls;
   }
 
-  /** The deployment that a stack has among its outputs. */
+  /** Returns the deployment from a stack's outputs. */
   Deployment deployment(String stack) throws NoDeployment {
     Map<String, String> outputs = outputs(describe(stack));
     String json = outputs.get(OUTPUT);
     if (json == null) {
       throw new NoDeployment(
-          "the stack '%s' has no output %s, so it is no installation of this version; it has %s"
-              .formatted(stack, OUTPUT, outputs.isEmpty() ? "none" : outputs.keySet()));
+          "the stack '%s' has no output %s, so it is not an installation of this "
+              + "version; it has %s"
+                  .formatted(stack, OUTPUT, outputs.isEmpty() ? "none" : outputs.keySet()));
     }
     try {
       return Deployment.parse(json);
@@ -74,7 +75,7 @@ final class Stacks {
                   body.text("Error", "Message"),
                   answer.status()));
     } catch (IOException | XMLStreamException e) {
-      throw new NoDeployment(what + " at " + endpoint + ": no answer that can be read: " + e);
+      throw new NoDeployment(what + " at " + endpoint + ": no readable response: " + e);
     } catch (SdkException e) {
       throw new NoDeployment(what + ": there are no AWS credentials: " + e.getMessage());
     }

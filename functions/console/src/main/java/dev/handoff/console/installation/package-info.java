@@ -1,6 +1,6 @@
 /**
- * An installation on AWS as the command line reaches it: commands by the operator's function,
- * reading by the tables themselves, so that looking needs no right to command.
+ * Clients for an installation. Commands go to the function. Reads go directly to the tables, so
+ * they need no operator permissions.
  */
 @NullMarked
 package dev.handoff.console.installation;

@@ -8,9 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/**
- * A page of the manual of one command, made of what {@code --help} tells, in the language of man.
- */
+/** Renders a command's {@code --help} as a man page. */
 final class ManPage {
 
   private final CommandSpec command;
@@ -45,7 +43,7 @@ final class ManPage {
     options();
     commands();
     section("EXIT STATUS");
-    text("0: done. 1: it did not come about. 2: bad input. 3: refused, or out of reach.");
+    text("0: success. 1: failed. 2: bad input. 3: refused or unreachable.");
     seeAlso();
     return String.join("\n", lines) + "\n";
   }
@@ -59,10 +57,10 @@ final class ManPage {
     lines.add(line.startsWith(".") || line.startsWith("'") ? "\\&" + line : line);
   }
 
-  private void entry(String term, List<String> words) {
+  private void entry(String term, List<String> helpLines) {
     lines.add(".TP");
     lines.add("\\fB" + escaped(term) + "\\fR");
-    text(String.join(" ", words));
+    text(String.join(" ", helpLines));
   }
 
   private void arguments() {
@@ -70,7 +68,7 @@ final class ManPage {
         command.positionalParameters().stream().filter(p -> !p.hidden()).toList();
     if (!all.isEmpty()) {
       section("ARGUMENTS");
-      all.forEach(argument -> entry(argument.paramLabel(), words(argument)));
+      all.forEach(argument -> entry(argument.paramLabel(), helpLines(argument)));
     }
   }
 
@@ -80,12 +78,12 @@ final class ManPage {
       section("OPTIONS");
       for (OptionSpec option : all) {
         String value = option.arity().max() > 0 ? "=" + option.paramLabel() : "";
-        entry(String.join(", ", option.names()) + value, words(option));
+        entry(String.join(", ", option.names()) + value, helpLines(option));
       }
     }
   }
 
-  private static List<String> words(ArgSpec argument) {
+  private static List<String> helpLines(ArgSpec argument) {
     return List.of(argument.description()).stream()
         .map(line -> line.replace("${DEFAULT-VALUE}", String.valueOf(argument.defaultValue())))
         .toList();
@@ -97,8 +95,8 @@ final class ManPage {
       command
           .subcommands()
           .forEach((sub, line) -> {
-            String[] words = line.getCommandSpec().usageMessage().description();
-            entry(sub, words.length == 0 ? List.of("") : List.of(words[0]));
+            String[] helpLines = line.getCommandSpec().usageMessage().description();
+            entry(sub, helpLines.length == 0 ? List.of("") : List.of(helpLines[0]));
           });
     }
   }
@@ -108,7 +106,7 @@ final class ManPage {
     CommandSpec root = command.root();
     text(
         command.parent() == null
-            ? "Each command has a page of its own, such as handoff-status(1)."
+            ? "Each command has its own page, such as handoff-status(1)."
             : root.name() + "(1)");
   }
 

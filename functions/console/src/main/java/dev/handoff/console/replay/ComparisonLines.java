@@ -18,15 +18,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A comparison for scripts, one JSON object a line; {@code result} is the last. */
+/** Formats a comparison as JSON lines. The last line is {@code result}. */
 public final class ComparisonLines {
 
   private ComparisonLines() {}
 
   /**
-   * The lines, without line ends.
+   * Returns the lines.
    *
-   * @param onlyChanged whether rows are left out in which both specs do the same
+   * @param onlyChanged whether to omit rows where both specs behave the same
    */
   public static List<JsonObject> of(Past past, Comparison comparison, boolean onlyChanged) {
     List<JsonObject> lines = new ArrayList<>();

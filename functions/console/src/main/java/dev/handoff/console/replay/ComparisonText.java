@@ -18,24 +18,23 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A comparison for people: a table of what befell the cluster, what came of it, and what would
- * have.
+ * Formats a comparison as a table of events with their recorded and replayed outcomes.
  *
- * @param then the recorded spec as people call it; empty: it was not given
- * @param now the other spec as people call it
- * @param onlyChanged whether rows are left out in which both specs do the same
+ * @param then the recorded spec's display name; empty if not given
+ * @param now the changed spec's display name
+ * @param onlyChanged whether to omit rows where both specs behave the same
  */
 public record ComparisonText(
     Past past, Comparison comparison, String then, String now, boolean onlyChanged) {
 
-  private static final DateTimeFormatter MOMENT =
+  private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
   private static final String DIFFERS = "! ";
   private static final String NOT_REPRODUCED = "? ";
   private static final String SAME = "  ";
 
-  /** The lines, without line ends, no longer than that many columns. */
+  /** Returns the lines, wrapped to the given width, without line breaks. */
   public List<String> lines(int columns, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
     String head =
@@ -64,20 +63,20 @@ public record ComparisonText(
   }
 
   private List<String> rows(int columns, AnsiColors colors) {
-    Table table = new Table("when (UTC)", "what befell it", "recorded", "with " + now);
+    Table table = new Table("when (UTC)", "what happened", "recorded", "with " + now);
     for (Row row : comparison.rows()) {
       if (onlyChanged && !isNotable(row)) {
         continue;
       }
       table.row(
           mark(row),
-          moment(row.at()),
-          OutcomeText.befell(row.occurrence()),
-          OutcomeText.cameOf(row, row.recorded()),
+          formatTime(row.at()),
+          OutcomeText.describeEvent(row.occurrence()),
+          OutcomeText.describeOutcome(row, row.recorded()),
           OutcomeText.changed(row));
     }
     return table.isEmpty()
-        ? List.of("With " + now + " everything would have been as it was.")
+        ? List.of("With " + now + " nothing would have changed.")
         : table.lines(columns, colors);
   }
 
@@ -92,8 +91,8 @@ public record ComparisonText(
     return row.differs() || OutcomeText.later(row).isPresent() ? DIFFERS : SAME;
   }
 
-  private static String moment(Instant at) {
-    return MOMENT.format(at);
+  private static String formatTime(Instant at) {
+    return TIME_FORMAT.format(at);
   }
 
   private List<String> sums(int columns, AnsiColors colors) {
@@ -126,12 +125,12 @@ public record ComparisonText(
                 DurationFormat.describe(balance.allUnserved()), String.join(", ", balance.down()));
   }
 
-  /** Whether the replay can be believed. */
+  /** Reports whether the replay is reliable. */
   private List<String> control() {
     if (then.isEmpty()) {
       return List.of(
-          "Not checked whether the replay does what was recorded: --recorded-spec FILE, the spec"
-              + " of that time, checks it.");
+          "Not checked whether the replay matches the journal. To check, pass the "
+              + "original spec with --recorded-spec FILE.");
     }
     List<Row> wrong = comparison.rows().stream().filter(row -> !row.isReproduced()).toList();
     List<String> lines = new ArrayList<>();
@@ -147,10 +146,10 @@ public record ComparisonText(
         lines.add(
             "%s %s: recorded: %s; replayed: %s"
                 .formatted(
-                    moment(row.at()),
-                    OutcomeText.befell(row.occurrence()),
-                    OutcomeText.cameOf(row, row.recorded()),
-                    OutcomeText.cameOf(row, row.control())));
+                    formatTime(row.at()),
+                    OutcomeText.describeEvent(row.occurrence()),
+                    OutcomeText.describeOutcome(row, row.recorded()),
+                    OutcomeText.describeOutcome(row, row.control())));
       }
     }
     return lines;

@@ -26,23 +26,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal as {@code handoff history --json} writes it, one entry a line.
+ * A journal exported by {@code handoff history --json}, one entry per line.
  *
- * @param file as messages call it
- * @param cluster null: an older export, which does not say
+ * @param file the path shown in messages
+ * @param cluster null for older exports, which omit it
  */
 public record JournalFile(Path file, @Nullable String cluster, List<Line> lines) {
 
-  /** More than anybody's journal keeps, and no more than memory can bear. */
-  private static final int MOST_LINES = 100_000;
+  /** Exceeds any real journal and still fits in memory. */
+  private static final int MAX_LINES = 100_000;
 
-  private static final String EXPORTED =
-      "; a journal is what 'handoff history --json --limit 1000' writes";
+  private static final String EXPORT_HINT =
+      "; export a journal with 'handoff history --json --limit 1000'";
 
   /**
    * One entry.
    *
-   * @param number of the line in the file, from one
+   * @param number the line number, starting at 1
    */
   public record Line(int number, JournalEntry entry) {}
 
@@ -57,8 +57,8 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
   /**
    * Reads a file.
    *
-   * @throws InvalidInput if it cannot be read, a line of it is no entry of a journal, its lines are
-   *     of several clusters, or it tells of no life of a cluster
+   * @throws InvalidInput if it is unreadable, has an invalid line, mixes clusters, or records no
+   *     cluster activity
    */
   public static JournalFile read(Path file) throws InvalidInput {
     Reading reading = new Reading(file);
@@ -67,13 +67,13 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       for (String text = in.readLine(); text != null; text = in.readLine()) {
         number++;
         if (!text.isBlank()) {
-          reading.take(number, text);
+          reading.addLine(number, text);
         }
       }
     } catch (NoSuchFileException e) {
       throw new InvalidInput(file + ": there is no such file");
     } catch (CharacterCodingException e) {
-      throw new InvalidInput(file + ": this is not UTF-8 text" + EXPORTED);
+      throw new InvalidInput(file + ": this is not UTF-8 text" + EXPORT_HINT);
     } catch (IOException e) {
       throw new InvalidInput(file + ": it cannot be read: " + e);
     }
@@ -90,14 +90,14 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       this.file = file;
     }
 
-    void take(int number, String text) throws InvalidInput {
-      if (lines.size() >= MOST_LINES) {
-        throw wrong(number, "more than " + MOST_LINES + " entries");
+    void addLine(int number, String text) throws InvalidInput {
+      if (lines.size() >= MAX_LINES) {
+        throw invalid(number, "more than " + MAX_LINES + " entries");
       }
       JsonObject object = object(number, text);
       String of = text(object, "cluster");
       if (of != null && cluster != null && !of.equals(cluster)) {
-        throw wrong(number, "an entry of cluster %s among those of %s".formatted(of, cluster));
+        throw invalid(number, "an entry of cluster %s among those of %s".formatted(of, cluster));
       }
       cluster = of == null ? cluster : of;
       lines.add(new Line(number, entry(number, object, of == null ? "" : of)));
@@ -105,38 +105,38 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
 
     JournalFile end() throws InvalidInput {
       if (lines.isEmpty()) {
-        throw new InvalidInput(file + ": it has no entries" + EXPORTED);
+        throw new InvalidInput(file + ": it has no entries" + EXPORT_HINT);
       }
       if (lines.stream()
           .allMatch(line -> line.entry().happening() instanceof ClusterEvent.ClusterDestroyed)) {
-        throw new InvalidInput(file + ": it only tells of the cluster's end" + EXPORTED);
+        throw new InvalidInput(file + ": it records only the cluster's deletion" + EXPORT_HINT);
       }
       return new JournalFile(file, cluster, lines);
     }
 
     private JsonObject object(int number, String text) throws InvalidInput {
       if (text.length() > Json.MAX_CHARS) {
-        throw wrong(number, "a line of " + text.length() + " characters");
+        throw invalid(number, "a line of " + text.length() + " characters");
       }
       try {
         if (JsonParser.parseString(text) instanceof JsonObject object) {
           return object;
         }
       } catch (JsonParseException | StackOverflowError e) {
-        // Said below, in words that do not name a library.
+        // Reported below, without the library's message.
       }
-      throw wrong(number, "this is no JSON object" + EXPORTED);
+      throw invalid(number, "not a JSON object" + EXPORT_HINT);
     }
 
     private JournalEntry entry(int number, JsonObject object, String of) throws InvalidInput {
-      Instant at = moment(number, object);
+      Instant at = timestamp(number, object);
       JsonElement counted = object.get("number");
       String kind = text(object, "event");
       if (kind == null || !(counted instanceof JsonPrimitive count) || !count.isNumber()) {
-        throw wrong(number, "\"event\" or \"number\" is missing" + EXPORTED);
+        throw invalid(number, "\"event\" or \"number\" is missing" + EXPORT_HINT);
       }
       if (!JournalFilter.allKinds().contains(kind)) {
-        throw wrong(
+        throw invalid(
             number,
             "a journal has no event %s: %s"
                 .formatted(
@@ -147,21 +147,21 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
         return new JournalEntry(
             of, count.getAsLong(), at, Json.read(object.toString(), ClusterEvent.class));
       } catch (MalformedEvent | NumberFormatException e) {
-        throw wrong(number, "this is no entry of a journal: " + e.getMessage());
+        throw invalid(number, "not a journal entry: " + e.getMessage());
       }
     }
 
-    private Instant moment(int number, JsonObject object) throws InvalidInput {
+    private Instant timestamp(int number, JsonObject object) throws InvalidInput {
       String at = text(object, "at");
       if (at == null) {
-        throw wrong(number, "\"at\" is missing" + EXPORTED);
+        throw invalid(number, "\"at\" is missing" + EXPORT_HINT);
       }
       try {
         return Instant.parse(at);
       } catch (DateTimeParseException e) {
-        throw wrong(
+        throw invalid(
             number,
-            "\"at\" is " + Problems.quoted(at) + ", no moment such as 2026-01-31T12:00:00Z");
+            "\"at\" is " + Problems.quoted(at) + ", not a timestamp such as 2026-01-31T12:00:00Z");
       }
     }
 
@@ -171,7 +171,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
           : null;
     }
 
-    private InvalidInput wrong(int number, String what) {
+    private InvalidInput invalid(int number, String what) {
       return new InvalidInput(file + ":" + number + ": " + what);
     }
   }

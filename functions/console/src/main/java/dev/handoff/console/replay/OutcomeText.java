@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Says what befell a cluster and what came of it, in as few words as a column has room for. */
+/** Describes events and their outcomes briefly enough for a table column. */
 final class OutcomeText {
 
-  /** Simulated calls take up to half a second; less is no difference. */
-  private static final Duration NOTABLE = Duration.ofSeconds(1);
+  /** Smaller differences are noise: simulated calls take up to half a second. */
+  private static final Duration MIN_DIFFERENCE = Duration.ofSeconds(1);
 
   private OutcomeText() {}
 
-  static String befell(@Nullable Occurrence occurrence) {
+  static String describeEvent(@Nullable Occurrence occurrence) {
     return switch (occurrence) {
       case null -> "(by itself)";
       case Occurrence.ServiceFails o -> o.resource() + " fails on " + o.node();
@@ -30,23 +30,23 @@ final class OutcomeText {
       case Occurrence.NodeGoes o ->
           switch (o.absence()) {
             case OFF -> o.node() + " is off";
-            case CUT -> o.node() + " is not heard";
+            case CUT -> o.node() + " is unreachable";
             case LEFT -> o.node() + " shuts down";
           };
       case Occurrence.NodeComes o ->
           o.gone() == null
-              ? o.node() + " is heard"
+              ? o.node() + " is reachable"
               : o.gone().absence() == Occurrence.Absence.CUT
-                  ? o.node() + " is heard again"
+                  ? o.node() + " is reachable again"
                   : o.node() + " boots";
       case Occurrence.NodeReboots o -> o.node() + " reboots";
       case Occurrence.Commanded o -> "handoff " + o.command().describe();
-      case Occurrence.AddressStrays o -> o.address() + " is led elsewhere";
+      case Occurrence.AddressStrays o -> o.address() + " is moved elsewhere";
     };
   }
 
-  /** What came of it. */
-  static String cameOf(Row row, Side side) {
+  /** Describes the outcome. */
+  static String describeOutcome(Row row, Side side) {
     if (side.refusal() != null) {
       return "refused: " + side.refusal();
     }
@@ -61,10 +61,10 @@ final class OutcomeText {
         .collect(Collectors.joining("; "));
   }
 
-  /** What came of it under the other spec, which need not be said twice. */
+  /** Describes the outcome under the changed spec, abbreviated if equal. */
   static String changed(Row row) {
     if (row.differs() || !row.changed().isAs(row.recorded())) {
-      return cameOf(row, row.changed());
+      return describeOutcome(row, row.changed());
     }
     return later(row)
         .map(time ->
@@ -74,7 +74,7 @@ final class OutcomeText {
         .orElse("the same" + (row.control() == null ? after(row) : ""));
   }
 
-  /** When a node's loss was answered in the simulation, whose calls take their own time. */
+  /** Describes the reaction time to a node loss in the simulation, which has its own latencies. */
   private static String after(Row row) {
     Instant decided = decided(row.changed());
     return row.occurrence() instanceof Occurrence.NodeGoes && decided != null
@@ -83,8 +83,8 @@ final class OutcomeText {
   }
 
   /**
-   * By how much a node's loss is answered later than under the recorded spec; empty: as soon as
-   * then, or that was not played.
+   * Returns how much later a node loss is handled than under the recorded spec. Empty if there is
+   * no difference or that spec was not replayed.
    */
   static Optional<Duration> later(Row row) {
     Side control = row.control();
@@ -97,7 +97,7 @@ final class OutcomeText {
       return Optional.empty();
     }
     Duration later = Duration.between(was, is);
-    return later.abs().compareTo(NOTABLE) < 0 ? Optional.empty() : Optional.of(later);
+    return later.abs().compareTo(MIN_DIFFERENCE) < 0 ? Optional.empty() : Optional.of(later);
   }
 
   private static @Nullable Instant decided(Side side) {
@@ -131,7 +131,7 @@ final class OutcomeText {
       case ClusterEvent.ResourceFailed h ->
           "%s stays failed (%s)".formatted(h.resource(), counted(h.failCount(), h.threshold()));
       case ClusterEvent.StartFailed h -> h.group() + " does not start on " + h.node();
-      default -> throw new IllegalArgumentException(entry + " is no outcome");
+      default -> throw new IllegalArgumentException(entry + " is not an outcome");
     };
   }
 

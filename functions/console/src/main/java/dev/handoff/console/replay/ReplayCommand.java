@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows what another spec would have made of a recorded past. */
+/** Replays a recorded journal with a changed spec. */
 @Command(
     name = "replay",
     description = {
@@ -101,20 +101,21 @@ public final class ReplayCommand implements Callable<Integer> {
     ClusterSpec changed = specs.read(spec);
     ClusterSpec recorded = recordedSpec == null ? null : specs.read(recordedSpec);
     Past past = Past.of(specs.journal().entries(), silence);
-    ProgressReporter sign = new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
+    ProgressReporter progress =
+        new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
     Comparison comparison =
         Comparison.of(
             past,
             recorded,
             changed,
-            at -> sign.give(() -> "replayed up to %tF %<tT".formatted(utc(at))));
+            at -> progress.report(() -> "replayed up to %tF %<tT".formatted(utc(at))));
     PrintWriter out = command.commandLine().getOut();
     if (json) {
       ComparisonLines.of(past, comparison, onlyChanged).forEach(out::println);
     } else {
       String then = recordedSpec == null ? "" : name(recordedSpec);
       new ComparisonText(past, comparison, then, name(spec), onlyChanged)
-          .lines(terminal.columns(), terminal.paint())
+          .lines(terminal.columns(), terminal.colors())
           .forEach(out::println);
     }
     return ExitCode.DONE;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Who plays in a journal: a spec that is to play it has to have them all. */
+/** Checks that a spec has every node and group of a journal. */
 final class SpecCompatibility {
 
   private final Map<String, Integer> nodes = new LinkedHashMap<>();
@@ -25,31 +25,34 @@ final class SpecCompatibility {
   private SpecCompatibility(JournalFile journal) {
     this.journal = journal;
     for (JournalFile.Line line : journal.lines()) {
-      take(line.entry().happening(), line.number());
+      collectNames(line.entry().happening(), line.number());
     }
   }
 
   /**
-   * Refuses a spec that cannot play a journal.
+   * Rejects a spec that cannot replay a journal.
    *
-   * @param file of the spec, as messages call it
-   * @throws InvalidInput if the spec is of another cluster, or lacks nodes or groups of the journal
+   * @param file the spec's path, for messages
+   * @throws InvalidInput if the spec is for another cluster, or lacks nodes or groups of the
+   *     journal
    */
   static void check(JournalFile journal, ClusterSpec spec, Path file) throws InvalidInput {
     String cluster = journal.cluster();
     if (cluster != null && !cluster.equals(spec.cluster())) {
       throw new InvalidInput(
-          "%s: it is of cluster %s, and %s tells of cluster %s"
+          "%s: the spec is for cluster %s, but %s is from cluster %s"
               .formatted(file, spec.cluster(), journal.file(), cluster));
     }
-    SpecCompatibility cast = new SpecCompatibility(journal);
+    SpecCompatibility required = new SpecCompatibility(journal);
     List<String> missing = new ArrayList<>();
-    cast.missing("node", cast.nodes, names(spec.nodes().stream().map(NodeSpec::name)), missing);
-    cast.missing("group", cast.groups, names(spec.groups().stream().map(GroupSpec::name)), missing);
+    required.missing(
+        "node", required.nodes, names(spec.nodes().stream().map(NodeSpec::name)), missing);
+    required.missing(
+        "group", required.groups, names(spec.groups().stream().map(GroupSpec::name)), missing);
     if (!missing.isEmpty()) {
       throw new InvalidInput(
-          "%s: it lacks %s; a replay needs every node and group that %s tells of, so give them their"
-                  .formatted(file, String.join(", ", missing), journal.file())
+          "%s: it lacks %s; a replay needs every node and group in %s, so give them "
+              + "their".formatted(file, String.join(", ", missing), journal.file())
               + " old names, or take out the lines from before they were removed");
     }
   }
@@ -67,8 +70,8 @@ final class SpecCompatibility {
     });
   }
 
-  private void take(ClusterEvent happening, int line) {
-    switch (happening) {
+  private void collectNames(ClusterEvent event, int line) {
+    switch (event) {
       case ClusterEvent.NodeReturned h -> node(h.node(), line);
       case ClusterEvent.NodeSilent h -> node(h.node(), line);
       case ClusterEvent.NodeLeft h -> node(h.node(), line);

@@ -7,13 +7,13 @@ import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.lab.scenario.SpecFile;
 import java.nio.file.Path;
 
-/** Reads the specs that are to play a journal. */
+/** Reads the specs for a replay. */
 public record Specs(JournalFile journal, Variables variables) {
 
   /**
    * Reads a spec as {@code handoff validate} does.
    *
-   * @throws InvalidInput if it is none, or cannot play the journal
+   * @throws InvalidInput if it is invalid or does not match the journal
    */
   public ClusterSpec read(Path file) throws InvalidInput {
     return switch (SpecFile.read(file, variables)) {

@@ -1,4 +1,4 @@
-/** {@code handoff replay}: a journal as it was exported, and what another spec makes of it. */
+/** {@code handoff replay}: replays an exported journal with another spec. */
 @NullMarked
 package dev.handoff.console.replay;
 

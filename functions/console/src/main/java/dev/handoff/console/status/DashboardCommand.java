@@ -48,17 +48,17 @@ public final class DashboardCommand implements Callable<Integer> {
       PrintWriter out = command.commandLine().getOut();
       out.println(page.address());
       out.flush();
-      new CountDownLatch(1).await(); // Until the process is told to end.
+      new CountDownLatch(1).await(); // Blocks until the process is stopped.
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // That is how it ends where it is not a process.
+      Thread.currentThread().interrupt(); // An in-process caller stops it by interrupting.
     }
     return ExitCode.DONE;
   }
 
   /**
-   * Opens a page.
+   * Starts the dashboard.
    *
-   * @param client closed with the page, and also if there will be none
+   * @param client closed with the dashboard, or if the start fails
    */
   static DashboardServer open(ClusterClient client, int port) throws NoController, InvalidInput {
     if (port < 0 || port > 65_535) {
@@ -70,7 +70,7 @@ public final class DashboardCommand implements Callable<Integer> {
     } catch (IOException e) {
       client.close();
       throw new NoController(
-          "port %d of 127.0.0.1 cannot be had (%s); 0 takes any that is free"
+          "cannot listen on port %d of 127.0.0.1 (%s); use 0 for any free port"
               .formatted(port, e.getMessage()));
     }
   }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Says why a group is where it is. */
+/** Explains a group's placement. */
 @Command(
     name = "explain",
     description = "Say why a group is where it is, why not elsewhere, and what would move it.")
@@ -63,7 +63,7 @@ public final class ExplainCommand implements Callable<Integer> {
           .forEach(member -> line.add(member.getKey(), member.getValue()));
       out.println(line);
     } else {
-      ExplanationText.lines(answer, terminal.columns(), terminal.paint()).forEach(out::println);
+      ExplanationText.lines(answer, terminal.columns(), terminal.colors()).forEach(out::println);
     }
     return ExitCode.DONE;
   }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
     })
 public final class HistoryCommand implements Callable<Integer> {
 
-  private static final int MOST_ENTRIES = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   @Mixin private final TargetOptions connection;
 
@@ -83,7 +83,7 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--json", description = "as one JSON object a line")
   private boolean json;
 
-  /** What {@code --kind} may be, for shells that complete it. */
+  /** Shell completion candidates for {@code --kind}. */
   static final class Kinds implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
@@ -106,22 +106,22 @@ public final class HistoryCommand implements Callable<Integer> {
     List<JournalEntry> wanted;
     try (ClusterClient controller = connection.open()) {
       JournalFilter filter = filter(controller, now);
-      List<JournalEntry> found = controller.history(filter.isEmpty() ? limit : MOST_ENTRIES);
-      List<JournalEntry> admitted = found.stream().filter(filter::admits).toList();
+      List<JournalEntry> found = controller.history(filter.isEmpty() ? limit : MAX_ENTRIES);
+      List<JournalEntry> admitted = found.stream().filter(filter::matches).toList();
       wanted = admitted.subList(Math.max(0, admitted.size() - limit), admitted.size());
-      boolean cut = !filter.isEmpty() && found.size() >= MOST_ENTRIES && wanted.size() < limit;
+      boolean cut = !filter.isEmpty() && found.size() >= MAX_ENTRIES && wanted.size() < limit;
       if (cut && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
         command
             .commandLine()
             .getErr()
-            .println("only the newest " + MOST_ENTRIES + " entries were looked at");
+            .println("only the newest " + MAX_ENTRIES + " entries were searched");
       }
     }
     PrintWriter out = command.commandLine().getOut();
     if (json) {
       wanted.forEach(entry -> out.println(line(entry)));
     } else {
-      HistoryText.lines(wanted, now, terminal.columns(), terminal.paint()).forEach(out::println);
+      HistoryText.lines(wanted, now, terminal.columns(), terminal.colors()).forEach(out::println);
     }
     return ExitCode.DONE;
   }
@@ -134,15 +134,15 @@ public final class HistoryCommand implements Callable<Integer> {
     for (String kind : kinds) {
       if (!JournalFilter.allKinds().contains(kind)) {
         throw new InvalidInput(
-            "nothing of kind '%s' happens: %s"
+            "unknown kind '%s': %s"
                 .formatted(kind, Suggestion.instead(kind, JournalFilter.allKinds())));
       }
     }
     return new JournalFilter(
-        names(controller), node, Set.copyOf(kinds), since == null ? null : moment(since, now));
+        names(controller), node, Set.copyOf(kinds), since == null ? null : parseSince(since, now));
   }
 
-  /** The group and its members; what is gone from the spec is still in the journal by its name. */
+  /** Returns the group and its members. A name removed from the spec still matches the journal. */
   private Set<String> names(ClusterClient controller) throws ClusterClientException {
     if (group == null) {
       return Set.of();
@@ -156,29 +156,29 @@ public final class HistoryCommand implements Callable<Integer> {
     return names;
   }
 
-  private static Instant moment(String said, Instant now) throws InvalidInput {
-    Duration ago = Durations.parse(said);
+  private static Instant parseSince(String text, Instant now) throws InvalidInput {
+    Duration ago = Durations.parse(text);
     if (ago != null) {
       return now.minus(ago);
     }
     try {
-      return Instant.parse(said);
+      return Instant.parse(text);
     } catch (DateTimeParseException e) {
       throw new InvalidInput(
-          "--since %s: %s; or a moment in UTC such as 2026-01-31T12:00:00Z"
-              .formatted(said, Durations.ALLOWED));
+          "--since %s: %s; or a UTC timestamp such as 2026-01-31T12:00:00Z"
+              .formatted(text, Durations.ALLOWED));
     }
   }
 
   private static JsonObject line(JournalEntry entry) {
     JsonObject line = new JsonObject();
     line.addProperty("at", Timestamps.iso(entry.at()));
-    JsonObject happening =
+    JsonObject event =
         JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
-    line.add("event", happening.remove("type"));
+    line.add("event", event.remove("type"));
     line.addProperty("number", entry.number());
     line.addProperty("cluster", entry.cluster());
-    happening.entrySet().forEach(member -> line.add(member.getKey(), member.getValue()));
+    event.entrySet().forEach(member -> line.add(member.getKey(), member.getValue()));
     return line;
   }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a handover down for the post-mortem. */
+/** Writes a post-mortem report of a handover. */
 @Command(
     name = "report",
     description = {

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     })
 public final class StatusCommand implements Callable<Integer> {
 
-  private static final long PACE_MILLIS = 1_000;
+  private static final long REFRESH_MILLIS = 1_000;
 
   @Mixin private final TargetOptions connection;
 
@@ -75,7 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
       int columns = terminal.columns();
       int code = print(controller, columns);
       while (watch) {
-        Thread.sleep(PACE_MILLIS);
+        Thread.sleep(REFRESH_MILLIS);
         print(controller, columns);
       }
       return code;
@@ -89,9 +89,9 @@ public final class StatusCommand implements Callable<Integer> {
     if (json) {
       views.forEach(view -> out.println(line(view)));
     } else if (several) {
-      ClusterListText.lines(views, columns, terminal.paint()).forEach(out::println);
+      ClusterListText.lines(views, columns, terminal.colors()).forEach(out::println);
     } else {
-      StatusText.lines(views.getFirst(), columns, terminal.paint()).forEach(out::println);
+      StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out::println);
     }
     out.flush();
     return exitCode(views);
@@ -106,11 +106,11 @@ public final class StatusCommand implements Callable<Integer> {
 
   private List<String> lines(ClusterClient controller, int columns) throws ClusterClientException {
     return all || controller.isAboutSeveral()
-        ? ClusterListText.lines(controller.overview(), columns, terminal.paint())
-        : StatusText.lines(controller.status(), columns, terminal.paint());
+        ? ClusterListText.lines(controller.overview(), columns, terminal.colors())
+        : StatusText.lines(controller.status(), columns, terminal.colors());
   }
 
-  /** A controller that cannot be reached for a while is no reason to stop looking. */
+  /** Refreshes the status, and keeps polling while the controller is unreachable. */
   private void watchInPlace(ClusterClient controller) throws ClusterClientException, IOException {
     List<String> last = lines(controller, terminal.columns());
     try (WatchScreen screen = WatchScreen.open()) {
@@ -124,10 +124,10 @@ public final class StatusCommand implements Callable<Integer> {
           shown = framed("", last);
         } catch (ClusterClientException e) {
           String since =
-              "NOT REACHED since " + RelativeTime.moment(reached) + ": " + e.getMessage();
-          shown = framed(terminal.paint().red(since), last);
+              "UNREACHABLE since " + RelativeTime.moment(reached) + ": " + e.getMessage();
+          shown = framed(terminal.colors().red(since), last);
         }
-      } while (screen.stays(PACE_MILLIS));
+      } while (screen.awaitNextFrame(REFRESH_MILLIS));
     }
   }
 
@@ -135,8 +135,8 @@ public final class StatusCommand implements Callable<Integer> {
     List<String> frame = new ArrayList<>();
     frame.add(
         terminal
-            .paint()
-            .dim(RelativeTime.moment(Instant.now()) + ", every second; q or Ctrl-C ends"));
+            .colors()
+            .dim(RelativeTime.moment(Instant.now()) + ", every second; q or Ctrl-C quits"));
     if (!notice.isEmpty()) {
       frame.add(notice);
     }
@@ -144,23 +144,23 @@ public final class StatusCommand implements Callable<Integer> {
     return frame;
   }
 
-  /** A view with its health in front: see docs/status.md. */
+  /** Returns the view as JSON, health first. See docs/status.md. */
   public static JsonObject line(ClusterView view) {
     Health health = Health.of(view);
     JsonObject line = new JsonObject();
     line.addProperty("at", Timestamps.iso(view.at()));
     line.addProperty("event", "status");
     line.addProperty("level", Kebab.of(health.level()));
-    JsonArray troubles = new JsonArray();
+    JsonArray problems = new JsonArray();
     health
         .troubles()
-        .forEach(trouble -> {
+        .forEach(problem -> {
           JsonObject one = new JsonObject();
-          one.addProperty("level", Kebab.of(trouble.level()));
-          one.addProperty("words", trouble.words());
-          troubles.add(one);
+          one.addProperty("level", Kebab.of(problem.level()));
+          one.addProperty("words", problem.words());
+          problems.add(one);
         });
-    line.add("troubles", troubles);
+    line.add("troubles", problems);
     JsonParser.parseString(Json.write(view))
         .getAsJsonObject()
         .entrySet()

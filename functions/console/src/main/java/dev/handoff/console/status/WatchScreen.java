@@ -12,8 +12,8 @@ import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * A page that is shown anew in place: only what has changed is written, and what was on the
- * terminal before comes back at the end.
+ * A screen that is redrawn in place. It writes only changes, and restores the terminal's content on
+ * close.
  */
 public final class WatchScreen implements AutoCloseable {
 
@@ -22,14 +22,14 @@ public final class WatchScreen implements AutoCloseable {
   private final Terminal terminal;
   private final Attributes before;
   private final Display display;
-  private volatile boolean left;
+  private volatile boolean quit;
 
   /** Takes over a terminal. */
   public WatchScreen(Terminal terminal) {
     this.terminal = terminal;
     this.before = terminal.enterRawMode();
     this.display = new Display(terminal, true);
-    terminal.handle(Signal.INT, signal -> left = true);
+    terminal.handle(Signal.INT, signal -> quit = true);
     terminal.puts(Capability.enter_ca_mode);
     terminal.puts(Capability.cursor_invisible);
     display.clear();
@@ -40,12 +40,12 @@ public final class WatchScreen implements AutoCloseable {
     return new WatchScreen(TerminalBuilder.builder().system(true).build());
   }
 
-  /** How wide a line may be: in the last column a terminal that wraps by itself may lose it. */
+  /** Returns the usable width. An auto-wrapping terminal may lose the last column. */
   public int columns() {
     return Math.max(1, terminal.getSize().getColumns() - 1);
   }
 
-  /** Shows these lines in the place of the last; what does not fit is counted. */
+  /** Replaces the displayed lines. Shows a count of those that do not fit. */
   public void show(List<String> lines) {
     int rows = Math.max(2, terminal.getSize().getRows());
     List<String> fitting = new ArrayList<>(lines.subList(0, Math.min(rows, lines.size())));
@@ -61,19 +61,19 @@ public final class WatchScreen implements AutoCloseable {
         0);
   }
 
-  /** Waits; false: the person wants to leave, by {@code q} or Ctrl-C. */
-  public boolean stays(long millis) {
+  /** Waits. Returns false if the user quits with {@code q} or Ctrl-C. */
+  public boolean awaitNextFrame(long millis) {
     long end = System.nanoTime() + millis * 1_000_000;
-    while (!left) {
+    while (!quit) {
       long rest = (end - System.nanoTime()) / 1_000_000;
       if (rest <= 0) {
         return true;
       }
       try {
         int key = terminal.reader().read(rest);
-        left |= key != EXPIRED && (key == 'q' || key == 'Q' || key < 0);
+        quit |= key != EXPIRED && (key == 'q' || key == 'Q' || key < 0);
       } catch (IOException e) {
-        left = true; // The terminal is gone.
+        quit = true; // The terminal is gone.
       }
     }
     return false;

@@ -43,12 +43,12 @@ public final class ValidateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Variables set = new Variables(variables);
-    return isScenario ? told(ScenarioReader.read(file, set)) : told(SpecFile.read(file, set));
+    return isScenario ? print(ScenarioReader.read(file, set)) : print(SpecFile.read(file, set));
   }
 
-  private int told(ScenarioResult result) {
+  private int print(ScenarioResult result) {
     return switch (result) {
-      case ScenarioResult.Invalid invalid -> refused(invalid.toString());
+      case ScenarioResult.Invalid invalid -> printErrors(invalid.toString());
       case ScenarioResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
         out()
@@ -63,9 +63,9 @@ public final class ValidateCommand implements Callable<Integer> {
     };
   }
 
-  private int told(SpecResult result) {
+  private int print(SpecResult result) {
     return switch (result) {
-      case SpecResult.Invalid invalid -> refused(invalid.toString());
+      case SpecResult.Invalid invalid -> printErrors(invalid.toString());
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
         out().println(file + ": " + summary(valid.spec()));
@@ -76,7 +76,7 @@ public final class ValidateCommand implements Callable<Integer> {
     };
   }
 
-  private int refused(String problems) {
+  private int printErrors(String problems) {
     command.commandLine().getErr().println(problems);
     return ExitCode.BAD_INPUT;
   }

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * The whole command on a local AWS API server, with the real Terraform and real beacons. It is
- * killed three times, at moments that a seed chooses: {@code -Dhandoff.seed=N} repeats them.
+ * Runs the command on a local AWS API server with real Terraform and beacons. Kills it three times
+ * at random points. Reproduce with {@code -Dhandoff.seed=N}.
  */
 final class AcceptanceIT {
 
@@ -52,12 +52,12 @@ final class AcceptanceIT {
   private URI server = URI.create("http://127.0.0.1:1");
 
   @Test
-  void aRunThatIsKilledAgainAndAgainPassesInTheEndAndLeavesNothing() throws Exception {
+  void repeatedlyKilledRunPassesAndLeavesNothing() throws Exception {
     assumeTrue(Terraform.find(System.getenv()).isPresent(), "no terraform on the PATH");
     assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
     server = MotoServer.shared().orElseThrow().endpoint();
 
-    // While Terraform creates: what it has begun is not in its state.
+    // Kill during creation: pending resources are not in the state.
     List<String> words = new ArrayList<>(List.of("--endpoint", server.toString()));
     words.addAll(CommandProcess.newRun(folder, LocalFunction.artifact().toAbsolutePath()));
     Process creating = start(words);
@@ -65,13 +65,13 @@ final class AcceptanceIT {
     await(creating, () -> finished("terraform.log") >= created);
     killAll(creating);
 
-    // While failovers are played: nodes and controller die with the command.
+    // Kill during failovers: nodes and controller die with the command.
     Process testing = start(RESUME);
     int results = 2 + random.nextInt(6);
     await(testing, () -> run().results().size() >= results);
     killAll(testing);
 
-    // While Terraform removes.
+    // Kill during removal.
     Process removing = start(RESUME);
     await(removing, () -> run().phase() == Run.Phase.REMOVING);
     long before = finished("terraform.log");
@@ -108,7 +108,7 @@ final class AcceptanceIT {
     }
   }
 
-  /** As when the machine loses its power: Terraform dies with the command. */
+  /** Kills the command and Terraform, like a power loss. */
   private static void killAll(Process process) throws InterruptedException {
     List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
     process.destroyForcibly().waitFor();
@@ -116,13 +116,13 @@ final class AcceptanceIT {
     all.forEach(each -> each.onExit().join());
   }
 
-  /** How many steps Terraform has done. */
+  /** Counts Terraform's completed steps. */
   private long finished(String log) {
     Path file = folder.resolve("run/modules/terraform/acceptance/aws").resolve(log);
     try (Stream<String> lines = Files.lines(file)) {
       return lines.filter(line -> line.contains("\"type\":\"apply_complete\"")).count();
     } catch (IOException e) {
-      return 0; // It has not begun.
+      return 0; // Not started yet.
     }
   }
 
@@ -142,9 +142,7 @@ final class AcceptanceIT {
     }
   }
 
-  /**
-   * Instances, addresses and tables that the server still has, asked without the command's code.
-   */
+  /** Lists remaining instances, addresses and tables without using the command's code. */
   private List<String> left(String run) {
     List<String> left = new ArrayList<>();
     AwsSettings settings =

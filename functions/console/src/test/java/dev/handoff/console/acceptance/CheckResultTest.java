@@ -14,14 +14,14 @@ final class CheckResultTest {
   }
 
   @Test
-  void aWarningOfDoctorIsNoFailure() {
+  void doctorWarningPasses() {
     assertEquals(
         new CheckResult(AcceptanceCheck.DOCTOR, Outcome.PASSED, "1 checks without a failure"),
         CheckResult.ofDoctor(List.of(found(dev.handoff.console.doctor.Check.Outcome.WARN))));
   }
 
   @Test
-  void aFailureOfDoctorIsNamedWithItsArea() {
+  void doctorFailureIncludesItsArea() {
     assertEquals(
         new CheckResult(AcceptanceCheck.DOCTOR, Outcome.FAILED, "network: a tag is missing"),
         CheckResult.ofDoctor(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client that runs on a third instance, as that instance runs it: by Python. */
+/** Runs the third instance's client script with Python. */
 final class ClientScriptTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -76,7 +76,8 @@ final class ClientScriptTest {
     waiting.until(
         "the client is no longer served",
         TIMEOUT,
-        () -> client.isServed() ? Poller.Look.missing("it is") : Poller.Look.found(true));
+        () ->
+            client.isServed() ? Poller.PollResult.missing("it is") : Poller.PollResult.found(true));
     HttpServer second = server(port);
     waiting.until("the client is served again", TIMEOUT, () -> served(client));
     second.stop(0);
@@ -86,8 +87,11 @@ final class ClientScriptTest {
     assertFalse(client.waited().isPositive(), "an interruption before the mark counts no more");
   }
 
-  private static Poller.Look<Boolean> served(RemoteClient client) throws ClusterClientException {
-    return client.isServed() ? Poller.Look.found(true) : Poller.Look.missing("no answers");
+  private static Poller.PollResult<Boolean> served(RemoteClient client)
+      throws ClusterClientException {
+    return client.isServed()
+        ? Poller.PollResult.found(true)
+        : Poller.PollResult.missing("no answers");
   }
 
   private static String read(Path file) throws ClusterClientException {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code handoff acceptance} as a process of its own, which can be killed. */
+/** Runs {@code handoff acceptance} in a separate process that can be killed. */
 final class CommandProcess {
 
   private CommandProcess() {}

@@ -44,9 +44,9 @@ final class FailedPreparationTest {
     return Files.createDirectories(opened.modules().resolve("terraform/acceptance/aws"));
   }
 
-  /** A killed command leaves its Terraform at work, which may still be planning. */
+  /** A killed command leaves Terraform running, possibly still planning. */
   @Test
-  void whatAFormerTerraformStillCreatesIsNotForgotten() throws Exception {
+  void tracksResourcesOfStillRunningTerraform() throws Exception {
     try (RunFolder opened = RunFolder.open(folder.resolve("run"))) {
       Path module = module(opened);
       Process former =
@@ -62,11 +62,11 @@ final class FailedPreparationTest {
   }
 
   @Test
-  void aRunThatHasCreatedNothingIsOver() throws Exception {
+  void runThatCreatedNothingIsFinished() throws Exception {
     try (RunFolder opened = RunFolder.open(folder.resolve("run"))) {
       module(opened);
 
-      Run ended = acceptance(opened).toItsEnd();
+      Run ended = acceptance(opened).complete();
 
       assertEquals(Run.Phase.REMOVED, ended.phase());
       assertTrue(ended.hasFailed(AcceptanceCheck.CREATION), progress::toString);

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The failovers of an acceptance run, with the function's image and real beacons, on the server
- * that plays Oracle's services. That server has no network: the client always gets answers.
+ * Tests acceptance failovers with the function's image and real beacons on the fake Oracle server.
+ * It has no network, so the client always gets responses.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class FailoverOnOracleIT {
@@ -72,11 +72,11 @@ final class FailoverOnOracleIT {
   }
 
   /** Nodes are processes, and one of them loses its power. */
-  private final class Played implements Testbed {
+  private final class ProcessTestbed implements Testbed {
     private final ClusterClient client = new InstallationClient(installation, "acceptance");
 
     @Override
-    public ClusterClient contact() {
+    public ClusterClient controller() {
       return client;
     }
 
@@ -139,7 +139,7 @@ final class FailoverOnOracleIT {
 
   private Failover played(FailoverPlayer player, AcceptanceCheck check) {
     try {
-      return player.play(check);
+      return player.run(check);
     } catch (ClusterClientException e) {
       throw new AssertionError(e.getMessage() + "\n" + site.logs(), e);
     }
@@ -147,7 +147,7 @@ final class FailoverOnOracleIT {
 
   @Test
   void aMoveAndALostNodeAreMeasured() throws Exception {
-    FailoverPlayer player = new FailoverPlayer(new Played(), new SystemTime());
+    FailoverPlayer player = new FailoverPlayer(new ProcessTestbed(), new SystemTime());
 
     Failover move = played(player, AcceptanceCheck.OPERATOR_MOVE);
     String owner = move.to();

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command is terminated while Terraform, here a script that notes its calls, creates. */
+/** Terminates the command during creation. Terraform is a stub that records its calls. */
 final class InterruptionTest {
 
   private static final String TERRAFORM =
@@ -52,8 +52,8 @@ final class InterruptionTest {
             Duration.ofMinutes(2),
             () ->
                 Files.exists(folder.resolve("creating"))
-                    ? Poller.Look.found(true)
-                    : Poller.Look.missing("it does not"));
+                    ? Poller.PollResult.found(true)
+                    : Poller.PollResult.missing("it does not"));
 
     process.destroy();
 

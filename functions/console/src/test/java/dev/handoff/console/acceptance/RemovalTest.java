@@ -15,10 +15,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cloud refuses to remove something at first, as it does while another call uses it. */
+/** Tests a removal that fails at first, as when the resource is still in use. */
 final class RemovalTest {
 
-  /** In place of Terraform: it fails while it creates, and the first time that it removes. */
+  /** A Terraform stub that fails on creation and on the first removal. */
   private static final String TERRAFORM =
       """
       #!/bin/sh
@@ -35,7 +35,7 @@ final class RemovalTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void whatCannotBeRemovedAtFirstIsTriedOnceMore() throws Exception {
+  void retriesFailedRemovalOnce() throws Exception {
     assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
     Path program = Files.writeString(folder.resolve("terraform"), TERRAFORM);
     assertTrue(program.toFile().setExecutable(true));

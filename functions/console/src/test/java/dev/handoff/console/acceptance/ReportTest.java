@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The report of a run on a local server, as it was written. */
+/** Tests a recorded report of a run on a local server. */
 final class ReportTest {
 
   private static AcceptanceReport report() throws Exception {
@@ -23,9 +23,9 @@ final class ReportTest {
     }
   }
 
-  /** Printed here, so that the page can be brought up to date by copying. */
+  /** Prints the text, so it can be copied into the documentation. */
   @Test
-  void theDocumentationShowsTheTextAsItIs() throws Exception {
+  void documentationMatchesTextReport() throws Exception {
     String text = String.join("\n", ReportText.lines(report()));
     System.out.println(text);
     Path page =
@@ -38,7 +38,7 @@ final class ReportTest {
   }
 
   @Test
-  void theHtmlFileHasTheSameResultsAndNeedsNothingElse() throws Exception {
+  void htmlHasSameResultsAndIsSelfContained() throws Exception {
     AcceptanceReport report = report();
 
     String html = AcceptancePage.html(report);
@@ -56,7 +56,7 @@ final class ReportTest {
   }
 
   @Test
-  void theJsonFileIsReadAsItWasWritten() throws Exception {
+  void jsonRoundTrips() throws Exception {
     AcceptanceReport report = report();
 
     assertEquals(report, Json.read(Json.write(report), AcceptanceReport.class));

@@ -30,7 +30,7 @@ final class RunFolderTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void aRunIsReadAsItWasWritten() throws InvalidInput {
+  void runRoundTrips() throws InvalidInput {
     try (RunFolder first = RunFolder.open(folder)) {
       assertEquals(Optional.empty(), first.read());
       first.write(RUN);
@@ -42,7 +42,7 @@ final class RunFolderTest {
   }
 
   @Test
-  void aFileThatIsNoRunIsReportedWithWhereTheStateIs() throws InvalidInput, IOException {
+  void invalidRunFileReportsStateLocation() throws InvalidInput, IOException {
     Files.writeString(folder.resolve("run.json"), "{}");
     try (RunFolder opened = RunFolder.open(folder)) {
       InvalidInput refused = assertThrows(InvalidInput.class, opened::read);
@@ -65,7 +65,7 @@ final class RunFolderTest {
   }
 
   @Test
-  void eachRunHasANameThatTheTerraformModuleTakes() {
+  void runNameIsValidForTerraformModule() {
     assertTrue(RUN.id().matches("acceptance-[a-z0-9]{6}"), RUN.id());
   }
 }

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A headless Chromium of its own profile, talked to by the DevTools protocol (<a
- * href="https://chromedevtools.github.io/devtools-protocol/">its description</a>).
+ * A headless Chromium with its own profile, driven by the <a
+ * href="https://chromedevtools.github.io/devtools-protocol/">DevTools protocol</a>.
  */
 public final class Browser implements AutoCloseable {
 
@@ -56,7 +56,7 @@ public final class Browser implements AutoCloseable {
             .join();
   }
 
-  /** The program that the environment variable CHROMIUM names, or one on the path. */
+  /** Finds the executable in the CHROMIUM variable or on the path. */
   public static Optional<Path> program() {
     String named = System.getenv("CHROMIUM");
     if (named != null) {
@@ -69,7 +69,7 @@ public final class Browser implements AutoCloseable {
         .findFirst();
   }
 
-  /** Starts it. */
+  /** Starts the browser. */
   public static Browser start(Path program) throws IOException {
     Path profile = Files.createTempDirectory("handoff-browser");
     Process process =
@@ -102,7 +102,7 @@ public final class Browser implements AutoCloseable {
     while (line != null) {
       Matcher found = LISTENING.matcher(line);
       if (found.find()) {
-        Thread.ofVirtual().start(() -> drain(lines)); // A full pipe would stop it.
+        Thread.ofVirtual().start(() -> drain(lines)); // A full pipe would block the browser.
         return found.group(1);
       }
       said.append(line).append('\n');
@@ -118,7 +118,7 @@ public final class Browser implements AutoCloseable {
         line = lines.readLine();
       }
     } catch (IOException e) {
-      // The browser has ended, and what it says with it.
+      // The browser has exited.
     }
   }
 

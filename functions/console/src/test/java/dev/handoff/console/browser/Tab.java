@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
-/** One page in the browser, with all that went wrong in it and all that it asked for. */
+/** A browser tab that records its errors and requests. */
 public final class Tab {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -26,8 +26,8 @@ public final class Tab {
 
   private final Browser browser;
   private final String session;
-  private final List<String> troubles = new CopyOnWriteArrayList<>();
-  private final List<URI> asked = new CopyOnWriteArrayList<>();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private final List<URI> requestedUrls = new CopyOnWriteArrayList<>();
 
   Tab(Browser browser, String session) {
     this.browser = browser;
@@ -44,30 +44,30 @@ public final class Tab {
     }
     JsonObject said = message.getAsJsonObject("params");
     switch (message.get("method").getAsString()) {
-      case "Runtime.exceptionThrown" -> troubles.add(said.toString());
+      case "Runtime.exceptionThrown" -> errors.add(said.toString());
       case "Runtime.consoleAPICalled" -> {
         if (List.of("error", "warning").contains(said.get("type").getAsString())) {
-          troubles.add(said.toString());
+          errors.add(said.toString());
         }
       }
-      case "Log.entryAdded" -> troubles.add(said.getAsJsonObject("entry").toString());
+      case "Log.entryAdded" -> errors.add(said.getAsJsonObject("entry").toString());
       case "Network.requestWillBeSent" ->
-          asked.add(URI.create(said.getAsJsonObject("request").get("url").getAsString()));
+          requestedUrls.add(URI.create(said.getAsJsonObject("request").get("url").getAsString()));
       default -> {}
     }
   }
 
-  /** Errors and warnings of the console, and exceptions. */
-  public List<String> troubles() {
-    return troubles;
+  /** Returns console errors, warnings and exceptions. */
+  public List<String> errors() {
+    return errors;
   }
 
-  /** Every address that was asked for. */
-  public List<URI> asked() {
-    return asked;
+  /** Returns all requested URLs. */
+  public List<URI> requestedUrls() {
+    return requestedUrls;
   }
 
-  /** Goes there, as somebody would that prefers such a scheme. */
+  /** Opens a URL with a preferred colour scheme. */
   public void go(URI address, String scheme, int width, int height) {
     size(width, height);
     scheme(scheme);
@@ -76,7 +76,7 @@ public final class Tab {
     call("Page.navigate", where);
   }
 
-  /** Makes the window so large. */
+  /** Resizes the window. */
   public void size(int width, int height) {
     JsonObject size = new JsonObject();
     size.addProperty("width", width);
@@ -89,7 +89,7 @@ public final class Tab {
     call("Emulation.setScrollbarsHidden", hidden);
   }
 
-  /** Prefers light or dark from now on. */
+  /** Sets the light or dark scheme. */
   public void scheme(String scheme) {
     JsonObject feature = new JsonObject();
     feature.addProperty("name", "prefers-color-scheme");
@@ -101,7 +101,7 @@ public final class Tab {
     call("Emulation.setEmulatedMedia", media);
   }
 
-  /** What a script says; a promise is waited for. */
+  /** Evaluates a script, awaiting any promise. */
   public JsonElement evaluate(String script) {
     JsonObject expression = new JsonObject();
     expression.addProperty("expression", script);
@@ -113,18 +113,18 @@ public final class Tab {
     return value == null ? JsonNull.INSTANCE : value;
   }
 
-  /** Waits until a script says true. */
+  /** Waits until a script returns true. */
   public void await(String script) {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!evaluate("Boolean(" + script + ")").getAsBoolean()) {
       assertTrue(
           System.nanoTime() < end,
-          () -> script + " did not come about; " + troubles + "\n" + text("body"));
+          () -> script + " did not come about; " + errors + "\n" + text("body"));
       LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
     }
   }
 
-  /** Waits until nothing changes its place or colour any more. */
+  /** Waits until all animations end. */
   public void settle() {
     evaluate(
         """
@@ -134,7 +134,7 @@ public final class Tab {
         """);
   }
 
-  /** What stands there, as people see it. */
+  /** Returns an element's visible text. */
   public String text(String selector) {
     return evaluate("document.querySelector(%s)?.innerText ?? ''".formatted(quoted(selector)))
         .getAsString();
@@ -179,8 +179,8 @@ public final class Tab {
     }
   }
 
-  /** Saves what is in the window. */
-  public void picture(Path file) throws IOException {
+  /** Saves a screenshot. */
+  public void screenshot(Path file) throws IOException {
     JsonObject png = new JsonObject();
     png.addProperty("format", "png");
     String data = call("Page.captureScreenshot", png).get("data").getAsString();

@@ -38,16 +38,14 @@ final class AwsCostTest {
   @Test
   void eachNodeReadsItsOrdersAndTwoPeersAtMost() {
     assertEquals(
-        1_314_000,
-        line(AwsCost.of(1, Duration.ofSeconds(2), false), "what each node reads").quantity(),
-        0.5);
+        1_314_000, line(AwsCost.of(1, Duration.ofSeconds(2), false), "node reads").quantity(), 0.5);
     assertEquals(
         2 * 2_628_000,
-        line(AwsCost.of(2, Duration.ofSeconds(2), false), "what each node reads").quantity(),
+        line(AwsCost.of(2, Duration.ofSeconds(2), false), "node reads").quantity(),
         0.5);
     assertEquals(
         3 * 5 * 1_314_000,
-        line(AwsCost.of(5, Duration.ofSeconds(2), false), "what each node reads").quantity(),
+        line(AwsCost.of(5, Duration.ofSeconds(2), false), "node reads").quantity(),
         0.5);
   }
 
@@ -61,7 +59,7 @@ final class AwsCostTest {
   }
 
   @Test
-  void theSumIsThatOfItsLines() {
+  void totalIsSumOfLines() {
     Cost cost = AwsCost.of(2, Duration.ofSeconds(2), false);
 
     assertEquals(cost.lines().stream().mapToDouble(Line::usd).sum(), cost.usd(), 1e-9);
@@ -70,12 +68,12 @@ final class AwsCostTest {
   }
 
   @Test
-  void nothingIsNotACluster() {
+  void rejectsEmptyCluster() {
     assertThrows(IllegalArgumentException.class, () -> AwsCost.of(0, Duration.ofSeconds(2), false));
     assertThrows(IllegalArgumentException.class, () -> AwsCost.of(2, Duration.ZERO, false));
   }
 
-  /** The number of alarms and metrics is that of the template which installs them. */
+  /** The alarm and metric counts must match the template. */
   @Test
   void countsWhatTheTemplateInstalls() throws Exception {
     Path template = Path.of("..", "..", "infra", "sam", "template.yaml");
@@ -98,7 +96,7 @@ final class AwsCostTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"quickstart", "eip-apache", "vip-haproxy", "route-vip"})
-  void recordsAreNoLargerThanIsCalculatedWith(String example) {
+  void recordsFitTheAssumedSize(String example) {
     Path file = Path.of("..", "..", "infra", "examples", example, "cluster.yaml");
     var spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file)).spec();
     ClusterRecord busy = Samples.record(spec.cluster(), 7).withSpec(spec);

@@ -42,15 +42,14 @@ final class OciCostTest {
 
   @Test
   void eachNodeReadsTwoPeersAtMost() {
-    double one = line(OciCost.of(2, TWO_SECONDS), "what each node reads").quantity();
+    double one = line(OciCost.of(2, TWO_SECONDS), "node reads").quantity();
 
-    assertEquals(0, line(OciCost.of(1, TWO_SECONDS), "what each node reads").quantity(), 1e-9);
-    assertEquals(
-        5 * one, line(OciCost.of(5, TWO_SECONDS), "what each node reads").quantity(), 1e-6);
+    assertEquals(0, line(OciCost.of(1, TWO_SECONDS), "node reads").quantity(), 1e-9);
+    assertEquals(5 * one, line(OciCost.of(5, TWO_SECONDS), "node reads").quantity(), 1e-6);
   }
 
   @Test
-  void theFunctionOfASmallClusterIsCoveredByWhatATenancyGets() {
+  void freeTierCoversFunctionOfSmallCluster() {
     Cost cost = OciCost.of(2, TWO_SECONDS);
 
     assertEquals(2 * 43_800, line(cost, "function, each minute").quantity(), 0.5);
@@ -61,7 +60,7 @@ final class OciCostTest {
   }
 
   @Test
-  void theFunctionOfALargeClusterIsNot() {
+  void freeTierDoesNotCoverFunctionOfLargeCluster() {
     Cost cost = OciCost.of(60, TWO_SECONDS);
 
     assertFalse(line(cost, "function, each minute").coveredForFree());
@@ -70,20 +69,20 @@ final class OciCostTest {
 
   @Test
   void fiftyPartitionsHaveAMinimum() {
-    assertTrue(find(OciCost.of(49, TWO_SECONDS), "least").isEmpty());
-    assertEquals(182.50, line(OciCost.of(50, TWO_SECONDS), "least").usd(), CENT);
-    assertEquals(2 * 182.50, line(OciCost.of(100, TWO_SECONDS), "least").usd(), CENT);
+    assertTrue(find(OciCost.of(49, TWO_SECONDS), "minimum").isEmpty());
+    assertEquals(182.50, line(OciCost.of(50, TWO_SECONDS), "minimum").usd(), CENT);
+    assertEquals(2 * 182.50, line(OciCost.of(100, TWO_SECONDS), "minimum").usd(), CENT);
   }
 
   @Test
-  void theSumIsThatOfItsLines() {
+  void totalIsSumOfLines() {
     Cost cost = OciCost.of(2, TWO_SECONDS);
 
     assertEquals(cost.lines().stream().mapToDouble(Line::usd).sum(), cost.usd(), 1e-9);
   }
 
   @Test
-  void nothingIsNotACluster() {
+  void rejectsEmptyCluster() {
     assertThrows(IllegalArgumentException.class, () -> OciCost.of(0, TWO_SECONDS));
     assertThrows(IllegalArgumentException.class, () -> OciCost.of(2, Duration.ZERO));
   }

@@ -75,17 +75,17 @@ final class BeatChecksTest {
   }
 
   @Test
-  void aSequenceThatMovesIsASignOfLife() {
+  void advancingSequencePasses() {
     List<Check> checks = healthy();
 
     says(Outcome.OK, "web: n1 beats", of("beats", checks));
-    says(Outcome.OK, "holds the plan", of("plans", checks));
-    says(Outcome.OK, "last noted", of("schedule", checks));
+    says(Outcome.OK, "has the current plan", of("plans", checks));
+    says(Outcome.OK, "last wrote", of("schedule", checks));
     assertTrue(checks.stream().noneMatch(check -> check.area().equals("clocks")));
   }
 
   @Test
-  void aBeaconOfAnotherVersionIsNamed() {
+  void reportsBeaconVersionMismatch() {
     NodeReading.Heard heard = (NodeReading.Heard) heard(2, "plan-1", ORDERS);
     NodeReading old = new NodeReading.Heard(heard.beat().sentBy("1.9"), ORDERS);
     NodeReading same = new NodeReading.Heard(heard.beat().sentBy("2.0"), ORDERS);
@@ -99,56 +99,56 @@ final class BeatChecksTest {
   }
 
   @Test
-  void aSequenceThatStandsStillIsNone() {
+  void unchangedSequenceFails() {
     NodeReading same = heard(7, "plan-1", ORDERS);
 
     says(Outcome.FAIL, "not sent a beat in 3.0 s", of("beats", checks(same, same)));
   }
 
   @Test
-  void theFirstBeatWhileWeLookIsASignOfLife() {
+  void firstBeatBetweenReadingsPasses() {
     List<Check> checks = checks(new NodeReading.NotHeard(), heard(1, "plan-1", ORDERS));
 
     says(Outcome.OK, "web: n1 beats", of("beats", checks));
   }
 
   @Test
-  void aNodeThatWasNeverHeardNeedsABeacon() {
+  void nodeWithoutBeatsNeedsABeacon() {
     NodeReading none = new NodeReading.NotHeard();
 
-    says(Outcome.FAIL, "never been heard", of("beats", checks(none, none)));
+    says(Outcome.FAIL, "never sent a beat", of("beats", checks(none, none)));
   }
 
   @Test
-  void aNodeThatSaidGoodbyeIsNoFault() {
+  void cleanShutdownIsNotAFailure() {
     NodeReading left = heard(7, "plan-1", ORDERS, true);
 
-    says(Outcome.WARN, "said goodbye", of("beats", checks(left, left)));
+    says(Outcome.WARN, "has shut down", of("beats", checks(left, left)));
   }
 
   @Test
-  void nonsenseIsToldWithWhatItIs() {
+  void reportsMalformedBeat() {
     NodeReading nonsense = new NodeReading.Malformed("{}", "it speaks for n7", null);
 
     says(Outcome.FAIL, "it speaks for n7", of("beats", checks(nonsense, nonsense)));
   }
 
   @Test
-  void aClockAheadIsToldByHowMuch() {
+  void reportsClockAhead() {
     server = SENT.minusSeconds(12);
 
-    says(Outcome.WARN, "its clock is some 12.0 s ahead", of("clocks", healthy()));
+    says(Outcome.WARN, "its clock is about 12.0 s ahead", of("clocks", healthy()));
   }
 
   @Test
-  void aClockBehindIsToldByHowMuch() {
+  void reportsClockBehind() {
     server = SENT.plusSeconds(60);
 
-    says(Outcome.WARN, "its clock is some 60.0 s behind", of("clocks", healthy()));
+    says(Outcome.WARN, "its clock is about 60.0 s behind", of("clocks", healthy()));
   }
 
   @Test
-  void aPlanThatWasNotFetchedIsToldWithBothVersions() {
+  void stalePlanReportsBothVersions() {
     List<Check> checks = checks(heard(1, "plan-0", ORDERS), heard(2, "plan-0", ORDERS));
 
     says(Outcome.WARN, "holds the plan 'plan-0', and should hold 'plan-1'", of("plans", checks));
@@ -161,7 +161,7 @@ final class BeatChecksTest {
   }
 
   @Test
-  void beatsThatNobodyNotesMeanThatTheScheduleIsBroken() {
+  void unrecordedBeatsMeanBrokenSchedule() {
     committed = SENT.minusSeconds(600);
 
     says(Outcome.FAIL, "although beats arrive", of("schedule", healthy()));

@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
-/** Tables, function, topic and this machine's clock, each as AWS may describe it. */
+/** Tests the table, function, topic and clock checks with possible AWS responses. */
 final class InstallationChecksTest {
 
   private static final Deployment PROD =
@@ -76,12 +76,12 @@ final class InstallationChecksTest {
     says(Outcome.FAIL, "no index 'clusters'", TableChecks.clusters(TABLE.copy().build()));
     says(
         Outcome.OK,
-        "is there",
+        "exists",
         TableChecks.clusters(TABLE.copy().globalSecondaryIndexes(List.of(index)).build()));
   }
 
   @Test
-  void aTableThatIsBeingMadeIsNoTableYet() {
+  void tableBeingCreatedFails() {
     TableDescription creating = TABLE.copy().tableStatus(TableStatus.CREATING).build();
 
     says(Outcome.FAIL, "is CREATING", TableChecks.nodes(creating));
@@ -106,7 +106,7 @@ final class InstallationChecksTest {
             PROD, json(environment.formatted(150, "test", "123456789012"))));
     says(
         Outcome.FAIL,
-        "those of account 999999999999",
+        "nodes in account 999999999999",
         FunctionChecks.configuration(
             PROD, json(environment.formatted(150, "prod", "999999999999"))));
     says(
@@ -116,7 +116,7 @@ final class InstallationChecksTest {
   }
 
   @Test
-  void aFunctionThatIsNotActiveIsToldWithTheReason() {
+  void reportsWhyFunctionIsInactive() {
     says(
         Outcome.FAIL,
         "it is Failed: no such key",
@@ -127,10 +127,10 @@ final class InstallationChecksTest {
   @Test
   void urgentBeatsNeedAnEventSource() {
     says(Outcome.OK, "reach the function", FunctionChecks.sources(PROD, json(SOURCE)));
-    says(Outcome.FAIL, "wake nobody", FunctionChecks.sources(PROD, json("{}")));
+    says(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, json("{}")));
     says(
         Outcome.FAIL,
-        "wake nobody",
+        "trigger nothing",
         FunctionChecks.sources(PROD, json(SOURCE.replace("prod-nodes", "test-nodes"))));
     says(
         Outcome.FAIL,
@@ -139,7 +139,7 @@ final class InstallationChecksTest {
   }
 
   @Test
-  void aTopicNeedsSomebodyWhoHasConfirmed() {
+  void topicNeedsConfirmedSubscription() {
     says(
         Outcome.OK,
         "2 confirmed",

@@ -73,17 +73,17 @@ final class NetworkChecksTest {
     return new Address.PrivateIp("ip", "10.0.0.9", null);
   }
 
-  private static void only(Outcome outcome, String found, String mend, List<Check> checks) {
+  private static void only(Outcome outcome, String found, String fix, List<Check> checks) {
     assertEquals(1, checks.size(), checks::toString);
     Check check = checks.getFirst();
     assertEquals(outcome, check.outcome(), checks::toString);
     assertTrue(check.found().contains(found), check::toString);
-    assertTrue(String.valueOf(check.fix()).contains(mend), check::toString);
+    assertTrue(String.valueOf(check.fix()).contains(fix), check::toString);
   }
 
   @Test
-  void allIsWellWhereEverythingIsThereAndTagged() {
-    only(Outcome.OK, "can be led to each", "null", checks(eip(), route(), privateIp()));
+  void passesIfAllResourcesExistAndAreTagged() {
+    only(Outcome.OK, "can be moved to every", "null", checks(eip(), route(), privateIp()));
   }
 
   @Test
@@ -93,7 +93,7 @@ final class NetworkChecksTest {
     only(
         Outcome.FAIL,
         "10.0.0.9 cannot move between n1 in subnet-a and n2 in subnet-b: a private IP cannot leave"
-            + " its subnet, and so not its zone (eu-central-1a, eu-central-1b)",
+            + " its subnet or its zone (eu-central-1a, eu-central-1b)",
         "use a route",
         checks(privateIp()));
   }
@@ -124,14 +124,14 @@ final class NetworkChecksTest {
   }
 
   @Test
-  void anInterfaceOfAnotherMachineIsToldWithBoth() {
+  void wrongAttachmentReportsBothInstances() {
     show("eni-2", networkInterface("i-9", "subnet-a", "eu-central-1a", false));
 
     only(Outcome.FAIL, "attached to i-9, not to i-2", "'interface' or 'instance'", checks(eip()));
   }
 
   @Test
-  void whatIsNotTaggedMayNotBeMoved() {
+  void untaggedResourceFails() {
     Item untagged = Objects.requireNonNull(items.get("eipalloc-1"));
     show("eipalloc-1", new Item(untagged.kind(), untagged.shown(), Map.of()));
 
@@ -143,7 +143,7 @@ final class NetworkChecksTest {
   }
 
   @Test
-  void whatBelongsToAnotherInstallationMayNotBeMoved() {
+  void resourceOfAnotherInstallationFails() {
     Item table = Objects.requireNonNull(items.get("rtb-1"));
     show("rtb-1", new Item(table.kind(), table.shown(), Map.of("handoff", "test")));
 
@@ -151,14 +151,14 @@ final class NetworkChecksTest {
   }
 
   @Test
-  void whatEc2DoesNotShowIsMissing() {
+  void reportsMissingResource() {
     items.remove("eni-1");
 
     only(Outcome.FAIL, "EC2 shows no eni-1 (the interface of n1)", "spelt", checks(eip()));
   }
 
   @Test
-  void whatMayNotBeReadIsNotTakenForMissing() {
+  void unreadableResourceIsNotReportedMissing() {
     ClusterSpec spec = Samples.spec("web", NODES, List.of(eip()));
     Network hidden =
         new Network(

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.ec2.Ec2Query;
-import dev.handoff.aws.ec2.Ec2World;
 import dev.handoff.aws.ec2.Reply;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.DynamoDbLocalServer;
@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
-/** What an AWS API server shows of a network, judged as it comes. */
+/** Runs the network checks against an AWS API server. */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
 final class NetworkTest {
 
-  private Ec2World world;
+  private Ec2Fixture world;
   private Ec2Query ec2;
   private Ec2Query test;
   private ClusterSpec spec;
@@ -36,7 +36,7 @@ final class NetworkTest {
   @BeforeEach
   void start() {
     URI aws = AwsServer.require();
-    world = new Ec2World(aws);
+    world = new Ec2Fixture(aws);
     ec2 = query(aws, DynamoDbLocalServer.credentials("operator"));
     test = query(aws, DynamoDbLocalServer.TEST);
     List<NodeSpec> nodes =
@@ -47,7 +47,7 @@ final class NetworkTest {
   }
 
   private static Ec2Query query(URI aws, AwsCredentialsProvider credentials) {
-    return new Ec2Query(Ec2World.settings(aws), credentials, Duration.ofMinutes(1));
+    return new Ec2Query(Ec2Fixture.settings(aws), credentials, Duration.ofMinutes(1));
   }
 
   @AfterEach
@@ -90,7 +90,7 @@ final class NetworkTest {
   }
 
   @Test
-  void whatIsTaggedAndUncheckedIsWell() {
+  void passesWithTagsAndSourceDestCheckOff() {
     tagAll();
     spec.nodes().forEach(node -> check(node, false));
 
@@ -101,7 +101,7 @@ final class NetworkTest {
   }
 
   @Test
-  void whatIsNotTaggedIsNamedOneByOne() {
+  void listsEachUntaggedResource() {
     spec.nodes().forEach(node -> check(node, false));
 
     List<Check> checks = checks();
@@ -113,7 +113,7 @@ final class NetworkTest {
   }
 
   @Test
-  void aSourceDestCheckThatIsOnIsSeen() {
+  void detectsEnabledSourceDestCheck() {
     tagAll();
     check(spec.nodes().get(0), false);
     check(spec.nodes().get(1), true);
@@ -125,7 +125,7 @@ final class NetworkTest {
   }
 
   @Test
-  void anInstanceThatIsToBePoweredOffMustExist() {
+  void fencingRequiresExistingInstance() {
     NodeSpec node = new NodeSpec("n1", "i-00000000000000001", null, Map.of());
     spec = fenced(Samples.spec("web", List.of(node), List.of()));
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each thing that can be amiss with an installation on Oracle Cloud, and how it is told. */
+/** Tests how doctor reports each problem on Oracle Cloud. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class OciDoctorTest {
 
@@ -80,12 +80,12 @@ final class OciDoctorTest {
   }
 
   @Test
-  void whatIsWellIsSaidToBe() throws Exception {
+  void reportsPassingChecks() throws Exception {
     examine(spec("alerts: {topic: " + TOPIC + "}"), TOPIC);
 
     says(Outcome.OK, "credentials", "you are " + ann.ocid());
     says(Outcome.OK, "permissions", "Oracle Cloud permits the function all 1 calls");
-    says(Outcome.OK, "network", "web: its addresses can be led to every node");
+    says(Outcome.OK, "network", "web: its addresses can be moved to every node");
     says(Outcome.OK, "topic", "web: its alerts go to " + TOPIC);
   }
 
@@ -105,7 +105,7 @@ final class OciDoctorTest {
 
     examine(spec("").replace("type: private-ip, address: " + ADDRESS, route), TOPIC);
 
-    says(Outcome.FAIL, "network", "web: " + n2 + " of n2 drops what a route leads to it");
+    says(Outcome.FAIL, "network", "web: " + n2 + " of n2 drops routed traffic");
     says(Outcome.FAIL, "network", "--skip-source-dest-check true");
   }
 
@@ -113,27 +113,27 @@ final class OciDoctorTest {
   void anAddressThatIsNotThereYetIsAWarning() throws Exception {
     examine(spec("").replace(ADDRESS, "10.0.0.201"), TOPIC);
 
-    says(Outcome.WARN, "network", "web: 10.0.0.201 is not there yet");
-    says(Outcome.WARN, "network", "is it spelt as you want it?");
+    says(Outcome.WARN, "network", "web: 10.0.0.201 does not exist yet");
+    says(Outcome.WARN, "network", "check that the address is correct");
   }
 
   @Test
-  void aClusterWithoutATopicIsAWarningThatNamesTheInstallations() throws Exception {
+  void missingTopicWarnsAndSuggestsInstallationTopic() throws Exception {
     examine(spec(""), TOPIC);
 
-    says(Outcome.WARN, "topic", "web: nobody is told of a failover");
+    says(Outcome.WARN, "topic", "web: failovers send no alerts");
     says(Outcome.WARN, "topic", "alerts: {topic: " + TOPIC + "} in its spec");
   }
 
   @Test
-  void whereTheInstallationHasNoTopicNoneIsNamed() throws Exception {
+  void suggestsNoTopicIfInstallationHasNone() throws Exception {
     examine(spec(""), "");
 
     says(Outcome.WARN, "topic", "alerts: {topic: OCID} in its spec");
   }
 
   @Test
-  void anotherTopicThanTheInstallationsIsAWarning() throws Exception {
+  void differentTopicWarns() throws Exception {
     examine(spec("alerts: {topic: ocid1.onstopic.oc1..other}"), TOPIC);
 
     says(Outcome.WARN, "topic", "web: its alerts go to ocid1.onstopic.oc1..other");
@@ -150,17 +150,17 @@ final class OciDoctorTest {
   }
 
   @Test
-  void aDeploymentThatNamesTheFunctionOfTheNodesFailsWithWhatToDo() throws Exception {
+  void deploymentWithNodeFunctionFailsWithFix() throws Exception {
     answer = Json.write(new Reply.Refused("this function accepts only beats"), Reply.class);
 
     examine(spec(""), TOPIC);
 
     says(Outcome.FAIL, "permissions", "this function accepts only beats");
-    says(Outcome.FAIL, "permissions", "write the description of the installation anew");
+    says(Outcome.FAIL, "permissions", "regenerate the deployment file");
   }
 
   @Test
-  void whatTheFunctionIsRefusedFailsWithWhereToLook() throws Exception {
+  void deniedPermissionFailsWithFix() throws Exception {
     answer = permitted(Ruling.REFUSED);
 
     examine(spec(""), TOPIC);
@@ -170,7 +170,7 @@ final class OciDoctorTest {
   }
 
   @Test
-  void whatCouldNotBeTriedIsAWarning() throws Exception {
+  void untestedPermissionWarns() throws Exception {
     answer = permitted(Ruling.UNCLEAR);
 
     examine(spec(""), TOPIC);
@@ -179,16 +179,16 @@ final class OciDoctorTest {
   }
 
   @Test
-  void whoMayNotInvokeTheFunctionIsTold() throws Exception {
+  void reportsDeniedInvoke() throws Exception {
     oci.policy(call -> !call.target().toString().contains("/invoke"));
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.WARN, "permissions", "the function was not asked what it may do");
+    says(Outcome.WARN, "permissions", "the function's permissions were not checked");
   }
 
   @Test
-  void aFunctionThatFailsFailsWithWhereItsLogIs() throws Exception {
+  void functionErrorPointsToLog() throws Exception {
     oci.faults()
         .always(
             call -> call.target().toString().contains("/invoke"),
@@ -201,7 +201,7 @@ final class OciDoctorTest {
   }
 
   @Test
-  void whoMayNotLookIntoTheBucketIsToldWhichPolicyLets() throws Exception {
+  void deniedBucketReadNamesRequiredPolicy() throws Exception {
     oci.policy(call -> !call.target().toString().startsWith("/n/"));
 
     doctor(TOPIC);

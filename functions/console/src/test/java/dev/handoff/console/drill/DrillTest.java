@@ -39,7 +39,7 @@ class DrillTest {
   private final Drill drill = new Drill(cluster, time);
 
   @Test
-  void aGroupThatSomebodyElseCouldTakeIsMovedThere() throws Exception {
+  void movesGroupToEligibleNode() throws Exception {
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged changed = drill.move(exercise, WITHIN);
 
@@ -54,12 +54,12 @@ class DrillTest {
   }
 
   @Test
-  void aResourceStandsForItsGroup() throws Exception {
+  void resourceNameSelectsItsGroup() throws Exception {
     assertEquals("web", drill.check("httpd", "b").group());
   }
 
   @Test
-  void theWayBackEndsWithTheSpecAloneInCharge() throws Exception {
+  void movingBackClearsManualMove() throws Exception {
     Exercise exercise = drill.check("web", null);
     ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     ClusterEvent.OwnerChanged back = drill.moveBack(exercise, there, WITHIN);
@@ -73,7 +73,7 @@ class DrillTest {
   }
 
   @Test
-  void whatAnOperatorHadAskedForIsAskedForAgainWithTheTimeThatIsLeft() throws Exception {
+  void restoresManualMoveWithRemainingLifetime() throws Exception {
     cluster.constraints =
         List.of(
             new OperatorConstraint(
@@ -89,7 +89,7 @@ class DrillTest {
   }
 
   @Test
-  void whatAnOperatorHadAskedForWithoutAnEndHasNone() throws Exception {
+  void restoresPermanentManualMove() throws Exception {
     cluster.constraints = List.of(new OperatorConstraint("web", "a", Kind.PREFER, null));
     Exercise exercise = drill.check("web", null);
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
@@ -99,7 +99,7 @@ class DrillTest {
   }
 
   @Test
-  void whatAnOperatorHadAskedForAndIsOverMeanwhileIsNotAskedForAgain() throws Exception {
+  void doesNotRestoreExpiredManualMove() throws Exception {
     cluster.constraints =
         List.of(
             new OperatorConstraint(
@@ -113,21 +113,21 @@ class DrillTest {
   }
 
   @Test
-  void nothingIsBegunAgainstAMoveToAnotherNode() {
+  void refusesIfManuallyMovedToAnotherNode() {
     cluster.constraints = List.of(new OperatorConstraint("web", "b", Kind.PREFER, null));
 
-    refused("somebody has moved it to b ('handoff clear web b' takes that back)");
+    refused("it was manually moved to b ('handoff clear web b' undoes that)");
   }
 
   @Test
-  void nothingIsBegunWhileANodeIsSilent() {
+  void refusesWhileANodeIsUnreachable() {
     cluster.second = "silent";
 
-    refused("b is silent");
+    refused("b is unreachable");
   }
 
   @Test
-  void nothingIsBegunWithoutANodeThatCouldTakeIt() {
+  void refusesWithoutEligibleNode() {
     cluster.reserve = List.of();
     cluster.barred = List.of(new BarView("b", "banned there", List.of("handoff clear web b")));
 
@@ -135,14 +135,14 @@ class DrillTest {
   }
 
   @Test
-  void nothingIsBegunWithAGroupThatDoesNotServe() {
+  void refusesIfGroupIsNotServed() {
     cluster.state = "moving";
 
     refused("web is moving, not active");
   }
 
   @Test
-  void aNodeThatHasItAlreadyIsNoDrill() {
+  void refusesCurrentOwnerAsTarget() {
     ClusterClientException failure =
         assertThrows(ClusterClientException.class, () -> drill.check("web", "a"));
 
@@ -151,7 +151,7 @@ class DrillTest {
   }
 
   @Test
-  void whatDoesNotArriveInTimeIsSaid() throws Exception {
+  void reportsTimeout() throws Exception {
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
@@ -163,7 +163,7 @@ class DrillTest {
   }
 
   @Test
-  void aNodeThatCannotStartItIsNotWaitedFor() throws Exception {
+  void failsFastIfStartFails() throws Exception {
     Exercise exercise = drill.check("web", null);
     cluster.starts = false;
 
@@ -178,7 +178,7 @@ class DrillTest {
   }
 
   @Test
-  void aStartThatFailedInAnEarlierMoveIsOfNoInterest() throws Exception {
+  void ignoresStartFailureOfEarlierMove() throws Exception {
     cluster.tell(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
@@ -196,7 +196,7 @@ class DrillTest {
     assertTrue(cluster.commands.isEmpty(), "nothing was changed");
   }
 
-  /** A cluster that obeys at once. */
+  /** A cluster that executes commands immediately. */
   private static final class Cluster implements ClusterClient {
     final List<OperatorCommand> commands = new ArrayList<>();
     final List<JournalEntry> journal = new ArrayList<>();
@@ -241,7 +241,7 @@ class DrillTest {
 
     @Override
     public ClusterView status() {
-      ClusterView calm = SampleViews.calm();
+      ClusterView calm = SampleViews.healthy();
       GroupView web = calm.groups().getFirst();
       GroupView group =
           new GroupView(

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays the five systems of our users by {@code handoff lab --scenario}, two at a time, each in a
- * lab and a process of its own; and compares what an operator sees on the way with the file {@code
- * status.txt} beside each scenario. {@code -Dhandoff.golden=write} writes these files anew.
+ * Runs the five example systems with {@code handoff lab --scenario}, two at a time, each in its own
+ * process. Compares the output with the {@code status.txt} next to each scenario. {@code
+ * -Dhandoff.golden=write} regenerates these files.
  */
 final class ExamplesTest {
 
@@ -37,7 +37,7 @@ final class ExamplesTest {
   private static final ExecutorService STAGES = Executors.newFixedThreadPool(AT_ONCE);
   private static final Map<String, Future<Play>> PLAYS = new LinkedHashMap<>();
 
-  /** Those that take longest come first. */
+  /** Lists the examples, slowest first. */
   static List<String> names() {
     return List.of("vip-apache-ping", "vip-haproxy", "oci-private-ip", "eip-apache", "route-vip");
   }
@@ -57,7 +57,7 @@ final class ExamplesTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void comesTrueAndShowsWhatItHasAlwaysShown(String name)
+  void passesAndMatchesGoldenFile(String name)
       throws InterruptedException, ExecutionException, IOException {
     Play play = Objects.requireNonNull(PLAYS.get(name)).get();
 

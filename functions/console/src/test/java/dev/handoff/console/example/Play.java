@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What {@code handoff lab --json --scenario FILE} has told, run as a process of its own.
+ * The output of a {@code handoff lab --json --scenario FILE} process.
  *
- * @param labPid the process that it was
- * @param events its lines, in their order
- * @param troubles what it wrote to its standard error
+ * @param labPid its process id
+ * @param events its lines, in order
+ * @param troubles its standard error
  */
 record Play(
     Scenario scenario, long labPid, int exitCode, List<JsonObject> events, String troubles) {
@@ -38,16 +38,16 @@ record Play(
   }
 
   /**
-   * Plays a scenario to its end.
+   * Runs a scenario to completion.
    *
-   * @param home the home directory of whoever runs it, where the lab leaves its mark
+   * @param home the home directory for the lab file
    */
   static Play of(Path scenario, Path home) throws IOException, InterruptedException {
     Scenario read = read(scenario);
     Path out = home.resolve("out");
     Path err = home.resolve("err");
     Process process =
-        JavaProcess.tethered(
+        JavaProcess.boundToLab(
                 List.of("-Duser.home=" + home, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
                 home.toString(),
                 Handoff.class.getName(),
@@ -81,7 +81,7 @@ record Play(
     return exitCode == 0;
   }
 
-  /** What a person needs to know of a play that did not come true. */
+  /** Describes a failed run. */
   String failure() {
     StringBuilder words = new StringBuilder(scenario.name() + " did not come true");
     words.append(" (exit code ").append(exitCode).append("):\n");
@@ -89,7 +89,7 @@ record Play(
     return words.append(troubles).toString();
   }
 
-  /** What an operator has done and seen, without what differs from run to run. */
+  /** Returns the operator's session, without values that vary between runs. */
   List<String> transcript() {
     Map<Integer, List<String>> shown = new TreeMap<>();
     for (JsonObject event : events) {
@@ -102,7 +102,7 @@ record Play(
     return Transcript.of(scenario, shown);
   }
 
-  /** Command lines of what the lab has started and not ended, after a moment to be buried. */
+  /** Returns the command lines of lab processes still alive after a grace period. */
   List<String> processesLeft() {
     long end = System.nanoTime() + BURIAL.toNanos();
     List<String> left = started();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** A play as the session of an operator: what was done, what was asked, and what was shown. */
+/** Formats a scenario run as an operator's session: actions, queries and output. */
 final class Transcript {
 
   private static final List<String> HEADER =
@@ -32,9 +32,9 @@ final class Transcript {
           "(<id>)",
           Pattern.compile("[0-9]+ (s|min|h|d) ago"),
           "<time> ago",
-          Pattern.compile("(forgiven in|ends in|- in|life from \\S+ for) [0-9.]+ (ms|s|min|h)"),
+          Pattern.compile("(expires in|ends in|- in|life from \\S+ for) [0-9.]+ (ms|s|min|h)"),
           "$1 <time>",
-          // Whoever notices first: the parent of a process knows how it ended, a monitor does not.
+          // Either may notice first: the parent process knows the exit status, a monitor does not.
           Pattern.compile(": not running$"),
           ": killed by SIGKILL",
           // A mail may be written while the node still cleans up after the failure.
@@ -44,9 +44,9 @@ final class Transcript {
   private Transcript() {}
 
   /**
-   * The session as lines.
+   * Returns the session as lines.
    *
-   * @param shown what each step has shown, by its index
+   * @param shown each step's output, by index
    */
   static List<String> of(Scenario scenario, Map<Integer, List<String>> shown) {
     List<String> lines = new ArrayList<>(HEADER);
@@ -87,7 +87,7 @@ final class Transcript {
     };
   }
 
-  /** The line with a word for whatever another play would show otherwise. */
+  /** Replaces values that vary between runs with placeholders. */
   static String withoutVarying(String line) {
     String plain = line;
     for (Map.Entry<Pattern, String> varying : VARYING.entrySet()) {

@@ -1,4 +1,4 @@
-/** The systems of our users, played as their operators would. */
+/** Runs the example systems as an operator would. */
 @NullMarked
 package dev.handoff.console.example;
 

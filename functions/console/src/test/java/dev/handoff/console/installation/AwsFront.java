@@ -18,12 +18,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lambda's Invoke, STS's GetCallerIdentity and SNS's GetTopicAttributes on loopback: what is
- * invoked is the test's own function. All else is forbidden, in the words of Lambda or of EC2.
+ * Fakes Lambda's Invoke, STS's GetCallerIdentity and SNS's GetTopicAttributes on loopback. The test
+ * supplies the function. Other calls are denied in Lambda's or EC2's error format.
  */
 public final class AwsFront implements AutoCloseable {
 
-  /** Who calls, as this STS says. */
+  /** The identity that STS returns. */
   public static final String CALLER = "arn:aws:sts::123456789012:assumed-role/operator/ann";
 
   private static final String LAMBDA = "/2015-03-31/";
@@ -38,11 +38,11 @@ public final class AwsFront implements AutoCloseable {
   private volatile boolean knowsCaller = true;
   private volatile String subscriptions = "SubscriptionsConfirmed";
 
-  /** A call of Invoke that arrived. */
+  /** A received Invoke call. */
   public record Invoked(String path, String event) {}
 
   /**
-   * A call of Invoke and what is answered.
+   * An Invoke call and its response.
    *
    * @param status null: the connection is cut instead
    */
@@ -53,7 +53,7 @@ public final class AwsFront implements AutoCloseable {
       return new Lambda(event, status, headers, body);
     }
 
-    /** What a function returned. */
+    /** Sets the function's result. */
     public Lambda returns(String payload) {
       return answers(200, Map.of(), payload);
     }
@@ -78,27 +78,27 @@ public final class AwsFront implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** What Invoke does from now on. */
+  /** Sets the Invoke handler. */
   public void function(UnaryOperator<Lambda> wanted) {
     function = wanted;
   }
 
-  /** What Lambda tells of a path with its query below its version; all else is forbidden. */
+  /** Stubs a Lambda path and query below the API version. Other paths are denied. */
   public void describes(String path, String json) {
     described.put(path, json);
   }
 
-  /** From now on nobody is told who they are. */
+  /** Makes GetCallerIdentity fail. */
   public void forgetCaller() {
     knowsCaller = false;
   }
 
-  /** From now on the topic's only subscription waits for its confirmation. */
+  /** Marks the topic's only subscription as pending. */
   public void leaveSubscriptionPending() {
     subscriptions = "SubscriptionsPending";
   }
 
-  /** The calls of Invoke that arrived, oldest first. */
+  /** Returns the received Invoke calls, oldest first. */
   public List<Invoked> invoked() {
     return List.copyOf(invoked);
   }

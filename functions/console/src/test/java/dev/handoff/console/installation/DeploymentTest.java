@@ -33,7 +33,7 @@ final class DeploymentTest {
   }
 
   @Test
-  void readsWhatTerraformPrintsOfAnObject() throws Exception {
+  void readsTerraformObjectOutput() throws Exception {
     String printed =
         """
         {"other": {"value": 1},
@@ -45,7 +45,7 @@ final class DeploymentTest {
   }
 
   @Test
-  void readsWhatTerraformPrintsOfAText() throws Exception {
+  void readsTerraformStringOutput() throws Exception {
     String printed =
         "{\"deployment\": {\"type\": \"string\", \"value\": \"%s\"}}"
             .formatted(JSON.replace("\"", "\\\"").replace("\n", " "));
@@ -87,7 +87,7 @@ final class DeploymentTest {
   }
 
   @Test
-  void refusesWhatIsNoObject() {
+  void rejectsNonObject() {
     assertThrows(Deployment.Malformed.class, () -> Deployment.parse("[1]"));
     assertThrows(Deployment.Malformed.class, () -> Deployment.parse(""));
   }

@@ -43,7 +43,7 @@ final class OciDeploymentTest {
   }
 
   @Test
-  void whatDoesNotSayOciIsOfAws() throws Exception {
+  void defaultsToAws() throws Exception {
     assertFalse(Deployments.isOnOci(JSON.replace("\"cloud\": \"oci\",", "")));
     assertFalse(Deployments.isOnOci(JSON.replace("\"oci\"", "[]")));
   }
@@ -64,8 +64,8 @@ final class OciDeploymentTest {
         "\"bucket\"               | \"name\"          | 'bucket' is missing",
         "\"function\"             | \"lambda\"        | 'function' is missing",
         "\"functionEndpoint\"     | \"endpoint\"      | 'functionEndpoint' is missing",
-        "\"prod\"                 | {}                | 'bucket' is missing or no text",
-        "\"ns\"                   | \" \"             | 'namespace' is missing or no text",
+        "\"prod\"                 | {}                | 'bucket' is missing or not a string",
+        "\"ns\"                   | \" \"             | 'namespace' is missing or not a string",
         "ocid1.fnfunc.oc1         | ocid1.fnapp.oc1   | it must be the function's OCID",
         "https://                 | ftp://            | 'functionEndpoint' is 'ftp://abc",
         "https://                 | https:// x        | 'functionEndpoint' is 'https:// xabc",
@@ -80,20 +80,20 @@ final class OciDeploymentTest {
   }
 
   @Test
-  void whatIsMissingIsToldWithAllThatBelongsToADeploymentOnOracleCloud() {
+  void missingMemberReportsExpectedFormat() {
     Deployment.Malformed refused =
         assertThrows(
             Deployment.Malformed.class, () -> Deployments.onOci(JSON.replace("namespace", "ns")));
 
     assertEquals(
-        "'namespace' is missing or no text; a deployment on Oracle Cloud is a JSON object with"
+        "'namespace' is missing or not a string; a deployment on Oracle Cloud is a JSON object with"
             + " cloud, region, compartment, namespace, bucket, function, functionEndpoint and"
             + " topic, as the output 'deployment' has it; or what 'terraform output -json' prints",
         refused.getMessage());
   }
 
   @Test
-  void whatIsNoJsonIsToldWithLineAndColumn() {
+  void invalidJsonReportsLineAndColumn() {
     Deployment.Malformed refused =
         assertThrows(
             Deployment.Malformed.class, () -> Deployments.isOnOci("{\"cloud\": \"oci\",\n x}"));
@@ -103,7 +103,7 @@ final class OciDeploymentTest {
   }
 
   @Test
-  void callsGoToOraclesOwnServersUnlessTheEnvironmentLeadsElsewhere() {
+  void usesOracleEndpointsUnlessOverridden() {
     String elsewhere = "http://127.0.0.1:8080";
 
     assertEquals(null, PROD.settings(Map.of()).endpoint());

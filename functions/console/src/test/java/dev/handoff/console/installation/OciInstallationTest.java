@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a person is told of a function that was invoked, or was not, or nobody knows. */
+/** Tests the results of successful, rejected and indeterminate invocations. */
 final class OciInstallationTest {
 
   private final Functions functions = new Functions();
@@ -48,24 +48,24 @@ final class OciInstallationTest {
   }
 
   @Test
-  void theFunctionsAnswerIsPassedOnAsItIs() {
+  void returnsResponseUnchanged() {
     assertEquals(new InvocationResult.Answered("{\"é\": 1}"), installation.invoke("{\"é\": 1}"));
   }
 
   @Test
-  void whoIsNotKnownThereIsForbiddenAndNothingWasInvoked() {
+  void unknownCallerIsForbidden() {
     oci.revoke(ann.keyId());
 
     InvocationResult.NotInvoked not =
         assertInstanceOf(InvocationResult.NotInvoked.class, installation.invoke("{}"));
 
     assertTrue(not.forbidden());
-    assertTrue(not.why().startsWith("Oracle Cloud does not accept who calls: "), not.why());
+    assertTrue(not.why().startsWith("Oracle Cloud rejected your credentials: "), not.why());
     assertTrue(not.why().endsWith("status 401]"), not.why());
   }
 
   @Test
-  void whoMayNotInvokeItIsForbiddenAndToldWhichFunction() {
+  void deniedInvokeNamesTheFunction() {
     fails(Fault.FORBID);
 
     InvocationResult.NotInvoked not =
@@ -80,7 +80,7 @@ final class OciInstallationTest {
 
   @ParameterizedTest
   @CsvSource({"400, InvalidParameter", "413, RequestEntityTooLarge", "429, TooManyRequests"})
-  void whatOracleTurnsAwayWasNotInvokedAndIsNobodysRight(int status, String code) {
+  void rejectedRequestIsNotInvokedAndNotForbidden(int status, String code) {
     fails(new Fault.Answer(status, code));
 
     InvocationResult.NotInvoked not =
@@ -92,7 +92,7 @@ final class OciInstallationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {409, 500, 502, 503, 504})
-  void afterAnyOtherStatusTheFunctionMayHaveDoneItsWork(int status) {
+  void otherStatusesAreIndeterminate(int status) {
     fails(new Fault.Answer(status, "FunctionInvokeExecutionFailed"));
 
     InvocationResult.Indeterminate doubtful =
@@ -105,7 +105,7 @@ final class OciInstallationTest {
   }
 
   @Test
-  void aConnectionThatBreaksLeavesItOpenWhatTheFunctionDid() {
+  void brokenConnectionIsIndeterminate() {
     fails(Fault.LOSE_REPLY);
 
     InvocationResult.Indeterminate doubtful =
@@ -117,7 +117,7 @@ final class OciInstallationTest {
   }
 
   @Test
-  void anEndpointWhereNobodyListensIsNamed() {
+  void reportsUnreachableEndpoint() {
     try (OciInstallation lost = installation("http://127.0.0.1:1")) {
       InvocationResult.Indeterminate doubtful =
           assertInstanceOf(InvocationResult.Indeterminate.class, lost.invoke("{}"));
@@ -129,7 +129,7 @@ final class OciInstallationTest {
   }
 
   @Test
-  void whereItIsAndWhoCallsIsToldWithoutAsking() {
+  void reportsLocationAndCallerWithoutARequest() {
     assertEquals(ann.ocid(), installation.caller());
     assertEquals(
         "installation handoff in eu-frankfurt-1, compartment " + LocalOci.COMPARTMENT,

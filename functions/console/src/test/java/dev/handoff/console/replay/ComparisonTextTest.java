@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A week beside what another spec makes of it, on screens of 80 and of 120 columns. */
+/** Tests a week's comparison with another spec at 80 and 120 columns. */
 final class ComparisonTextTest {
 
   private static final Path FOLDER = Path.of("src/test/resources/dev/handoff/console/replay");
@@ -48,7 +48,7 @@ final class ComparisonTextTest {
     "timeout, timeout: 8s, timeout: 30s",
     "stickiness, resource-stickiness: 200, resource-stickiness: 0",
   })
-  void anotherSpecIsReadAtAGlance(String name, String old, String other) throws IOException {
+  void rendersComparison(String name, String old, String other) throws IOException {
     Comparison comparison = Comparison.of(PAST, recorded(), spec(old, other));
 
     for (int columns : List.of(80, 120)) {
@@ -67,7 +67,7 @@ final class ComparisonTextTest {
   }
 
   @Test
-  void coloursOnlyAdd() {
+  void coloursDoNotChangeText() {
     Comparison comparison = Comparison.of(PAST, null, spec("timeout: 8s", "timeout: 4s"));
     ComparisonText text = text(comparison, false);
 
@@ -80,13 +80,13 @@ final class ComparisonTextTest {
   }
 
   @Test
-  void theSameSpecWouldHaveDoneTheSame() {
+  void sameSpecShowsNoDifference() {
     Comparison comparison = Comparison.of(PAST, null, recorded());
 
     assertTrue(
         text(comparison, true)
             .lines(80, new AnsiColors(false))
-            .contains("With new.yaml everything would have been as it was."));
+            .contains("With new.yaml nothing would have changed."));
   }
 
   private static void check(String name, int columns, List<String> lines) throws IOException {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A journal as it was exported, whole and damaged. */
+/** Tests valid and damaged journal exports. */
 final class JournalFileTest {
 
   private static final String RETURNED =
@@ -67,14 +67,14 @@ final class JournalFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "{'at':'2026-0                                           | this is no JSON object",
-        "[1]                                                     | this is no JSON object",
+        "{'at':'2026-0                                           | not a JSON object",
+        "[1]                                                     | not a JSON object",
         "{'event':'node-left','number':3,'node':'a'}             | \"at\" is missing",
-        "{'at':'yesterday','event':'node-left','number':3}       | \"at\" is 'yesterday', no moment",
+        "{'at':'yesterday','event':'node-left','number':3}       | \"at\" is 'yesterday', not a timestamp",
         "{'at':'2026-03-02T08:00:04Z','number':3,'node':'a'}     | \"event\" or \"number\" is missing",
         "{'at':'2026-03-02T08:00:04Z','event':'node-left','number':'x'} | \"event\" or \"number\"",
         "{'at':'2026-03-02T08:00:04Z','event':'node-leff','number':3} | did you mean 'node-left'?",
-        "{'at':'2026-03-02T08:00:04Z','event':'node-left','number':3} | no entry of a journal",
+        "{'at':'2026-03-02T08:00:04Z','event':'node-left','number':3} | not a journal entry",
       })
   void aDamagedLineIsNamed(String line, String what) throws IOException {
     String message = refused(RETURNED + "\n" + line + "\n");
@@ -85,24 +85,24 @@ final class JournalFileTest {
   }
 
   @Test
-  void journalsOfTwoClustersAreNotOne() throws IOException {
+  void rejectsMixedClusters() throws IOException {
     assertEquals(
         "F:2: an entry of cluster web among those of shop",
         refused(RETURNED + "\n" + RETURNED.replace("shop", "web")));
   }
 
   @Test
-  void anEmptyJournalIsNone() throws IOException {
-    assertTrue(refused("\n").startsWith("F: it has no entries; a journal is what"));
+  void rejectsEmptyJournal() throws IOException {
+    assertTrue(refused("\n").startsWith("F: it has no entries; export a journal with"));
     assertTrue(
         refused(
                 "{'at':'2026-03-02T08:00:04Z','event':'cluster-destroyed','number':3,"
                     + "'disposal':{'type':'keep'},'addresses':{}}")
-            .startsWith("F: it only tells of the cluster's end"));
+            .startsWith("F: it records only the cluster's deletion"));
   }
 
   @Test
-  void aFileThatIsNotThereIsSaid() {
+  void reportsMissingFile() {
     Path missing = folder.resolve("missing.jsonl");
 
     assertEquals(

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A week of a shop, as its journal tells it. */
+/** One week of a shop's journal. */
 final class Week {
 
   static final String SPEC =
@@ -41,7 +41,7 @@ final class Week {
 
   private Week() {}
 
-  /** Killed twice, cleaned up, moved back; then a short silence, and a night without power. */
+  /** Returns two kills, a cleanup, a move back, a short disconnect and an overnight power loss. */
   static List<JournalEntry> entries() {
     Week week = new Week();
     week.tell("PT0S", new ClusterEvent.SpecApplied(List.of("cluster created")));

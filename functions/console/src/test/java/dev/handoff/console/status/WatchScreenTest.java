@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a watched page leaves on a terminal, as a terminal shows it. */
+/** Tests how a terminal renders the watch screen. */
 final class WatchScreenTest {
 
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -35,7 +35,7 @@ final class WatchScreenTest {
     return terminal;
   }
 
-  /** What a terminal of that size shows after all that was written to it. */
+  /** Returns the final content of a terminal of that size. */
   private List<String> shown(int columns, int rows) {
     ScreenTerminal screen = new ScreenTerminal(columns, rows);
     screen.write(written.toString(StandardCharsets.UTF_8));
@@ -67,7 +67,7 @@ final class WatchScreenTest {
 
   @ParameterizedTest
   @ValueSource(ints = {80, 120})
-  void thePageOfAFailoverTakesThePlaceOfTheOneBefore(int columns) throws IOException {
+  void failoverFrameReplacesPreviousFrame(int columns) throws IOException {
     try (WatchScreen screen = new WatchScreen(terminal(columns, 40))) {
       for (Views view : Views.values()) {
         List<String> page = status(view, screen.columns());
@@ -79,7 +79,7 @@ final class WatchScreenTest {
   }
 
   @Test
-  void onlyWhatHasChangedIsWritten() throws IOException {
+  void writesOnlyChanges() throws IOException {
     try (WatchScreen screen = new WatchScreen(terminal(80, 24))) {
       screen.show(List.of("Cluster web", "front on srv-lb01", "srv-lb02 online"));
       written.reset();
@@ -93,7 +93,7 @@ final class WatchScreenTest {
   }
 
   @Test
-  void whatDoesNotFitIsCounted() throws IOException {
+  void countsLinesThatDoNotFit() throws IOException {
     try (WatchScreen screen = new WatchScreen(terminal(80, 10))) {
       screen.show(IntStream.range(0, 30).mapToObj(i -> "line " + i).toList());
 
@@ -113,11 +113,11 @@ final class WatchScreenTest {
   }
 
   @Test
-  void aPersonLeavesByQAndTheTerminalIsAsBefore() throws IOException {
+  void qQuitsAndRestoresTerminal() throws IOException {
     LineDisciplineTerminal terminal = terminal(80, 24);
     try (WatchScreen screen = new WatchScreen(terminal)) {
       terminal.processInputBytes("q".getBytes(StandardCharsets.UTF_8));
-      assertFalse(screen.stays(60_000));
+      assertFalse(screen.awaitNextFrame(60_000));
     }
 
     String all = written.toString(StandardCharsets.UTF_8);
@@ -126,9 +126,9 @@ final class WatchScreenTest {
   }
 
   @Test
-  void nobodyWhoDoesNothingIsMadeToLeave() throws IOException {
+  void staysOpenWithoutInput() throws IOException {
     try (WatchScreen screen = new WatchScreen(terminal(80, 24))) {
-      assertTrue(screen.stays(20));
+      assertTrue(screen.awaitNextFrame(20));
     }
   }
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The text of an alert, for somebody who reads it on a telephone at night: the news, what it means,
- * why, when, how things stand now, and what to type.
+ * Formats an alert for reading on a phone: the event, its meaning, cause and time, the current
+ * state, and suggested commands.
  */
 final class AlertText {
 
@@ -19,10 +19,10 @@ final class AlertText {
   private AlertText() {}
 
   /**
-   * The text.
+   * Returns the text.
    *
-   * @param record the cluster as it stands now
-   * @param subject as the alert has it
+   * @param record the current record
+   * @param subject the alert's subject
    */
   static String of(
       News news,
@@ -30,23 +30,23 @@ final class AlertText {
       ClusterRecord record,
       Map<String, ServiceStatus> service,
       String subject) {
-    AlertText letter = new AlertText();
-    letter.lines.add(
+    AlertText text = new AlertText();
+    text.lines.add(
         news.subjects().getFirst().length() > subject.length()
             ? news.subjects().getFirst()
             : subject);
-    letter.lines.add("");
-    letter.lines.addAll(news.summary().lines().toList());
-    letter.section("Why", news.why());
-    letter.section("When (UTC)", news.timeline());
-    letter.section("Now", ClusterSummary.lines(record, service, entry, news));
-    letter.section("Next", commands(news, entry));
-    letter.lines.add("");
-    letter.lines.add("cluster:  " + entry.cluster());
-    letter.lines.add("when:     " + Phrases.moment(entry.at()));
-    letter.lines.add("alert:    " + entry.id());
-    letter.incident(entry);
-    return String.join("\n", letter.lines) + "\n";
+    text.lines.add("");
+    text.lines.addAll(news.summary().lines().toList());
+    text.section("Why", news.why());
+    text.section("When (UTC)", news.timeline());
+    text.section("Now", ClusterSummary.lines(record, service, entry, news));
+    text.section("Next", commands(news, entry));
+    text.lines.add("");
+    text.lines.add("cluster:  " + entry.cluster());
+    text.lines.add("when:     " + Phrases.moment(entry.at()));
+    text.lines.add("alert:    " + entry.id());
+    text.incident(entry);
+    return String.join("\n", text.lines) + "\n";
   }
 
   private void section(String title, List<String> content) {
@@ -73,7 +73,7 @@ final class AlertText {
     if (!incident.isOpen()) {
       lines.add(
           incident.id().equals(entry.id())
-              ? "resolved: nothing more will come of this"
+              ? "resolved: no further alerts will follow"
               : "resolves: " + incident.id());
     } else if (!incident.id().equals(entry.id())) {
       lines.add("part of:  " + incident.id());

@@ -26,9 +26,9 @@ public final class Alerts {
   private Alerts() {}
 
   /**
-   * The alert of an entry, or nothing if nobody has to be told.
+   * Returns the alert for an entry; empty if it needs none.
    *
-   * @param record the cluster as it stands when the alert is sent
+   * @param record the record at the time of sending
    * @param service whether each group is served then, by name
    */
   public static Optional<Alert> of(
@@ -48,8 +48,8 @@ public final class Alerts {
             attributes(entry, news)));
   }
 
-  /** Whether an entry is worth an alert. */
-  public static boolean isTold(JournalEntry entry) {
+  /** Whether an entry needs an alert. */
+  public static boolean needsAlert(JournalEntry entry) {
     return news(entry) != null;
   }
 
@@ -62,7 +62,7 @@ public final class Alerts {
    * Whether an entry reports a beginning whose resolution is in the same outbox. Then only the
    * resolution is alerted, which reports the beginning too.
    */
-  public static boolean isOvertaken(JournalEntry entry, List<JournalEntry> outbox) {
+  public static boolean isSuperseded(JournalEntry entry, List<JournalEntry> outbox) {
     Incident begun = entry.incident();
     boolean onlyBegins =
         entry.happening() instanceof ClusterEvent.HandoverBegun
@@ -73,7 +73,7 @@ public final class Alerts {
             .anyMatch(later ->
                 resolves(later)
                     && Objects.requireNonNull(later.incident()).id().equals(begun.id())
-                    && isTold(later));
+                    && needsAlert(later));
   }
 
   /**
@@ -129,11 +129,11 @@ public final class Alerts {
       case ClusterEvent.OwnerChanged h -> GroupNews.moved(entry, h);
       case ClusterEvent.GroupStopped h -> GroupNews.stopped(entry, h);
       case ClusterEvent.GroupPartiallyActive h -> GroupNews.incomplete(entry, h);
-      case ClusterEvent.StartFailed h -> TroubleNews.startFailed(entry, h);
-      case ClusterEvent.AddressMoveRefused h -> TroubleNews.stuck(entry, h);
-      case ClusterEvent.DriftFound h -> TroubleNews.drifted(entry, h);
-      case ClusterEvent.ResourceFailed h -> TroubleNews.failed(entry, h);
-      case ClusterEvent.ResourceRecovered h -> TroubleNews.recovered(entry, h);
+      case ClusterEvent.StartFailed h -> FailureNews.startFailed(entry, h);
+      case ClusterEvent.AddressMoveRefused h -> FailureNews.stuck(entry, h);
+      case ClusterEvent.DriftFound h -> FailureNews.drifted(entry, h);
+      case ClusterEvent.ResourceFailed h -> FailureNews.failed(entry, h);
+      case ClusterEvent.ResourceRecovered h -> FailureNews.recovered(entry, h);
       case ClusterEvent.NodeSilent h -> ClusterNews.silent(entry, h);
       case ClusterEvent.NodeReturned h -> ClusterNews.returned(entry, h);
       case ClusterEvent.Held h -> ClusterNews.held(entry, h);
@@ -150,12 +150,12 @@ public final class Alerts {
     };
   }
 
-  /** The fullest wording that fits. */
-  private static String subject(List<String> wordings) {
+  /** Returns the most detailed subject that fits. */
+  private static String subject(List<String> candidates) {
     return Alert.subjectLine(
-        wordings.stream()
-            .filter(wording -> wording.length() <= Alert.LONGEST_SUBJECT)
+        candidates.stream()
+            .filter(candidate -> candidate.length() <= Alert.MAX_SUBJECT_LENGTH)
             .findFirst()
-            .orElse(wordings.getLast()));
+            .orElse(candidates.getLast()));
   }
 }

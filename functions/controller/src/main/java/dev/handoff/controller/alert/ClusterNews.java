@@ -16,40 +16,42 @@ import org.jspecify.annotations.Nullable;
 /** The alerts about nodes, holds, and the whole cluster. */
 final class ClusterNews {
 
-  private static final Command STATUS = new Command("status", "what is served, and by whom");
+  private static final Command STATUS = new Command("status", "shows which node serves each group");
 
   private ClusterNews() {}
 
   /** The alert about a silent node is not repeated after a hold has ended. */
   static @Nullable News silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
     Incident incident = entry.incident();
-    if (incident != null && !(incident.id().equals(entry.id()) && incident.isWorthTelling())) {
+    if (incident != null && !(incident.id().equals(entry.id()) && incident.shouldAlert())) {
       return null;
     }
     return News.of(
             Severity.WARNING,
-            "%s: %s is silent, no sign of life for %s"
+            "%s: %s is unreachable, no beat for %s"
                 .formatted(entry.cluster(), silent.node(), span(silent.silentFor())),
             """
-            What it served goes to another node, and a mail follows for each group when that is done,
-            or why it cannot be. If it served nothing, only the reserve is smaller.\
+            Its groups move to other nodes. An alert follows for each group when it has
+            moved or cannot move. If it served nothing, there is only one standby node
+            fewer.\
             """,
             STATUS,
-            new Command("history --node " + silent.node(), "what it said last"))
+            new Command("history --node " + silent.node(), "shows its latest events"))
         .about(null, silent.node());
   }
 
   /** The return of a node is alerted only if its silence was. */
   static @Nullable News returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
-    if (incident == null || !incident.isWorthTelling()) {
+    if (incident == null || !incident.shouldAlert()) {
       return null;
     }
     Duration away = Duration.between(incident.since(), entry.at());
     return News.of(
             Severity.INFO,
             "%s: %s is back after %s".formatted(entry.cluster(), returned.node(), span(away)),
-            "It is over: the node is heard again, and may have groups if its services are well.",
+            "Resolved: the node is reachable again and can run groups if its services are"
+                + " healthy.",
             STATUS)
         .about(null, returned.node());
   }
@@ -63,7 +65,7 @@ final class ClusterNews {
     if (hold instanceof Hold.MoveLimitReached) {
       return News.of(
               Severity.WARNING,
-              place + ": " + shortly(hold),
+              place + ": " + summarize(hold),
               held.group() + " stays on its node for as long as that node can run it.",
               commands(held.group(), hold))
           .because(List.of(hold.describe()))
@@ -71,11 +73,11 @@ final class ClusterNews {
     }
     return News.of(
             Severity.CRITICAL,
-            place + ": on hold, " + shortly(hold),
+            place + ": on hold, " + summarize(hold),
             held.group() == null
-                ? "Nothing is moved until this is over. See below for what is served."
+                ? "Nothing moves until the hold ends. See below for what is served."
                 : held.group()
-                    + " is not touched until this is over; nodes go on with what they do.",
+                    + " is left unchanged until the hold ends. Nodes keep their current orders.",
             commands(held.group(), hold))
         .because(List.of(hold.describe()))
         .orShorter(place + ": on hold")
@@ -94,18 +96,18 @@ final class ClusterNews {
             place(entry, ended.group()) + ": hold ended" + after,
             "The hold has ended: groups can move again. See below for what is served.",
             STATUS)
-        .because(List.of("it was held: " + ended.hold().describe()))
+        .because(List.of("reason for the hold: " + ended.hold().describe()))
         .about(ended.group(), null);
   }
 
   /** Never true for a group: its incident also counts failovers, and each of them is alerted. */
   private static boolean isRepeated(JournalEntry entry, @Nullable String group) {
-    return group == null && entry.incident() != null && !entry.incident().isWorthTelling();
+    return group == null && entry.incident() != null && !entry.incident().shouldAlert();
   }
 
-  private static String shortly(Hold hold) {
+  private static String summarize(Hold hold) {
     return switch (hold) {
-      case Hold.AllSilent _ -> "every node is silent";
+      case Hold.AllSilent _ -> "every node is unreachable";
       case Hold.SelfPreservation h ->
           h.losing() + " of " + h.clusters() + " clusters lost a node at once";
       case Hold.MoveLimitReached h ->
@@ -113,7 +115,7 @@ final class ClusterNews {
               .formatted(h.moves(), h.moves() == 1 ? "move" : "moves", Phrases.moment(h.until()));
       case Hold.StopFailed h -> h.node() + " could not stop it";
       case Hold.FenceRefused h -> h.node() + " could not be powered off";
-      case Hold.RecordTooLarge _ -> "nothing can be written down";
+      case Hold.RecordTooLarge _ -> "the cluster record is too large";
     };
   }
 
@@ -123,53 +125,57 @@ final class ClusterNews {
       case Hold.AllSilent _, Hold.SelfPreservation _ ->
           new Command[] {
             new Command("doctor", "checks whether beats can arrive at all"),
-            new Command("status --watch", "shows when a node is heard again")
+            new Command("status --watch", "shows when a node is reachable again")
           };
       case Hold.MoveLimitReached _ ->
           new Command[] {
-            new Command("history --group " + named, "why it moved so often"),
-            new Command("cleanup " + named, "forgives its failures, and lets it move again"),
-            new Command("move " + named + " NODE", "moves it all the same")
+            new Command("history --group " + named, "shows why it moved so often"),
+            new Command("cleanup " + named, "clears its failures and lets it move again"),
+            new Command("move " + named + " NODE", "moves it anyway")
           };
       case Hold.StopFailed h ->
           new Command[] {
-            new Command("explain " + named, "what is waited for"),
-            new Command("apply FILE", "with a spec without " + h.node() + ", if it is off for good")
+            new Command("explain " + named, "shows what it is waiting for"),
+            new Command(
+                "apply FILE", "with a spec without " + h.node() + ", if it is permanently off")
           };
       case Hold.FenceRefused _ ->
           new Command[] {
             new Command("doctor", "checks the permission to power nodes off"),
-            new Command("explain " + named, "what is waited for")
+            new Command("explain " + named, "shows what it is waiting for")
           };
       case Hold.RecordTooLarge _ ->
-          new Command[] {new Command("history", "what there is so much to tell of")};
+          new Command[] {new Command("history", "shows which events fill the record")};
     };
   }
 
-  static News expires(JournalEntry entry, ClusterEvent.ConstraintExpiring wish) {
-    String place = place(entry, wish.group());
-    String left = span(Duration.between(entry.at(), wish.until()));
+  static News expires(JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
+    String place = place(entry, expiring.group());
+    String left = span(Duration.between(entry.at(), expiring.until()));
     String then =
-        wish.goesTo() == null ? "it stays where it is" : "it goes to " + wish.goesTo() + " then";
-    String what = wish.ban() ? "ban from " + wish.node() : "move to " + wish.node();
-    String verb = wish.ban() ? "ban " : "move ";
+        expiring.goesTo() == null
+            ? "it stays where it is"
+            : "it goes to " + expiring.goesTo() + " then";
+    String what = expiring.ban() ? "ban from " + expiring.node() : "move to " + expiring.node();
+    String verb = expiring.ban() ? "ban " : "move ";
     return News.of(
-            wish.goesTo() == null ? Severity.INFO : Severity.WARNING,
+            expiring.goesTo() == null ? Severity.INFO : Severity.WARNING,
             "%s: %s ends in %s, %s".formatted(place, what, left, then),
             """
-            An operator's %s is in force until %s.
-            After that %s may have %s again by the rules of the spec: %s.\
+            The manual %s applies until %s. After that %s may run %s again, as the spec
+            allows: %s.\
             """
                 .formatted(
                     what,
-                    Phrases.moment(wish.until()),
-                    wish.ban() ? wish.node() : "every node",
-                    wish.group(),
+                    Phrases.moment(expiring.until()),
+                    expiring.ban() ? expiring.node() : "every node",
+                    expiring.group(),
                     then),
-            new Command(verb + wish.group() + " " + wish.node() + " --lifetime 1h", "prolongs it"),
-            new Command("clear " + wish.group() + " " + wish.node(), "ends it now"))
+            new Command(
+                verb + expiring.group() + " " + expiring.node() + " --lifetime 1h", "extends it"),
+            new Command("clear " + expiring.group() + " " + expiring.node(), "ends it now"))
         .orShorter("%s: %s ends in %s".formatted(place, what, left))
-        .about(wish.group(), wish.node());
+        .about(expiring.group(), expiring.node());
   }
 
   static News destroyed(JournalEntry entry, ClusterEvent.ClusterDestroyed destroyed) {
@@ -177,12 +183,12 @@ final class ClusterNews {
     destroyed.addresses().forEach((shown, where) -> addresses.add("- " + shown + ": " + where));
     return News.of(
             Severity.WARNING,
-            entry.cluster() + ": destroyed, nobody watches it any more",
-            "%s asked for it: %s."
+            entry.cluster() + ": destroyed, no longer monitored",
+            "%s requested it: %s."
                 .formatted(
                     destroyed.by() == null ? "An operator" : destroyed.by(),
                     destroyed.disposal().describe()),
-            new Command("apply FILE", "creates it anew"))
+            new Command("apply FILE", "recreates it"))
         .because(addresses);
   }
 }

@@ -24,17 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a cluster stands, by its record: what is served, what is degraded, who is left. */
+/** Summarizes a cluster's record: served groups, degraded nodes and standby nodes. */
 final class ClusterSummary {
 
-  /** A cluster in which more is wrong is looked at with {@code handoff status}. */
-  private static final int MOST = 12;
+  /** Line limit. {@code handoff status} shows the rest. */
+  private static final int MAX_LINES = 12;
 
   private final ClusterRecord record;
   private final Instant now;
   private final Map<String, ServiceStatus> service;
 
-  /** Whether the news itself tells why something is held. */
+  /** Whether the alert already gives the reason for a hold. */
   private final boolean isHeldNews;
 
   private ClusterSummary(
@@ -45,17 +45,17 @@ final class ClusterSummary {
     this.isHeldNews = entry.happening() instanceof ClusterEvent.Held;
   }
 
-  /** Lines about the group of the news and all groups that are not well; then nodes and wishes. */
+  /** Returns lines for the alert's group, unhealthy groups, degraded nodes and bans. */
   static List<String> lines(
       ClusterRecord record, Map<String, ServiceStatus> service, JournalEntry entry, News news) {
     if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
     List<String> lines = new ClusterSummary(record, service, entry).lines(news);
-    if (lines.size() <= MOST) {
+    if (lines.size() <= MAX_LINES) {
       return lines;
     }
-    List<String> some = new ArrayList<>(lines.subList(0, MOST - 1));
+    List<String> some = new ArrayList<>(lines.subList(0, MAX_LINES - 1));
     some.add(
         "and %d more: handoff status --cluster %s"
             .formatted(lines.size() - some.size(), entry.cluster()));
@@ -64,29 +64,32 @@ final class ClusterSummary {
 
   private List<String> lines(News news) {
     List<String> names = new ArrayList<>();
-    List<String> words = new ArrayList<>();
+    List<String> states = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
       ServiceStatus status =
           service.getOrDefault(group.name(), ServiceStatus.unknown(null, "it is new"));
-      boolean well =
+      boolean healthy =
           status.isServed()
               && assignment.phase() instanceof Phase.Settled
               && assignment.hold() == null;
-      if (!well || group.name().equals(news.group()) || news.group() == null) {
+      if (!healthy || group.name().equals(news.group()) || news.group() == null) {
         names.add(group.name());
-        words.add(group(group, assignment, status));
+        states.add(group(group, assignment, status));
       }
     }
     for (NodeSpec node : record.spec().nodes()) {
       degraded(node)
           .ifPresent(what -> {
             names.add(node.name());
-            words.add(what);
+            states.add(what);
           });
     }
-    List<String> lines = new ArrayList<>(Phrases.columns(names, words));
-    record.constraints().stream().filter(this::restrains).map(this::wish).forEach(lines::add);
+    List<String> lines = new ArrayList<>(Phrases.columns(names, states));
+    record.constraints().stream()
+        .filter(this::isActiveBan)
+        .map(this::describeBan)
+        .forEach(lines::add);
     if (record.maintenance()) {
       lines.add(
           "Maintenance is on: nothing is moved. It "
@@ -106,7 +109,7 @@ final class ClusterSummary {
             + switch (assignment.phase()) {
               case Phase.Releasing _ ->
                   "; waits for " + Phrases.and(assignment.otherHolders()) + " to stop it";
-              case Phase.Moving _ -> "; its addresses are on their way to " + owner;
+              case Phase.Moving _ -> "; its addresses are moving to " + owner;
               case Phase.PartiallyActive _ when status.isServed() ->
                   "; " + String.join(", ", assignment.inactive()) + " stopped";
               case Phase.Stopped _, Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ ->
@@ -123,22 +126,22 @@ final class ClusterSummary {
     return state + (owner == null ? "" : "; " + redundancy(group, owner));
   }
 
-  /** Whether another failure could be borne. */
+  /** Describes which nodes could take over. */
   private String redundancy(GroupSpec group, String owner) {
-    List<String> fit =
+    List<String> eligible =
         record.spec().nodes().stream()
             .map(NodeSpec::name)
-            .filter(node -> !node.equals(owner) && isFit(group, node))
+            .filter(node -> !node.equals(owner) && isEligible(group, node))
             .toList();
-    if (fit.isEmpty()) {
+    if (eligible.isEmpty()) {
       return "NO OTHER NODE can take over";
     }
     // The record does not show how rules evaluate with the current attributes.
     String verb =
         hasRules(group)
-            ? (fit.size() == 1 ? " is online" : " are online")
-            : (fit.size() == 1 ? " stands by" : " stand by");
-    return Phrases.and(fit) + verb;
+            ? (eligible.size() == 1 ? " is online" : " are online")
+            : (eligible.size() == 1 ? " stands by" : " stand by");
+    return Phrases.and(eligible) + verb;
   }
 
   private boolean hasRules(GroupSpec group) {
@@ -155,22 +158,22 @@ final class ClusterSummary {
                 && on.score().isMinusInfinity());
   }
 
-  private boolean isFit(GroupSpec group, String node) {
+  private boolean isEligible(GroupSpec group, String node) {
     NodeRecord known = record.node(node);
-    boolean barred =
+    boolean banned =
         record.constraints().stream()
             .anyMatch(constraint ->
                 constraint.group().equals(group.name())
                     && constraint.isOn(node)
-                    && restrains(constraint));
+                    && isActiveBan(constraint));
     return known.presence() == Presence.PRESENT
         && !known.standby()
-        && !barred
+        && !banned
         && !isForbidden(group, node)
-        && group.resources().stream().noneMatch(r -> isWornOut(group, r, node));
+        && group.resources().stream().noneMatch(r -> isBannedByFailures(group, r, node));
   }
 
-  private boolean isWornOut(GroupSpec group, Resource resource, String node) {
+  private boolean isBannedByFailures(GroupSpec group, Resource resource, String node) {
     int threshold = group.options(resource.name()).meta().migrationThreshold().value();
     var failures = record.node(node).failures(resource.name());
     return failures.onFail() != null || Meta.isAtThreshold(failures.count(), threshold);
@@ -180,9 +183,9 @@ final class ClusterSummary {
     NodeRecord known = record.node(node.name());
     List<String> what = new ArrayList<>();
     switch (known.presence()) {
-      case SILENT -> what.add("SILENT");
+      case SILENT -> what.add("UNREACHABLE");
       case LEFT -> what.add("shut down");
-      case UNSEEN -> what.add("never heard");
+      case UNSEEN -> what.add("never seen");
       case PRESENT -> {}
     }
     if (known.standby()) {
@@ -209,17 +212,17 @@ final class ClusterSummary {
     String counted = Counts.of(failures.count(), threshold);
     boolean out =
         spec.group(group.name())
-            .filter(g -> isWornOut(g, resourceOf(g, resource), node))
+            .filter(g -> isBannedByFailures(g, resourceOf(g, resource), node))
             .isPresent();
     String detail = failures.detail() == null ? "" : " (" + failures.detail() + ")";
-    return resource + " " + counted + detail + (out ? ", so it may not have " + group.name() : "");
+    return resource + " " + counted + detail + (out ? ", so it cannot run " + group.name() : "");
   }
 
   private static Resource resourceOf(GroupSpec group, String name) {
     return group.resource(name).orElseThrow();
   }
 
-  private boolean restrains(OperatorConstraint constraint) {
+  private boolean isActiveBan(OperatorConstraint constraint) {
     boolean against =
         switch (constraint.kind()) {
           case BAN, START_FAILED -> true;
@@ -228,7 +231,7 @@ final class ClusterSummary {
     return against && !constraint.isOver(now);
   }
 
-  private String wish(OperatorConstraint constraint) {
+  private String describeBan(OperatorConstraint constraint) {
     String what = constraint.kind() == Kind.BAN ? " is banned from " : " may not start again on ";
     @Nullable Instant until = constraint.until();
     return constraint.group()

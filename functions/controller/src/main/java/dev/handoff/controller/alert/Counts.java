@@ -7,12 +7,12 @@ final class Counts {
 
   private Counts() {}
 
-  /** As {@code failed 1 of 2}, {@code failed 3 times}, or {@code did not start}. */
+  /** Returns {@code failed 1 of 2}, {@code failed 3 times}, or {@code did not start}. */
   static String of(int count, int threshold) {
     return count >= ResourceReport.FATAL ? "did not start" : "failed " + bare(count, threshold);
   }
 
-  /** As {@code 1 of 2} or {@code 3 times}. */
+  /** Returns {@code 1 of 2} or {@code 3 times}. */
   static String bare(int count, int threshold) {
     return isFinite(threshold) ? count + " of " + threshold : Phrases.times(count);
   }

@@ -21,18 +21,18 @@ final class GroupNews {
   private GroupNews() {}
 
   /**
-   * That a failover has begun, where nothing else tells so: a silent node, a failed start, and a
-   * failure that asks for a person are alerts of their own.
+   * Reports the start of a failover, unless its cause has its own alert: an unreachable node, a
+   * failed start, or a failure that needs an operator.
    */
   static @Nullable News begun(JournalEntry entry, ClusterEvent.HandoverBegun begun) {
-    boolean speaks =
+    boolean needsAlert =
         switch (begun.cause()) {
           case Cause.NodeLeft _, Cause.NodeRebooted _ -> true;
           case Cause.BetterNode better -> better.isUnplanned();
           case Cause.ServiceFailed failed -> failed.failCount() < ResourceReport.FATAL;
           default -> false;
         };
-    if (!speaks || begun.from() == null || begun.to() == null) {
+    if (!needsAlert || begun.from() == null || begun.to() == null) {
       return null;
     }
     String way = begun.from() + " -> " + begun.to();
@@ -41,11 +41,11 @@ final class GroupNews {
             Severity.WARNING,
             place(entry, begun.group()) + ": failing over " + way + why,
             """
-            %s is on its way to %s. Nothing is to be done: another mail follows when it is served
-            again, or when it cannot be.\
+            %s is moving to %s. No action is needed. Another alert follows when it is
+            served again, or if the failover fails.\
             """
                 .formatted(begun.group(), begun.to()),
-            new Command("status --watch", "to see it arrive"))
+            new Command("status --watch", "shows the progress"))
         .orShorter(begun.group() + ": failing over " + way + why, begun.group() + ": " + way + why)
         .about(begun.group(), null)
         .because(List.of(cause(begun.cause())));
@@ -53,10 +53,10 @@ final class GroupNews {
 
   static @Nullable News moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
-    if (changed.cause() instanceof Cause.Drift && incident != null && !incident.isWorthTelling()) {
+    if (changed.cause() instanceof Cause.Drift && incident != null && !incident.shouldAlert()) {
       return null;
     }
-    boolean trouble = changed.cause().isUnplanned();
+    boolean unplanned = changed.cause().isUnplanned();
     String what =
         switch (changed.addresses().size()) {
           case 0 -> "";
@@ -67,7 +67,7 @@ final class GroupNews {
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return News.of(
-            trouble ? Severity.WARNING : Severity.INFO,
+            unplanned ? Severity.WARNING : Severity.INFO,
             place(entry, group) + ":" + what + way + why,
             summary(changed),
             commands(changed))
@@ -105,7 +105,7 @@ final class GroupNews {
   private static String summary(ClusterEvent.OwnerChanged changed) {
     return "%s%s serves %s (epoch %d)."
         .formatted(
-            changed.cause().isUnplanned() ? "It is over: " : "",
+            changed.cause().isUnplanned() ? "Resolved: " : "",
             changed.to(),
             changed.group(),
             changed.epoch());
@@ -133,10 +133,10 @@ final class GroupNews {
     Incident incident = entry.incident();
     Timeline timeline = new Timeline();
     if (incident != null && incident.since().isBefore(failed)) {
-      timeline.add(incident.since(), "it began");
+      timeline.add(incident.since(), "incident began");
     }
     if (changed.cause().isUnplanned() && changed.detect().isPositive()) {
-      timeline.add(failed, "last known to be well");
+      timeline.add(failed, "last known healthy");
     }
     timeline.add(decided, "decided");
     if (!changed.addresses().isEmpty()) {
@@ -150,13 +150,13 @@ final class GroupNews {
 
   private static Command[] commands(ClusterEvent.OwnerChanged changed) {
     Command explain =
-        new Command("explain " + changed.group(), "why it is there, and what would move it");
+        new Command("explain " + changed.group(), "shows why it is there and what would move it");
     return changed.cause() instanceof Cause.ServiceFailed failed
         ? new Command[] {
           explain,
           new Command(
               "cleanup " + failed.resource() + " " + failed.node(),
-              "once it is mended: " + failed.node() + " may have it again")
+              "after the fix: lets " + failed.node() + " run it again")
         }
         : new Command[] {explain};
   }
@@ -169,26 +169,26 @@ final class GroupNews {
       return News.of(
               Severity.INFO,
               subject,
-              "It was asked for: " + stopped.cause().describe() + ".",
-              new Command("explain " + group, "what would start it"))
+              "The stop was requested: " + stopped.cause().describe() + ".",
+              new Command("explain " + group, "shows what would start it"))
           .about(group, null);
     }
     List<String> reasons =
-        stopped.reasons().isEmpty() ? List.of("nobody may run it") : stopped.reasons();
-    String nobody = place(entry, group) + ": stopped, no node may run it" + why;
+        stopped.reasons().isEmpty() ? List.of("no node may run it") : stopped.reasons();
+    String noNodeSubject = place(entry, group) + ": stopped, no node may run it" + why;
     return News.of(
             Severity.CRITICAL,
-            stopped.cause() instanceof Cause.NoEligibleNode ? subject : nobody,
+            stopped.cause() instanceof Cause.NoEligibleNode ? subject : noNodeSubject,
             """
-            Nobody serves %s. It starts by itself as soon as a node may run it; below is what keeps
-            each node from that, and the command that ends it, where there is one.\
+            No node serves %s. It starts automatically as soon as a node may run it. The
+            reason for each node is listed below, with a fix if there is one.\
             """
                 .formatted(group),
-            new Command("explain " + group, "what would start it, with the scores"),
-            new Command("cleanup " + group, "forgives its failures, once they are mended"))
+            new Command("explain " + group, "shows the scores and what would start it"),
+            new Command("cleanup " + group, "after the fix: clears its failures"))
         .orShorter(subject, group + ": stopped" + why)
         .about(group, null)
-        .because(dashed(reasons));
+        .because(bulleted(reasons));
   }
 
   static News incomplete(JournalEntry entry, ClusterEvent.GroupPartiallyActive incomplete) {
@@ -211,18 +211,18 @@ final class GroupNews {
                 Severity.CRITICAL,
                 place(entry, group) + ": " + parts + why,
                 """
-                %s is not served: no node may run the whole of it. It goes on by itself as soon
-                as one may.\
+                %s is not served: no node may run the whole group. It resumes automatically
+                as soon as one may.\
                 """
                     .formatted(group),
-                new Command("cleanup " + group, "when the reason is mended"),
-                new Command("explain " + group, "what else would help"));
+                new Command("cleanup " + group, "after the fix: clears its failures"),
+                new Command("explain " + group, "shows what else would help"));
     return news.orShorter(group + ": " + parts + why, group + ": not served" + why)
         .about(group, incomplete.node())
-        .because(dashed(incomplete.reasons()));
+        .because(bulleted(incomplete.reasons()));
   }
 
-  static List<String> dashed(List<String> lines) {
+  static List<String> bulleted(List<String> lines) {
     return lines.stream().map(line -> "- " + line).toList();
   }
 
@@ -231,9 +231,9 @@ final class GroupNews {
     return switch (cause) {
       case Cause.ServiceFailed failed -> cause.describe() + " on " + failed.node();
       case Cause.NodeRebooted rebooted ->
-          rebooted.node() + " rebooted, and nothing runs there after that before it is told to";
-      case Cause.NodeLeft left -> left.node() + " said that it shuts down";
-      case Cause.Drift _ -> "somebody else had led the address elsewhere";
+          rebooted.node() + " rebooted and starts nothing without a new order";
+      case Cause.NodeLeft left -> left.node() + " announced its shutdown";
+      case Cause.Drift _ -> "the address was moved outside this cluster's control";
       default -> cause.describe();
     };
   }

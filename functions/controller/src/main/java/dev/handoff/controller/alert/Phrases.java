@@ -54,12 +54,12 @@ final class Phrases {
         : entry.cluster() + "/" + group;
   }
 
-  /** As {@code a}, {@code a and b}, or {@code a, b and c}. */
-  static String and(List<String> words) {
-    int last = words.size() - 1;
+  /** Returns {@code a}, {@code a and b}, or {@code a, b and c}. */
+  static String and(List<String> items) {
+    int last = items.size() - 1;
     return last < 1
-        ? String.join("", words)
-        : String.join(", ", words.subList(0, last)) + " and " + words.get(last);
+        ? String.join("", items)
+        : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
   }
 
   /** Formats two aligned columns. */

@@ -18,16 +18,16 @@ final class Timeline {
 
   List<String> lines() {
     List<String> clocks = new ArrayList<>();
-    List<String> words = new ArrayList<>();
+    List<String> labels = new ArrayList<>();
     for (Moment moment : moments) {
       clocks.add(Phrases.clock(moment.at()));
-      words.add(moment.what());
+      labels.add(moment.what());
     }
     List<String> since = new ArrayList<>();
     for (Moment moment : moments) {
       Duration passed = Duration.between(moments.getFirst().at(), moment.at());
       since.add(since.isEmpty() ? "" : "+ " + Phrases.span(passed));
     }
-    return Phrases.columns(Phrases.columns(clocks, words), since);
+    return Phrases.columns(Phrases.columns(clocks, labels), since);
   }
 }

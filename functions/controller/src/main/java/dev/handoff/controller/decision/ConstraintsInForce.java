@@ -43,9 +43,9 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
 
   /** By default a dependent that is not critical does not move its primary. */
   private boolean influence(Constraint.Colocation colocation) {
-    Boolean said = colocation.influence();
-    return said != null
-        ? said
+    Boolean configured = colocation.influence();
+    return configured != null
+        ? configured
         : record
             .spec()
             .groupOf(colocation.group())

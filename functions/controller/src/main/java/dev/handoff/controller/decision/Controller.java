@@ -44,7 +44,7 @@ import java.util.TreeMap;
 public final class Controller {
 
   /** Node losses within this time of each other count as simultaneous. */
-  public static final Duration LOSSES_COUNT_FOR = Duration.ofMinutes(5);
+  public static final Duration LOSS_WINDOW = Duration.ofMinutes(5);
 
   private Controller() {}
 
@@ -55,8 +55,8 @@ public final class Controller {
     ClusterRecord record =
         read.withEachGroup(group -> Holders.observed(read, group, snapshot.evidence().readings()));
     Deletion deletion = record.deletion();
-    boolean leading = deletion != null && deletion.policy() instanceof DeletionPolicy.MoveTo;
-    if (deletion != null && (deletion.done() || !leading)) {
+    boolean movesToNode = deletion != null && deletion.policy() instanceof DeletionPolicy.MoveTo;
+    if (deletion != null && (deletion.done() || !movesToNode)) {
       return DeletionSteps.next(snapshot, record, verdicts, deletion);
     }
     if (allSilent(verdicts)) {
@@ -125,7 +125,7 @@ public final class Controller {
     Map<String, Step> steps = new TreeMap<>();
     Map<String, Assignment> groups = new TreeMap<>(record.groups());
     List<OperatorConstraint> constraints = new ArrayList<>(record.constraints());
-    ClusterRecord told = record;
+    ClusterRecord withEvents = record;
     for (GroupSpec group : record.spec().groups()) {
       PlacementDecision choice = choices.get(group.name());
       if (choice == null) {
@@ -134,10 +134,10 @@ public final class Controller {
       Step step = step(snapshot, record, verdicts, group, choice);
       steps.put(group.name(), step);
       groups.put(group.name(), step.next());
-      for (ClusterEvent happening : step.events()) {
-        told = told.withEvent(snapshot.now(), happening);
-        if (happening instanceof ClusterEvent.DriftFound drift) {
-          told = Warnings.drifted(told, drift, snapshot.now());
+      for (ClusterEvent event : step.events()) {
+        withEvents = withEvents.withEvent(snapshot.now(), event);
+        if (event instanceof ClusterEvent.DriftFound drift) {
+          withEvents = Warnings.drifted(withEvents, drift, snapshot.now());
         }
       }
       if (step instanceof Step.GiveUp giveUp) {
@@ -145,7 +145,7 @@ public final class Controller {
       }
     }
     ClusterRecord next =
-        told.withGroups(groups).withConstraints(Moves.arrived(constraints, groups));
+        withEvents.withGroups(groups).withConstraints(Moves.arrived(constraints, groups));
     return new Decision(next, verdicts, steps);
   }
 
@@ -184,7 +184,7 @@ public final class Controller {
     if (again) {
       return new Step.WaitForNode(next.next());
     }
-    return next instanceof Step.NoChange && PendingProbes.isReportOnItsWay(next.next(), verdicts)
+    return next instanceof Step.NoChange && PendingProbes.isReportExpected(next.next(), verdicts)
         ? new Step.RequeueAfter(next.next(), record.spec().beat().interval())
         : next;
   }
@@ -231,7 +231,7 @@ public final class Controller {
   /** After a hold every node gets a grace period: the fault may have been the controller's. */
   private static ClusterRecord leaveHold(ClusterRecord record, Instant now, Hold hold) {
     Map<String, NodeRecord> nodes = new TreeMap<>();
-    record.nodes().forEach((name, node) -> nodes.put(name, freshened(node, now)));
+    record.nodes().forEach((name, node) -> nodes.put(name, withGracePeriod(node, now)));
     ClusterRecord fresh = record.withNodes(nodes).graceSince(now).held(null);
     return fresh.withEvent(now, new ClusterEvent.HoldEnded(null, hold));
   }
@@ -245,7 +245,7 @@ public final class Controller {
         : new LivenessVerdict.Alive(last);
   }
 
-  private static NodeRecord freshened(NodeRecord node, Instant now) {
+  private static NodeRecord withGracePeriod(NodeRecord node, Instant now) {
     LastBeat lastBeat = node.lastBeat();
     LastBeat fresh =
         lastBeat == null ? null : new LastBeat(lastBeat.boot(), lastBeat.sequence(), now);

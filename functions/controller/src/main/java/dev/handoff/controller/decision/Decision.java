@@ -94,7 +94,7 @@ public record Decision(
   }
 
   /** Returns the time until all suspect nodes can be checked again; zero if there are none. */
-  public Duration suspectsNeed() {
+  public Duration suspectRecheckTime() {
     return suspects().max(Duration::compareTo).orElse(Duration.ZERO);
   }
 
@@ -116,22 +116,24 @@ public record Decision(
   /**
    * Returns when to check again if there was no progress; empty: an event will trigger that.
    *
-   * @param looked the time since the first read. A suspect node needs only the rest of its wait,
+   * @param elapsed the time since the first read. A suspect node needs only the rest of its wait,
    *     however often groups were checked meanwhile
    */
-  public Optional<Duration> lookAgain(Duration looked) {
+  public Optional<Duration> lookAgain(Duration elapsed) {
     Stream<Duration> suspects =
-        suspects().map(need -> need.compareTo(looked) > 0 ? need.minus(looked) : need);
+        suspects().map(need -> need.compareTo(elapsed) > 0 ? need.minus(elapsed) : need);
     Stream<Duration> groups =
         steps.values().stream()
             .flatMap(step ->
                 step instanceof Step.RequeueAfter(_, Duration wait)
                     ? Stream.of(wait)
                     : Stream.of());
-    Stream<Duration> farewells =
+    Stream<Duration> deletionWaits =
         deletionStep instanceof DeletionStep.Await(Duration lookAgain)
             ? Stream.of(lookAgain)
             : Stream.of();
-    return Stream.of(suspects, groups, farewells).flatMap(each -> each).min(Duration::compareTo);
+    return Stream.of(suspects, groups, deletionWaits)
+        .flatMap(each -> each)
+        .min(Duration::compareTo);
   }
 }

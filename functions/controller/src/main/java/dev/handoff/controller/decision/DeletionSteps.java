@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   keep      ────────────────────────────────────────────────► done
- *   lead to   groups move to the node ── all have settled ────► done
+ *   move to   groups move to the node ── all have settled ────► done
  *   release   groups stop in order ── all stopped, no call
- *             can land late ── addresses are taken off ───────► done
- *   done      news delivered ── nodes forgotten ── record removed
+ *             can land late ── addresses are released ────────► done
+ *   done      outbox delivered ── nodes removed ── record removed
  * </pre>
  *
  * <p>As elsewhere, unmanaged groups are never touched. Stopping does not wait for silent nodes,
@@ -93,7 +93,7 @@ final class DeletionSteps {
     }
     Decision decision = Controller.advance(snapshot, record, verdicts, choices);
     return managed(record.spec()).allMatch(group -> isStopped(decision.next(), group))
-        ? takeOff(snapshot, decision, deletion)
+        ? releaseAddresses(snapshot, decision, deletion)
         : decision;
   }
 
@@ -141,7 +141,8 @@ final class DeletionSteps {
   }
 
   /** All groups have stopped. Releases the addresses, unless an earlier call may still land. */
-  private static Decision takeOff(Snapshot snapshot, Decision decision, Deletion deletion) {
+  private static Decision releaseAddresses(
+      Snapshot snapshot, Decision decision, Deletion deletion) {
     Map<String, Moved> results = snapshot.releases();
     List<Address> addresses =
         managed(decision.next().spec()).flatMap(group -> group.addresses().stream()).toList();
@@ -154,7 +155,7 @@ final class DeletionSteps {
     }
     Duration late = late(decision.next(), deletion, snapshot);
     if (late.isPositive()) {
-      Duration wait = results.isEmpty() ? late : Handovers.LOOK_AGAIN;
+      Duration wait = results.isEmpty() ? late : Handovers.POLL_INTERVAL;
       return with(decision, decision.next(), new DeletionStep.Await(wait));
     }
     ClusterRecord marked =
@@ -212,7 +213,7 @@ final class DeletionSteps {
       group
           .addresses()
           .forEach(
-              a -> addresses.put(a.displayName(), released ? "taken off" : "stays at " + where));
+              a -> addresses.put(a.displayName(), released ? "released" : "stays at " + where));
     }
     ClusterRecord last =
         next.deletion(deletion.finished())

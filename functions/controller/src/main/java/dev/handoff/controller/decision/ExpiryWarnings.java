@@ -27,30 +27,30 @@ final class ExpiryWarnings {
     if (record.deletion() != null) {
       return record; // Constraints do not matter in a cluster that is being deleted.
     }
-    ClusterRecord told = record;
+    ClusterRecord updated = record;
     for (OperatorConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
       boolean ban = constraint.kind() == Kind.BAN;
-      boolean speaks = ban || constraint.kind() == Kind.PREFER;
-      if (!speaks || until == null || until.isAfter(now.plus(Incidents.AHEAD))) {
+      boolean mayWarn = ban || constraint.kind() == Kind.PREFER;
+      if (!mayWarn || until == null || until.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
         continue;
       }
       if (Incidents.isKnown(
-          told, Incidents.ofConstraint(constraint.group(), constraint.node(), until))) {
+          updated, Incidents.ofConstraint(constraint.group(), constraint.node(), until))) {
         continue;
       }
       String next = nodeWithout(record, constraint, verdicts, now);
       String goesTo =
           next == null || next.equals(record.group(constraint.group()).owner()) ? null : next;
       if (ban || goesTo != null) {
-        told =
-            told.withEvent(
+        updated =
+            updated.withEvent(
                 now,
                 new ClusterEvent.ConstraintExpiring(
                     constraint.group(), constraint.node(), ban, until, goesTo));
       }
     }
-    return told;
+    return updated;
   }
 
   /** Returns where the group would be without the constraint. */

@@ -31,7 +31,7 @@ import java.util.Set;
  */
 final class FirstStart {
 
-  private static final Set<ResourceReport.State> ON_THE_WAY =
+  private static final Set<ResourceReport.State> NOT_STARTED_YET =
       Set.of(ResourceReport.State.STOPPED, ResourceReport.State.STARTING);
 
   private FirstStart() {}
@@ -89,7 +89,7 @@ final class FirstStart {
     return switch (verdict) {
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;
       case LivenessVerdict.Alive alive ->
-          measuresYet(record, alive.beat()) || startsYet(record, alive.beat());
+          isStillMeasuring(record, alive.beat()) || isStillStarting(record, alive.beat());
       case LivenessVerdict.Suspect _, LivenessVerdict.Silent _, LivenessVerdict.Left _ -> false;
     };
   }
@@ -109,18 +109,18 @@ final class FirstStart {
     return lines;
   }
 
-  private static boolean measuresYet(ClusterRecord record, Beat beat) {
+  private static boolean isStillMeasuring(ClusterRecord record, Beat beat) {
     return record.spec().probes().stream()
         .anyMatch(probe -> !beat.attributes().containsKey(probe.name()));
   }
 
   /** A failed service is not awaited: it may never start. */
-  private static boolean startsYet(ClusterRecord record, Beat beat) {
+  private static boolean isStillStarting(ClusterRecord record, Beat beat) {
     return record.spec().groups().stream()
         .filter(GroupSpec::managed)
         .flatMap(group -> group.services().stream())
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
         .map(service -> beat.resource(service.name()).map(ResourceReport::state))
-        .anyMatch(state -> state.isEmpty() || ON_THE_WAY.contains(state.get()));
+        .anyMatch(state -> state.isEmpty() || NOT_STARTED_YET.contains(state.get()));
   }
 }

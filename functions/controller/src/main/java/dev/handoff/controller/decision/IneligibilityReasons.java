@@ -31,14 +31,14 @@ final class IneligibilityReasons {
   private IneligibilityReasons() {}
 
   /**
-   * One thing that keeps a group from a node.
+   * One reason that keeps a group off a node.
    *
-   * @param remedy the command that ends it, as people type it; null: no command does
+   * @param remedy the command line that fixes it; null: there is none
    */
   record Obstacle(String words, @Nullable String remedy) {
 
     String describe() {
-      return remedy == null ? words : words + " (ended by: " + remedy + ")";
+      return remedy == null ? words : words + " (fix: " + remedy + ")";
     }
   }
 
@@ -58,7 +58,7 @@ final class IneligibilityReasons {
               false;
         };
     if (!nodesDecide) {
-      return List.of(whole.member() + " " + whole.outcome().words());
+      return List.of(whole.member() + " " + whole.outcome().describe());
     }
     Stream<String> nodes =
         whole.nodes().stream()
@@ -114,12 +114,12 @@ final class IneligibilityReasons {
     for (MemberExplanation member : group.members()) {
       for (Term term : score(member, node).terms()) {
         if (term.score().isMinusInfinity() && !isWithin(group, term)) {
-          obstacles.add(new Obstacle(term.words(), remedy(group.unit(), node, term)));
+          obstacles.add(new Obstacle(term.describe(), remedy(group.unit(), node, term)));
         }
       }
     }
     return obstacles.isEmpty()
-        ? List.of(new Obstacle(score(group.whole(), node).verdict().words(), null))
+        ? List.of(new Obstacle(score(group.whole(), node).verdict().describe(), null))
         : List.copyOf(obstacles);
   }
 
@@ -130,7 +130,7 @@ final class IneligibilityReasons {
         .orElseThrow();
   }
 
-  /** Whether a term only tells how the members of the group pull at each other. */
+  /** Whether a term only comes from the colocation between the group's own members. */
   static boolean isWithin(Explanation group, Term term) {
     return switch (term) {
       case Term.Pulled pulled -> isMember(group, pulled.dependent());
@@ -173,8 +173,8 @@ final class IneligibilityReasons {
   /** Returns why a node is unavailable. Placement only knows that it is. */
   static Optional<String> absence(@Nullable LivenessVerdict verdict) {
     return switch (verdict) {
-      case LivenessVerdict.NeverHeard _ -> Optional.of("has never been heard");
-      case LivenessVerdict.Silent _ -> Optional.of("silent");
+      case LivenessVerdict.NeverHeard _ -> Optional.of("has never sent a beat");
+      case LivenessVerdict.Silent _ -> Optional.of("unreachable");
       case LivenessVerdict.Left _ -> Optional.of("shut down");
       case LivenessVerdict.Unreadable unreadable ->
           Optional.of("its beat is unreadable (" + unreadable.detail() + ")");

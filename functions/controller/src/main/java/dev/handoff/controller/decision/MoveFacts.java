@@ -31,7 +31,7 @@ record MoveFacts(
     ClusterRecord record,
     Map<String, LivenessVerdict> verdicts,
     Instant now) {
-  private static final int LONGEST = 200;
+  private static final int MAX_LENGTH = 200;
 
   Map<String, PlacementDecision> addTo(Map<String, PlacementDecision> choices) {
     Map<String, PlacementDecision> named = new TreeMap<>(choices);
@@ -67,7 +67,7 @@ record MoveFacts(
     boolean forced = decisive != null && decisive.score().isMinusInfinity();
     String fact =
         probe == null
-            ? words(decisive, to)
+            ? describeTerm(decisive, to)
             : value(probe, from) + (forced ? "" : ", " + value(probe, to));
     String change =
         forced && probe != null
@@ -76,15 +76,16 @@ record MoveFacts(
                 .filter(what -> !fact.contains(what))
                 .map(what -> what + "; ")
                 .orElse("");
-    return new Cause.BetterNode(to, PlainText.line(change + fact, LONGEST), forced ? probe : null);
+    return new Cause.BetterNode(
+        to, PlainText.line(change + fact, MAX_LENGTH), forced ? probe : null);
   }
 
-  private static String words(@Nullable Term term, String to) {
+  private static String describeTerm(@Nullable Term term, String to) {
     return switch (term) {
       case null -> "the scores are equal, and " + to + " wins the tie";
-      case Term.RuleHolds _ -> "rule " + term.words();
-      case Term.Follows _ -> "colocation: " + term.words();
-      default -> term.words();
+      case Term.RuleHolds _ -> "rule " + term.describe();
+      case Term.Follows _ -> "colocation: " + term.describe();
+      default -> term.describe();
     };
   }
 

@@ -35,10 +35,10 @@ final class Moves {
   static ClusterRecord inForce(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     ClusterRecord candidate = withoutExpired(record, now);
-    for (Optional<OperatorConstraint> vain = vain(candidate, verdicts, now);
-        vain.isPresent();
-        vain = vain(candidate, verdicts, now)) {
-      candidate = without(candidate, vain.get());
+    for (Optional<OperatorConstraint> unsatisfiable = unsatisfiable(candidate, verdicts, now);
+        unsatisfiable.isPresent();
+        unsatisfiable = unsatisfiable(candidate, verdicts, now)) {
+      candidate = without(candidate, unsatisfiable.get());
     }
     return candidate;
   }
@@ -51,7 +51,7 @@ final class Moves {
   }
 
   /** Finds a move that placement would not fulfil with all moves in force. */
-  private static Optional<OperatorConstraint> vain(
+  private static Optional<OperatorConstraint> unsatisfiable(
       ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
     List<OperatorConstraint> pending =
         record.constraints().stream()
@@ -72,11 +72,11 @@ final class Moves {
     return unit.complete() && there == (constraint.kind() == Kind.MOVE);
   }
 
-  private static ClusterRecord without(ClusterRecord record, OperatorConstraint vain) {
+  private static ClusterRecord without(ClusterRecord record, OperatorConstraint unsatisfiable) {
     List<OperatorConstraint> left = new ArrayList<>(record.constraints());
-    left.remove(vain);
-    if (vain.kind() == Kind.MOVE) {
-      left.add(vain.as(Kind.PREFER));
+    left.remove(unsatisfiable);
+    if (unsatisfiable.kind() == Kind.MOVE) {
+      left.add(unsatisfiable.as(Kind.PREFER));
     }
     return record.withConstraints(left);
   }

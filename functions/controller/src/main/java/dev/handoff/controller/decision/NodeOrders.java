@@ -20,7 +20,7 @@ public final class NodeOrders {
   private NodeOrders() {}
 
   /**
-   * The orders of a node.
+   * Returns the orders of a node.
    *
    * @param version of the committed record, which becomes the orders' revision
    * @param boot the boot of the node that receives the orders
@@ -40,17 +40,18 @@ public final class NodeOrders {
    * restored record has an older epoch, and no node may obey it until it has a new one. A restarted
    * beacon knows no epoch, so it would obey.
    *
-   * @param told the node's stored orders, possibly for another boot; null: none
+   * @param previous the node's stored orders, possibly for another boot; null: none
    */
-  public static Orders noOlderThan(@Nullable Orders told, Orders wanted) {
-    if (told == null) {
+  public static Orders noOlderThan(@Nullable Orders previous, Orders wanted) {
+    if (previous == null) {
       return wanted;
     }
-    boolean isVoid = !told.boot().equals(wanted.boot());
+    boolean isVoid = !previous.boot().equals(wanted.boot());
     List<Order> orders =
         wanted.orders().stream()
             .map(order ->
-                told.of(order.group())
+                previous
+                    .of(order.group())
                     .filter(later -> later.epoch() > order.epoch())
                     .map(later -> isVoid ? standby(order, later.epoch()) : later)
                     .orElse(order))
@@ -92,9 +93,9 @@ public final class NodeOrders {
 
   /** Returns the spec for a node. For an owner it omits services that await other nodes' probes. */
   public static ClusterSpec seenBy(ClusterRecord record, String node, String boot) {
-    boolean allAsked =
+    boolean allProbed =
         record.groups().values().stream().allMatch(a -> a.awaitingProbes().isEmpty());
-    return allAsked
+    return allProbed
         ? record.spec()
         : record
             .spec()

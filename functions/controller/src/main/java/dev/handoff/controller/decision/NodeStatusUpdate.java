@@ -53,8 +53,8 @@ final class NodeStatusUpdate {
     if (isUnseen(record) && !isUnseen(next)) {
       next = next.firstStartSince(now); // The first start's wait begins now.
     }
-    for (ClusterEvent happening : update.events) {
-      next = next.withEvent(now, happening);
+    for (ClusterEvent event : update.events) {
+      next = next.withEvent(now, event);
     }
     return next;
   }
@@ -97,7 +97,8 @@ final class NodeStatusUpdate {
     if (newBoot) {
       constraints.removeIf(constraint -> constraint.isFailedStartOn(beat.node()));
     }
-    boolean back = newBoot || known.presence() != Presence.PRESENT || isMissedStill(before, beat);
+    boolean back =
+        newBoot || known.presence() != Presence.PRESENT || endsOpenIncident(before, beat);
     if (presence == Presence.PRESENT && back) {
       events.add(new ClusterEvent.NodeReturned(beat.node()));
     }
@@ -110,7 +111,7 @@ final class NodeStatusUpdate {
   }
 
   /** After a hold a node counts as present at once, but its incident ends only with a new beat. */
-  private boolean isMissedStill(@Nullable LastBeat before, Beat beat) {
+  private boolean endsOpenIncident(@Nullable LastBeat before, Beat beat) {
     return before != null
         && !before.isOf(beat.boot(), beat.sequence())
         && record.incident(Incidents.ofNode(beat.node())).isPresent();
@@ -131,7 +132,7 @@ final class NodeStatusUpdate {
           record.maintenance()
               ? before.disregarding(report.failures())
               : before.reporting(report.failures(), report.detail(), now);
-      Failures after = reported.asking(report.aftermath());
+      Failures after = reported.withOnFailAction(report.aftermath());
       // An external service fails at every check. Beyond the threshold that is no news.
       boolean banned = meta.isAtThreshold(before.count()) && after.onFail() == before.onFail();
       if (after.count() > before.count() && !banned) {
@@ -173,7 +174,7 @@ final class NodeStatusUpdate {
         && events.getLast() instanceof ClusterEvent.ResourceFailed failed
         && failed.resource().equals(report.resource())
         && failed.node().equals(beat.node())
-        && Incidents.waits(failed);
+        && Incidents.awaitsRecovery(failed);
   }
 
   private static Duration positive(Duration duration) {
@@ -182,14 +183,15 @@ final class NodeStatusUpdate {
 
   private static ClusterEvent failed(
       Beat beat, ResourceReport report, Failures before, Failures after, Meta meta) {
-    boolean asks = after.onFail() != null && !Objects.equals(before.aftermath(), after.aftermath());
+    boolean hasNewAction =
+        after.onFail() != null && !Objects.equals(before.aftermath(), after.aftermath());
     return new ClusterEvent.ResourceFailed(
         report.resource(),
         beat.node(),
         after.count(),
         meta.migrationThreshold().value(),
         report.detail(),
-        asks ? after.onFail() : null);
+        hasNewAction ? after.onFail() : null);
   }
 
   /**

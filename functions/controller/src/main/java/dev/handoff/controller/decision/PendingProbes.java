@@ -72,7 +72,7 @@ public final class PendingProbes {
   }
 
   /** Whether a reachable node will soon report a new service. That beat is not urgent. */
-  static boolean isReportOnItsWay(Assignment now, Map<String, LivenessVerdict> verdicts) {
+  static boolean isReportExpected(Assignment now, Map<String, LivenessVerdict> verdicts) {
     return now.awaitingProbes().stream()
         .anyMatch(service -> isUnreported(service, now.owner(), verdicts));
   }

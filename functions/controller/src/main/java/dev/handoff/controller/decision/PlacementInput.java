@@ -112,7 +112,7 @@ final class PlacementInput {
     Meta meta = options.meta();
     Stay stay = stay(assignment);
     if (stay == Stay.FREE && released.contains(group.name())) {
-      meta = notSticking(meta);
+      meta = withoutStickiness(meta);
     }
     return new Member.Settings(
         meta, options.managed(), options.targetRole(), options.critical(), stay);
@@ -141,7 +141,7 @@ final class PlacementInput {
   }
 
   /** Removes the stickiness of a group that an operator has moved. */
-  private static Meta notSticking(Meta meta) {
+  private static Meta withoutStickiness(Meta meta) {
     return new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
   }
 
@@ -170,17 +170,17 @@ final class PlacementInput {
     record
         .nodes()
         .forEach((name, node) -> {
-          OnFail demand = node.failures(resource).onFail();
-          if (demand != null) {
+          OnFail action = node.failures(resource).onFail();
+          if (action != null) {
             boolean here = name.equals(assignment.owner());
-            failures.add(new Member.Failure(name, reaction(demand, here)));
+            failures.add(new Member.Failure(name, reaction(action, here)));
           }
         });
     return failures;
   }
 
-  private static Member.Reaction reaction(OnFail demand, boolean atOwner) {
-    return switch (demand) {
+  private static Member.Reaction reaction(OnFail action, boolean atOwner) {
+    return switch (action) {
       case STOP -> Member.Reaction.STOP;
       case STANDBY -> Member.Reaction.STANDBY;
       case BLOCK -> atOwner ? Member.Reaction.BLOCK : Member.Reaction.BAN;

@@ -58,12 +58,12 @@ public final class PlacementPreview {
     return new PlacementPreview(NodeStatusUpdate.apply(other, verdicts, now), verdicts, now);
   }
 
-  /** The record with those wishes only that placement follows now. */
+  /** Returns the record with only the operator constraints that apply now. */
   public ClusterRecord record() {
     return record;
   }
 
-  /** What placement was asked. */
+  /** Returns the input of placement. */
   public PlacementProblem problem() {
     return problem;
   }
@@ -73,7 +73,7 @@ public final class PlacementPreview {
     return !verdicts.values().stream().allMatch(LivenessVerdict.Unreadable.class::isInstance);
   }
 
-  /** The node that may run the whole of a group and is the best for it. */
+  /** Returns the best node that may run the whole group. */
   public Optional<String> node(String group) {
     return placed.unit(group).filter(UnitPlacement::complete).flatMap(UnitPlacement::node);
   }
@@ -103,7 +103,7 @@ public final class PlacementPreview {
         .toList();
   }
 
-  /** What keeps a group from each node, a line each with the command that would end it. */
+  /** Returns why each node cannot run a group, one line each, with the command that fixes it. */
   public List<String> reasons(String group) {
     return IneligibilityReasons.lines(record, verdicts, explain(group));
   }

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 
-/** What a node needs to know of the spec. */
+/** Builds the part of the spec that a node needs. */
 public final class Plans {
 
   /** Each node is watched by up to this many others, and watches as many. */
@@ -22,7 +22,7 @@ public final class Plans {
   private Plans() {}
 
   /**
-   * The plan of a node. It watches those that follow it in the spec, in a ring.
+   * Returns the plan of a node. It watches the nodes after it in the spec, in a ring.
    *
    * @param key the store's key of a node's beats
    */

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Why a group leaves its owner. */
+/** Finds why a group leaves its owner. */
 final class Reasons {
 
   private Reasons() {}
 
-  /** Why a group goes from its owner to the best node. */
+  /** Returns why a group moves from its owner to the best node. */
   static Cause cause(
       ClusterRecord record,
       Map<String, LivenessVerdict> verdicts,

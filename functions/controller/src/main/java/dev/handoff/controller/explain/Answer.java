@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to "why is it there?", in the order in which people ask.
+ * The explanation of a group's placement, in display order.
  *
  * @param owner where the group is; null: nowhere
  * @param belongs where placement would put the whole group; null: nowhere

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the answer about one group together. */
+/** Explains the placement of one group. */
 public final class Explain {
 
   private final ClusterRecord record;
@@ -44,7 +44,7 @@ public final class Explain {
     this.belongs = preview.node(group.name()).orElse(null);
   }
 
-  /** Answers about a group, or the group of a resource; empty if there is none. */
+  /** Explains a group, or the group of a resource; empty if there is none. */
   public static Optional<Answer> about(
       Evidence evidence, List<Located> addresses, String groupOrResource) {
     return evidence
@@ -61,8 +61,8 @@ public final class Explain {
                 new NodeLine(
                     score.node(),
                     score.total().toString(),
-                    score.terms().stream().map(Term::words).toList(),
-                    preview.absence(score.node()).orElse(score.verdict().words())))
+                    score.terms().stream().map(Term::describe).toList(),
+                    preview.absence(score.node()).orElse(score.verdict().describe())))
             .toList();
     return new Answer(
         group.name(),
@@ -88,12 +88,12 @@ public final class Explain {
       why.add(
           "The cluster is being destroyed: "
               + record.deletion().policy().describe()
-              + "; 'handoff apply' takes that back.");
+              + "; 'handoff apply' cancels that.");
     }
     if (record.maintenance()) {
       why.add(
           "Maintenance is on: nothing is moved, started or stopped. When it is turned off, "
-              + then()
+              + afterMaintenance()
               + ". It "
               + TimeText.ends(now, record.maintenanceUntil(), "handoff maintenance off")
               + ".");
@@ -106,7 +106,7 @@ public final class Explain {
     }
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
-        .forEach(constraint -> why.add(wish(constraint)));
+        .forEach(constraint -> why.add(describeConstraint(constraint)));
     return why;
   }
 
@@ -118,16 +118,17 @@ public final class Explain {
     }
     Phase.Handover underWay = assignment().phase().handoverUnderWay();
     if (underWay != null) {
-      String to = owner == null ? " is being stopped" : " is on its way to " + owner;
+      String to = owner == null ? " is being stopped" : " is moving to " + owner;
       return name + to + " (" + underWay.cause().describe() + ").";
     }
     if (belongs == null) {
       String here = owner == null ? "" : ", and only its addresses are left on " + owner;
-      return "%s is stopped%s: no node may run the whole of it (%s)."
-          .formatted(name, here, explanation.whole().outcome().words());
+      return "%s is stopped%s: no node may run the whole group (%s)."
+          .formatted(name, here, explanation.whole().outcome().describe());
     }
     NodeScore score = score(belongs);
-    String because = score.verdict().words().replace("chosen: ", "") + " (" + score.words() + ")";
+    String because =
+        score.verdict().describe().replace("chosen: ", "") + " (" + score.describe() + ")";
     return belongs.equals(owner)
         ? name + " is on " + owner + ", where it belongs: " + because + "."
         : "%s %s, and belongs on %s: %s."
@@ -141,7 +142,7 @@ public final class Explain {
         .orElseThrow();
   }
 
-  private String then() {
+  private String afterMaintenance() {
     String owner = assignment().owner();
     if (belongs == null) {
       return owner == null ? group.name() + " stays stopped" : group.name() + " stops";
@@ -152,10 +153,10 @@ public final class Explain {
   }
 
   /** Describes an operator constraint, its expiry, and how to clear it. */
-  private String wish(OperatorConstraint constraint) {
+  private String describeConstraint(OperatorConstraint constraint) {
     String node = constraint.node();
     boolean inForce = preview.record().constraints().contains(constraint);
-    String said =
+    String text =
         switch (constraint.kind()) {
           case PREFER -> "An operator moved it to " + node;
           case MOVE ->
@@ -167,7 +168,7 @@ public final class Explain {
           case BAN -> "An operator banned it from " + node;
           case START_FAILED -> "It did not start on " + node;
         };
-    return said + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
+    return text + "; that " + TimeText.ends(now, constraint.until(), constraint.lift()) + ".";
   }
 
   private List<String> elsewhere() {
@@ -175,7 +176,7 @@ public final class Explain {
     for (NodeScore score : explanation.whole().nodes()) {
       if (!score.node().equals(belongs)) {
         List<String> remedies = preview.remedies(group.name(), score.node());
-        String help = remedies.isEmpty() ? "" : "; ended by: " + String.join(" and ", remedies);
+        String help = remedies.isEmpty() ? "" : "; fix: " + String.join(" and ", remedies);
         lines.add(
             "not on "
                 + score.node()

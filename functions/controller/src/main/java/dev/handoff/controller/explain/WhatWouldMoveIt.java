@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What would move a group from where it belongs, or start it if it may run nowhere. */
+/** Lists the changes that would move a group, or start it if it may run nowhere. */
 final class WhatWouldMoveIt {
 
   private final PlacementPreview preview;
@@ -52,11 +52,11 @@ final class WhatWouldMoveIt {
           "a better node, once parking "
               + TimeText.ends(now, parked.until(), "handoff cleanup " + group.name()));
     }
-    lines.addAll(ends(now));
+    lines.addAll(expiries(now));
     return lines;
   }
 
-  /** What it would take for another node to be worth more. */
+  /** Describes when another node would score higher. */
   private List<String> better(String node) {
     Score here = score(node).total();
     List<NodeScore> others =
@@ -87,7 +87,7 @@ final class WhatWouldMoveIt {
         .orElseThrow();
   }
 
-  /** What makes the score of a node infinite. */
+  /** Describes why a node's score is infinite. */
   private String infinite(String node) {
     return score(node).terms().stream()
         .filter(term -> term.score().isInfinity())
@@ -98,9 +98,9 @@ final class WhatWouldMoveIt {
 
   private static String describe(Term term) {
     return switch (term) {
-      case Term.Stays stays -> stays.words();
+      case Term.Stays stays -> stays.describe();
       case Term.Stickiness _ -> "stickiness is INFINITY";
-      default -> term.words() + " is INFINITY";
+      default -> term.describe() + " is INFINITY";
     };
   }
 
@@ -138,15 +138,15 @@ final class WhatWouldMoveIt {
     return lines;
   }
 
-  /** When wishes and failures are over by themselves. */
-  private List<String> ends(Instant now) {
+  /** Describes when manual moves, bans and failed starts expire. */
+  private List<String> expiries(Instant now) {
     List<String> lines = new ArrayList<>();
     for (OperatorConstraint constraint : preview.record().constraints()) {
       if (constraint.group().equals(group.name()) && constraint.until() != null) {
         lines.add(
             (constraint.kind() == OperatorConstraint.Kind.START_FAILED
-                    ? "%s, when the failed start on %s is forgiven"
-                    : "%s, when what an operator said of %s is over")
+                    ? "%s, when the failed start on %s expires"
+                    : "%s, when the manual move or ban for %s expires")
                 .formatted(
                     TimeText.in(now, Objects.requireNonNull(constraint.until())),
                     constraint.node()));

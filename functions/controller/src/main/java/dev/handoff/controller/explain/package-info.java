@@ -1,4 +1,4 @@
-/** Why a group is where it is, why not elsewhere, and what would move it: in sentences. Pure. */
+/** Explains why a group is on its node and not on another, and what would move it. Pure. */
 @NullMarked
 package dev.handoff.controller.explain;
 

@@ -54,7 +54,7 @@ final class AddressMove {
     }
     Instant late = now.callsMayLandUntil();
     boolean poll = c.ownMove() && late != null && c.now().isBefore(late);
-    return Optional.of(poll ? new Step.RequeueAfter(now, Handovers.LOOK_AGAIN) : call(c, now));
+    return Optional.of(poll ? new Step.RequeueAfter(now, Handovers.POLL_INTERVAL) : call(c, now));
   }
 
   /** Removes the mark once every call of this evaluation has a definite result. */

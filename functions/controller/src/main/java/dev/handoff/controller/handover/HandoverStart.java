@@ -122,7 +122,7 @@ final class HandoverStart {
           other
               .lastBeat()
               .map(beat -> Duration.between(beat.sent(), c.now()))
-              .filter(age -> age.isPositive() && age.compareTo(MissedBeat.LONGEST) <= 0)
+              .filter(age -> age.isPositive() && age.compareTo(MissedBeat.MAX_SILENCE) <= 0)
               .orElse(Duration.ZERO);
     };
   }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Handovers {
 
   /** How soon the cloud is asked again whether a call has taken effect. */
-  public static final Duration LOOK_AGAIN = Duration.ofMillis(300);
+  public static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
   private Handovers() {}
 
@@ -94,7 +94,7 @@ public final class Handovers {
     }
     return switch (c.fences().get(node)) {
       case null -> new Step.PowerOff(now, node);
-      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(now, LOOK_AGAIN);
+      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(now, POLL_INTERVAL);
       case Fenced.Refused refused -> c.hold(now, new Hold.FenceRefused(node, refused.detail()));
     };
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What one beat reports about one group. */
+/** The state of one group, as one beat reports it. */
 public record ReportedState(Beat beat, GroupSpec group) {
 
   /** Returns the epoch of the newest order that the node has applied; zero: none. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What one evaluation does about one group. */
+/** The action of one evaluation on one group. */
 public sealed interface Step {
 
   /** Returns the assignment to commit. */
@@ -29,7 +29,7 @@ public sealed interface Step {
   /** A node has to act first. Its urgent beat triggers the next evaluation. */
   record WaitForNode(Assignment next) implements Step {}
 
-  /** The evaluation has to look again after some time, because no event will trigger another. */
+  /** The evaluation must check again after a delay, because no event will trigger another. */
   record RequeueAfter(Assignment next, Duration lookAgain) implements Step {}
 
   /** Nothing may be done, and the events report why. */

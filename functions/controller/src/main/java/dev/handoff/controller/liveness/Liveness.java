@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Liveness {
 
   /** The longest time that an evaluation can wait to confirm an unchanged beat. */
-  private static final Duration LONGEST_LOOK = Duration.ofMinutes(10);
+  private static final Duration MAX_CONFIRMATION_TIME = Duration.ofMinutes(10);
 
   /** The reading of a known node whose beat was deleted externally. */
   private static final NodeReading.Malformed GONE =
@@ -49,7 +49,7 @@ public final class Liveness {
       case null -> new LivenessVerdict.Unreadable("not read");
       case NodeReading.Unreadable unreadable -> new LivenessVerdict.Unreadable(unreadable.detail());
       case NodeReading.Malformed malformed -> judgeMalformed(evidence, node, malformed);
-      case NodeReading.NotHeard _ when hasBeenThere(evidence.record().node(node)) ->
+      case NodeReading.NotHeard _ when isExpectedToBeat(evidence.record().node(node)) ->
           judgeMalformed(evidence, node, GONE);
       case NodeReading.NotHeard _ -> new LivenessVerdict.NeverHeard();
       case NodeReading.Heard heard when heard.beat().leaving() ->
@@ -90,7 +90,7 @@ public final class Liveness {
   }
 
   /** Whether the node has been seen, and has not announced a shutdown since. */
-  private static boolean hasBeenThere(NodeRecord known) {
+  private static boolean isExpectedToBeat(NodeRecord known) {
     return switch (known.presence()) {
       case PRESENT, SILENT -> true;
       case UNSEEN, LEFT -> false;
@@ -106,7 +106,7 @@ public final class Liveness {
     NodeRecord known = evidence.record().node(beat.node());
     Instant now = evidence.now();
 
-    Duration unmoved = unmovedFor(known.lastBeat(), beat, now);
+    Duration unmoved = unchangedFor(known.lastBeat(), beat, now);
     if (known.presence() == Presence.SILENT && !unmoved.isNegative()) {
       return new LivenessVerdict.Silent(beat, unmoved);
     }
@@ -116,7 +116,7 @@ public final class Liveness {
       return new LivenessVerdict.Alive(beat);
     }
     Duration lookAgain = peerReport.isPresent() ? spec.interval() : confirmationTime(spec);
-    if (unmovedBetweenLooks(evidence, beat, lookAgain)) {
+    if (unchangedBetweenReads(evidence, beat, lookAgain)) {
       return new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()));
     }
     boolean looksOld = since(beat.sent(), now).compareTo(spec.timeout()) >= 0;
@@ -153,10 +153,12 @@ public final class Liveness {
    * beat's age relies on wall clocks, and a node that isolates itself needs that time.
    */
   private static Duration confirmationTime(BeatSpec spec) {
-    return spec.timeout().compareTo(LONGEST_LOOK) < 0 ? spec.timeout() : LONGEST_LOOK;
+    return spec.timeout().compareTo(MAX_CONFIRMATION_TIME) < 0
+        ? spec.timeout()
+        : MAX_CONFIRMATION_TIME;
   }
 
-  private static boolean unmovedBetweenLooks(Evidence evidence, Beat beat, Duration apart) {
+  private static boolean unchangedBetweenReads(Evidence evidence, Beat beat, Duration apart) {
     return evidence.firstLook().get(beat.node()) instanceof NodeReading.Heard(Beat before, _)
         && before.boot().equals(beat.boot())
         && before.sequence() == beat.sequence()
@@ -174,7 +176,7 @@ public final class Liveness {
   }
 
   /** How long this very beat has been the newest; negative if the record knows another one. */
-  private static Duration unmovedFor(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
+  private static Duration unchangedFor(@Nullable LastBeat lastBeat, Beat beat, Instant now) {
     return lastBeat != null && lastBeat.isOf(beat.boot(), beat.sequence())
         ? since(lastBeat.since(), now)
         : Duration.ofNanos(-1);

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the evidence says about one node. */
+/** The liveness of one node. */
 public sealed interface LivenessVerdict {
 
   /** The node's beats advance, or nothing suggests a failure. */

@@ -40,15 +40,13 @@ public final class StaleBeats {
     Beat beat = heard.beat();
     return new NodeReading.Malformed(
         "late " + beat.boot() + " " + beat.sequence(),
-        "its newest beat is a late one, of boot "
-            + beat.boot()
-            + ", which another one has followed",
+        "its newest beat is stale: it is from boot " + beat.boot() + ", which has ended",
         heard.orders(),
         beat);
   }
 
   /**
-   * Whether a boot that seemed to have ended goes on beating.
+   * Whether a boot that seemed to have ended still sends beats.
    *
    * @param before the reading of a whole timeout ago
    */

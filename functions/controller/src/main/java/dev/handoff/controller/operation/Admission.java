@@ -27,10 +27,10 @@ import java.util.TreeMap;
 public final class Admission {
 
   /** Half of a DynamoDB item. The rest is for the cluster's state. */
-  private static final int LARGEST_SPEC = 200 * 1024;
+  private static final int MAX_SPEC_BYTES = 200 * 1024;
 
-  private static final int LONGEST_REASON = 200;
-  private static final int LONGEST_OBJECTION = 2_000;
+  private static final int MAX_REASON_LENGTH = 200;
+  private static final int MAX_OBJECTION_LENGTH = 2_000;
 
   private Admission() {}
 
@@ -44,14 +44,14 @@ public final class Admission {
   /** Returns why a spec is invalid, however it was parsed; empty: it is valid. */
   public static Optional<String> objection(ClusterSpec spec, Instant now) {
     int bytes = Json.write(spec).getBytes(StandardCharsets.UTF_8).length;
-    if (bytes > LARGEST_SPEC) {
+    if (bytes > MAX_SPEC_BYTES) {
       return Optional.of(
           "the spec has %d bytes as JSON, at most %d; split the cluster into smaller ones"
-              .formatted(bytes, LARGEST_SPEC));
+              .formatted(bytes, MAX_SPEC_BYTES));
     }
     return rules(spec)
-        .or(() -> rehearsal(spec, now))
-        .map(why -> "the spec is refused: " + PlainText.line(why, LONGEST_OBJECTION));
+        .or(() -> dryRun(spec, now))
+        .map(why -> "the spec is refused: " + PlainText.line(why, MAX_OBJECTION_LENGTH));
   }
 
   private static Optional<String> rules(ClusterSpec spec) {
@@ -60,7 +60,7 @@ public final class Admission {
   }
 
   /** Places every group once, as the first evaluation would. */
-  private static Optional<String> rehearsal(ClusterSpec spec, Instant now) {
+  private static Optional<String> dryRun(ClusterSpec spec, Instant now) {
     try {
       Map<String, NodeReading> readings = new TreeMap<>();
       for (NodeSpec node : spec.nodes()) {
@@ -78,7 +78,8 @@ public final class Admission {
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {
       // Every evaluation of this spec would fail with the same exception.
-      return Optional.of("it cannot be evaluated: " + PlainText.line(e.toString(), LONGEST_REASON));
+      return Optional.of(
+          "it cannot be evaluated: " + PlainText.line(e.toString(), MAX_REASON_LENGTH));
     }
   }
 

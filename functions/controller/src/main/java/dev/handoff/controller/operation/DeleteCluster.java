@@ -30,35 +30,36 @@ final class DeleteCluster {
         Objects.requireNonNullElseGet(destroy.addresses(), DeletionPolicy.Keep::new);
     Deletion present = request.record().deletion();
     if (present != null && present.policy().equals(policy)) {
-      return new Unchanged("the cluster is being destroyed already: " + policy.describe());
+      return new Unchanged("the cluster is already being destroyed: " + policy.describe());
     }
     if (request.record().maintenance() && !(policy instanceof DeletionPolicy.Keep)) {
       return new Refused(
-          "maintenance is on, and nothing is moved or stopped before it is off ('handoff maintenance off')");
+          "maintenance is on, so nothing can be moved or stopped; run 'handoff "
+              + "maintenance off' first");
     }
     ClusterRecord next = request.record();
     if (policy instanceof DeletionPolicy.MoveTo(String node)) {
       if (!request.knows(node)) {
         return request.unknownNode(node);
       }
-      next = leading(next, node);
+      next = moveAllTo(next, node);
       List<String> unable = unable(next, node);
       if (request.preview().isKnown() && !unable.isEmpty()) {
         return new Refused(String.join(", ", unable));
       }
     }
-    ClusterRecord closing =
+    ClusterRecord deleting =
         next.deletion(Deletion.of(policy, request.by()))
             .withEvent(
                 request.now(), new ClusterEvent.OperatorActed(request.command(), request.by()));
     return new Granted(
-        closing,
-        "cluster %s is being destroyed: %s; until that is done, 'handoff apply' takes it back"
-            .formatted(next.spec().cluster(), policy.describe()));
+        deleting,
+        "cluster %s is being destroyed: %s; until that is done, 'handoff apply' "
+            + "cancels it".formatted(next.spec().cluster(), policy.describe()));
   }
 
   /** Moves every managed group to the node, overriding earlier manual moves and bans. */
-  private static ClusterRecord leading(ClusterRecord record, String node) {
+  private static ClusterRecord moveAllTo(ClusterRecord record, String node) {
     List<OperatorConstraint> constraints = new ArrayList<>();
     record.constraints().stream()
         .filter(b -> b.kind() == Kind.START_FAILED)
@@ -100,14 +101,14 @@ final class DeleteCluster {
   }
 
   /** Returns the record with its deletion cancelled. */
-  static ClusterRecord takenBack(ClusterRecord record) {
+  static ClusterRecord cancelled(ClusterRecord record) {
     if (record.deletion() == null) {
       return record;
     }
-    boolean led = record.deletion().policy() instanceof DeletionPolicy.MoveTo;
+    boolean moved = record.deletion().policy() instanceof DeletionPolicy.MoveTo;
     List<OperatorConstraint> left =
         record.constraints().stream()
-            .filter(constraint -> !led || constraint.kind() == Kind.START_FAILED)
+            .filter(constraint -> !moved || constraint.kind() == Kind.START_FAILED)
             .toList();
     return record.withConstraints(left).deletion(null);
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MoveAndBan {
 
   /** The same move or ban within this time is a duplicate, and does not extend the first. */
-  private static final Duration REPEAT = Duration.ofMinutes(1);
+  private static final Duration DUPLICATE_WINDOW = Duration.ofMinutes(1);
 
   private final Request request;
 
@@ -56,19 +56,20 @@ final class MoveAndBan {
   private Ruling to(String group, String node, @Nullable Lifetime lifetime) {
     Assignment now = request.record().group(group);
     boolean there = node.equals(now.owner()) && now.phase() instanceof Phase.Settled;
-    OperatorConstraint wish =
+    OperatorConstraint requested =
         new OperatorConstraint(group, node, there ? Kind.PREFER : Kind.MOVE, until(lifetime));
-    Optional<OperatorConstraint> same = repeated(wish, lifetime);
+    Optional<OperatorConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to be on " + node + " already, " + ends(same.get()));
     }
     List<OperatorConstraint> constraints =
         request.without(group, constraint -> isMove(constraint) || isBanOn(constraint, node));
     boolean lifts = request.record().constraints().stream().anyMatch(b -> isOf(b, group, node));
-    constraints.add(wish);
-    ClusterRecord next = request.touch(group).withConstraints(constraints);
+    constraints.add(requested);
+    ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
     if (!there && request.preview().isKnown()) {
-      Optional<Refused> refused = unable(next, group, node).or(() -> undone(next, group, node));
+      Optional<Refused> refused =
+          refuseIfIneligible(next, group, node).or(() -> refuseIfUnstable(next, group, node));
       if (refused.isPresent()) {
         return refused.get();
       }
@@ -79,9 +80,9 @@ final class MoveAndBan {
         group
             + " "
             + what
-            + ends(wish)
+            + ends(requested)
             + (lifts ? "; its ban from " + node + " is lifted" : "")
-            + afterwards(next, wish));
+            + afterwards(next, requested));
   }
 
   private Ruling away(String group, @Nullable Lifetime lifetime) {
@@ -89,14 +90,14 @@ final class MoveAndBan {
     if (owner == null) {
       return new Refused(group + " runs nowhere; name the node that it should move to");
     }
-    OperatorConstraint wish = new OperatorConstraint(group, owner, Kind.AWAY, until(lifetime));
-    Optional<OperatorConstraint> same = repeated(wish, lifetime);
+    OperatorConstraint requested = new OperatorConstraint(group, owner, Kind.AWAY, until(lifetime));
+    Optional<OperatorConstraint> same = repeated(requested, lifetime);
     if (same.isPresent()) {
       return new Unchanged(group + " is asked to leave " + owner + " already, " + ends(same.get()));
     }
     List<OperatorConstraint> constraints = request.without(group, MoveAndBan::isMove);
-    constraints.add(wish);
-    ClusterRecord next = request.touch(group).withConstraints(constraints);
+    constraints.add(requested);
+    ClusterRecord next = request.resetMoveLimit(group).withConstraints(constraints);
     PlacementPreview after = request.preview().with(next);
     if (request.preview().isKnown()
         && !after.node(group).filter(n -> !n.equals(owner)).isPresent()) {
@@ -107,7 +108,7 @@ final class MoveAndBan {
     return request.granted(
         next,
         "%s leaves %s, and prefers the node that it goes to, %s"
-            .formatted(group, owner, ends(wish, "handoff clear " + group)));
+            .formatted(group, owner, ends(requested, "handoff clear " + group)));
   }
 
   private static List<String> others(List<String> reasons, String owner) {
@@ -115,7 +116,7 @@ final class MoveAndBan {
   }
 
   /** Refuses the move if the group cannot go to the node now. */
-  private Optional<Refused> unable(ClusterRecord next, String group, String node) {
+  private Optional<Refused> refuseIfIneligible(ClusterRecord next, String group, String node) {
     PlacementPreview after =
         request.preview().with(settled(next, group, next.group(group).owner(), null));
     if (after.node(group).filter(node::equals).isPresent()) {
@@ -131,7 +132,7 @@ final class MoveAndBan {
   }
 
   /** Refuses the move if the group would leave the node again at once. */
-  private Optional<Refused> undone(ClusterRecord next, String group, String node) {
+  private Optional<Refused> refuseIfUnstable(ClusterRecord next, String group, String node) {
     PlacementPreview arrived = request.preview().with(arrived(next, group, node));
     if (arrived.node(group).filter(node::equals).isPresent()) {
       return Optional.empty();
@@ -143,19 +144,19 @@ final class MoveAndBan {
   }
 
   /** Describes where the group goes when the move expires, if it does not stay. */
-  private String afterwards(ClusterRecord next, OperatorConstraint wish) {
-    if (wish.until() == null || !request.preview().isKnown()) {
+  private String afterwards(ClusterRecord next, OperatorConstraint requested) {
+    if (requested.until() == null || !request.preview().isKnown()) {
       return "";
     }
     List<OperatorConstraint> left =
-        next.constraints().stream().filter(constraint -> !constraint.equals(wish)).toList();
-    ClusterRecord over = arrived(next, wish.group(), wish.node()).withConstraints(left);
+        next.constraints().stream().filter(constraint -> !constraint.equals(requested)).toList();
+    ClusterRecord over = arrived(next, requested.group(), requested.node()).withConstraints(left);
     return request
         .preview()
         .with(over)
-        .node(wish.group())
-        .filter(back -> !back.equals(wish.node()))
-        .map(back -> "; when that is over it goes to " + back)
+        .node(requested.group())
+        .filter(back -> !back.equals(requested.node()))
+        .map(back -> "; after that it moves to " + back)
         .orElse("");
   }
 
@@ -163,7 +164,7 @@ final class MoveAndBan {
     return settled(record, group, node, request.preview().boot(node).orElse(null));
   }
 
-  /** The record as if the group had settled on a node, or where it is. */
+  /** Returns the record as if the group had settled on the given node. */
   private static ClusterRecord settled(
       ClusterRecord record, String group, @Nullable String node, @Nullable String boot) {
     Assignment now = record.group(group);
@@ -189,22 +190,23 @@ final class MoveAndBan {
     String name = group.get().name();
     String node = ban.node() != null ? ban.node() : request.record().group(name).owner();
     if (node == null) {
-      return new Refused(name + " runs nowhere; name the node that it is banned from");
+      return new Refused(name + " runs nowhere; name the node to ban it from");
     }
     if (!request.knows(node)) {
       return request.unknownNode(node);
     }
-    OperatorConstraint wish = new OperatorConstraint(name, node, Kind.BAN, until(ban.lifetime()));
-    Optional<OperatorConstraint> same = repeated(wish, ban.lifetime());
+    OperatorConstraint requested =
+        new OperatorConstraint(name, node, Kind.BAN, until(ban.lifetime()));
+    Optional<OperatorConstraint> same = repeated(requested, ban.lifetime());
     if (same.isPresent()) {
       return new Unchanged(name + " is banned from " + node + " already, " + ends(same.get()));
     }
     List<OperatorConstraint> constraints =
         request.without(name, b -> isBanOn(b, node) || (isMove(b) && b.isOn(node)));
-    constraints.add(wish);
+    constraints.add(requested);
     return request.granted(
-        request.touch(name).withConstraints(constraints),
-        name + " is banned from " + node + " " + ends(wish));
+        request.resetMoveLimit(name).withConstraints(constraints),
+        name + " is banned from " + node + " " + ends(requested));
   }
 
   Ruling clear(OperatorCommand.Clear clear) {
@@ -227,8 +229,8 @@ final class MoveAndBan {
         ? new Unchanged(
             "no move or ban of " + name + (node == null ? "" : " on " + node) + " is in force")
         : request.granted(
-            request.touch(name).withConstraints(left),
-            "%d %s of %s taken back"
+            request.resetMoveLimit(name).withConstraints(left),
+            "%d %s of %s cleared"
                 .formatted(gone, gone == 1 ? "move or ban" : "moves and bans", name));
   }
 
@@ -248,13 +250,14 @@ final class MoveAndBan {
   }
 
   /** Finds an equal constraint that is in force and lasts as long as the requested one. */
-  private Optional<OperatorConstraint> repeated(OperatorConstraint wish, @Nullable Lifetime asked) {
+  private Optional<OperatorConstraint> repeated(
+      OperatorConstraint requested, @Nullable Lifetime asked) {
     return request.record().constraints().stream()
-        .filter(
-            constraint -> constraint.group().equals(wish.group()) && constraint.isOn(wish.node()))
         .filter(constraint ->
-            isSame(constraint.kind(), wish.kind()) && !constraint.isOver(request.now()))
-        .filter(constraint -> lastsAsLong(constraint.until(), wish.until(), asked))
+            constraint.group().equals(requested.group()) && constraint.isOn(requested.node()))
+        .filter(constraint ->
+            isSame(constraint.kind(), requested.kind()) && !constraint.isOver(request.now()))
+        .filter(constraint -> lastsAsLong(constraint.until(), requested.until(), asked))
         .findFirst();
   }
 
@@ -268,7 +271,7 @@ final class MoveAndBan {
     if (there == null || wanted == null) {
       return there == null && (wanted == null || asked == null);
     }
-    return Duration.between(there, wanted).abs().compareTo(REPEAT) < 0;
+    return Duration.between(there, wanted).abs().compareTo(DUPLICATE_WINDOW) < 0;
   }
 
   private @Nullable Instant until(@Nullable Lifetime lifetime) {
@@ -276,18 +279,18 @@ final class MoveAndBan {
     return limit == null ? null : request.now().plus(limit);
   }
 
-  private String ends(OperatorConstraint wish) {
-    return ends(wish, wish.lift());
+  private String ends(OperatorConstraint requested) {
+    return ends(requested, requested.lift());
   }
 
   /** Describes when a constraint expires, and how to clear it. */
-  private String ends(OperatorConstraint wish, String lift) {
-    Instant until = wish.until();
+  private String ends(OperatorConstraint requested, String lift) {
+    Instant until = requested.until();
     if (until == null) {
       return "until '" + lift + "'";
     }
     Duration left = Duration.between(request.now(), until).truncatedTo(ChronoUnit.SECONDS);
-    return "until %s (%s; '%s' lifts it before)"
-        .formatted(until.truncatedTo(ChronoUnit.SECONDS), Durations.shown(left), lift);
+    return "until %s (%s; '%s' lifts it earlier)"
+        .formatted(until.truncatedTo(ChronoUnit.SECONDS), Durations.format(left), lift);
   }
 }

@@ -68,7 +68,7 @@ public final class Operations {
     OperatorCommand command = request.command();
     if (record.deletion() != null && !DeleteCluster.allows(command)) {
       return new Refused(
-          "cluster %s is being destroyed; 'handoff apply' takes that back"
+          "cluster %s is being destroyed; 'handoff apply' cancels that"
               .formatted(record.spec().cluster()));
     }
     return switch (command) {
@@ -87,11 +87,11 @@ public final class Operations {
   private Ruling apply(ClusterSpec spec) {
     if (!spec.cluster().equals(record.spec().cluster())) {
       return new Refused(
-          "the spec is of cluster " + spec.cluster() + ", not of " + record.spec().cluster());
+          "the spec is for cluster " + spec.cluster() + ", not for " + record.spec().cluster());
     }
-    boolean takenBack = record.deletion() != null;
-    if (spec.equals(record.spec()) && !takenBack) {
-      return new Unchanged("the spec is in force already");
+    boolean cancelsDeletion = record.deletion() != null;
+    if (spec.equals(record.spec()) && !cancelsDeletion) {
+      return new Unchanged("the spec is already applied");
     }
     for (Map.Entry<String, Assignment> group : record.groups().entrySet()) {
       String owner = group.getValue().owner();
@@ -104,13 +104,14 @@ public final class Operations {
         // An operator who removes an offline holder confirms that it runs nothing.
         if (drops(spec, holder) && record.node(holder).presence() == Presence.PRESENT) {
           return new Refused(
-              "%s has still to stop %s; apply again when it has".formatted(holder, group.getKey()));
+              "%s has not stopped %s yet; apply again when it has"
+                  .formatted(holder, group.getKey()));
         }
       }
     }
     Set<String> groups = spec.groups().stream().map(GroupSpec::name).collect(Collectors.toSet());
     Set<String> nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
-    ClusterRecord wanted = DeleteCluster.takenBack(record);
+    ClusterRecord wanted = DeleteCluster.cancelled(record);
     ClusterRecord next =
         wanted
             .withSpec(spec)
@@ -123,8 +124,8 @@ public final class Operations {
                         groups.contains(constraint.group()) && nodes.contains(constraint.node()))
                     .toList());
     List<String> changes = new ArrayList<>();
-    if (takenBack) {
-      changes.add("destroy taken back");
+    if (cancelsDeletion) {
+      changes.add("destroy cancelled");
     }
     if (!spec.equals(record.spec())) {
       changes.addAll(SpecChanges.between(record.spec(), spec));
@@ -175,7 +176,8 @@ public final class Operations {
             constraint ->
                 constraint.kind() == OperatorConstraint.Kind.START_FAILED
                     && (node == null || constraint.isOn(node)));
-    ClusterRecord next = request.touch(group.name()).withNodes(nodes).withConstraints(left);
+    ClusterRecord next =
+        request.resetMoveLimit(group.name()).withNodes(nodes).withConstraints(left);
     String where = node == null ? "all nodes" : node;
     return next.equals(record)
         ? new Unchanged("no failure of %s counts on %s".formatted(target, where))
@@ -194,20 +196,20 @@ public final class Operations {
       return request.unknownNode(node);
     }
     if (record.node(node).standby() == wanted) {
-      return new Unchanged(node + (wanted ? " is on standby already" : " is online already"));
+      return new Unchanged(node + (wanted ? " is already on standby" : " is already online"));
     }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.put(node, record.node(node).withStandby(wanted));
     return request.granted(
         record.withNodes(nodes),
-        wanted ? node + " is to be emptied and stays empty" : node + " may run groups again");
+        wanted ? node + " is on standby and will run no groups" : node + " may run groups again");
   }
 
   private Ruling maintenance(OperatorCommand.Maintenance command) {
     if (!command.on()) {
       return record.maintenance()
           ? request.granted(record.withMaintenance(false, null), "maintenance is off")
-          : new Unchanged("maintenance is off already");
+          : new Unchanged("maintenance is already off");
     }
     Duration limit =
         command.lifetime() == null ? OperatorCommand.DEFAULT_LIFETIME : command.lifetime().limit();
@@ -217,9 +219,9 @@ public final class Operations {
         limit == null
             ? "until 'handoff maintenance off'"
             : "for %s (change that with --lifetime; 'handoff maintenance off' ends it)"
-                .formatted(Durations.shown(limit));
+                .formatted(Durations.format(limit));
     return next.equals(record)
-        ? new Unchanged("maintenance is on already")
+        ? new Unchanged("maintenance is already on")
         : request.granted(
             next, "maintenance is on " + end + ": nothing is moved, started or stopped");
   }

@@ -54,7 +54,7 @@ final class Request {
     return by;
   }
 
-  /** Where groups belong, before the command. */
+  /** Returns the placement before the command. */
   PlacementPreview preview() {
     if (preview == null) {
       preview = PlacementPreview.of(evidence);
@@ -77,13 +77,13 @@ final class Request {
         message + consequences(next));
   }
 
-  /** What the command changes for each group, as far as that can be foreseen. */
+  /** Describes the expected effect of the command on each group. */
   private String consequences(ClusterRecord next) {
     if (next.maintenance() || !preview().isKnown()) {
       return "";
     }
     PlacementPreview after = preview().with(next);
-    StringBuilder words = new StringBuilder();
+    StringBuilder text = new StringBuilder();
     for (GroupSpec group : next.spec().groups()) {
       String name = group.name();
       Optional<String> before =
@@ -92,10 +92,10 @@ final class Request {
               : preview().node(name);
       Optional<String> node = after.node(name);
       if (group.managed() && !node.equals(before)) {
-        words.append("; ").append(consequence(next, after, name));
+        text.append("; ").append(consequence(next, after, name));
       }
     }
-    return words.toString();
+    return text.toString();
   }
 
   private static String consequence(ClusterRecord next, PlacementPreview after, String group) {
@@ -111,7 +111,7 @@ final class Request {
   }
 
   /** Resets the move limit of a group: after a manual action, past moves are not flapping. */
-  ClusterRecord touch(String group) {
+  ClusterRecord resetMoveLimit(String group) {
     Map<String, Assignment> groups = new TreeMap<>(record().groups());
     groups.computeIfPresent(
         group, (name, assignment) -> assignment.withMoves(List.of()).held(null));

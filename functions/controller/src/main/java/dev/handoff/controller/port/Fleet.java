@@ -24,14 +24,14 @@ public interface Fleet {
   record Losses(int losing, int clusters) {
 
     /** Losses in fewer clusters than this always count as real. */
-    private static final int FEW = 4;
+    private static final int MIN_LOSING = 4;
 
     /**
      * Whether it is more likely that our own view is broken than that so many nodes died at once:
      * more than a third of all clusters, and at least four.
      */
     public boolean exceedSelfPreservation() {
-      return losing >= FEW && losing * 3 > clusters;
+      return losing >= MIN_LOSING && losing * 3 > clusters;
     }
   }
 }

@@ -33,7 +33,7 @@ public interface NodeChannel {
   /** Removes all that is kept of a node. */
   Sent forget(ClusterSpec spec, NodeSpec node);
 
-  /** What was read of a node. */
+  /** The result of reading a node. */
   sealed interface NodeReading {
 
     /** Returns the node's stored orders; null: there are none, or they could not be read. */
@@ -54,7 +54,7 @@ public interface NodeChannel {
         if (!read.cluster().equals(spec.cluster()) || !read.node().equals(node.name())) {
           return new Malformed(
               beat,
-              where + ": its beat speaks for " + read.node() + " of " + read.cluster(),
+              where + ": its beat claims to be from " + read.node() + " of " + read.cluster(),
               orders(orders));
         }
         return new Heard(read, orders(orders));

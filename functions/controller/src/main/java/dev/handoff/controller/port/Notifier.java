@@ -2,7 +2,7 @@ package dev.handoff.controller.port;
 
 import dev.handoff.events.Alert;
 
-/** Sends alerts to people and machines. */
+/** Sends alerts to a topic's subscribers. */
 public interface Notifier {
 
   /**
@@ -17,7 +17,7 @@ public interface Notifier {
 
     record Delivered() implements Delivery {}
 
-    /** Worth another try by the next evaluation. */
+    /** The next evaluation should retry. */
     record Failed(String detail) implements Delivery {}
 
     /** The topic is missing or access is denied: a retry will not help until that is fixed. */

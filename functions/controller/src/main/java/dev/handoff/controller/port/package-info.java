@@ -1,5 +1,5 @@
 /**
- * What the controller needs of a cloud. Each port is small, named by its role, blocking, and has
+ * The controller's interfaces to a cloud. Each port is small, named by its role, blocking, and has
  * one contract test suite.
  */
 @NullMarked

@@ -104,11 +104,11 @@ public record ClusterRecord(
   }
 
   public ClusterRecord withNodes(Map<String, NodeRecord> next) {
-    return but(draft -> draft.nodes = next);
+    return copyWith(draft -> draft.nodes = next);
   }
 
   public ClusterRecord withGroups(Map<String, Assignment> next) {
-    return but(draft -> draft.groups = next);
+    return copyWith(draft -> draft.groups = next);
   }
 
   /** Returns the record with an assignment for each group of the spec, and for no other. */
@@ -119,58 +119,58 @@ public record ClusterRecord(
   }
 
   public ClusterRecord withConstraints(List<OperatorConstraint> next) {
-    return but(draft -> draft.constraints = next);
+    return copyWith(draft -> draft.constraints = next);
   }
 
   public ClusterRecord withSpec(ClusterSpec next) {
-    return but(draft -> draft.spec = next);
+    return copyWith(draft -> draft.spec = next);
   }
 
   public ClusterRecord withMaintenance(boolean on, @Nullable Instant until) {
-    return but(draft -> {
+    return copyWith(draft -> {
       draft.maintenance = on;
       draft.maintenanceUntil = until;
     });
   }
 
   public ClusterRecord withWarnings(List<ActiveWarning> next) {
-    return but(draft -> draft.warnings = next);
+    return copyWith(draft -> draft.warnings = next);
   }
 
   public ClusterRecord addressesCheckedAt(@Nullable Instant at) {
-    return but(draft -> draft.addressesCheckedAt = at);
+    return copyWith(draft -> draft.addressesCheckedAt = at);
   }
 
   public ClusterRecord held(@Nullable Hold reason) {
-    return but(draft -> draft.hold = reason);
+    return copyWith(draft -> draft.hold = reason);
   }
 
   public ClusterRecord firstStartSince(Instant since) {
-    return but(draft -> draft.firstStartSince = since);
+    return copyWith(draft -> draft.firstStartSince = since);
   }
 
   public ClusterRecord graceSince(Instant since) {
-    return but(draft -> draft.graceSince = since);
+    return copyWith(draft -> draft.graceSince = since);
   }
 
   public ClusterRecord deletion(@Nullable Deletion intent) {
-    return but(draft -> draft.deletion = intent);
+    return copyWith(draft -> draft.deletion = intent);
   }
 
   /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
-  public ClusterRecord withEvent(Instant now, ClusterEvent happening) {
-    JournalEntry entry = new JournalEntry(spec.cluster(), nextEntry, now, happening);
-    Incidents.Told told = Incidents.tell(this, entry);
+  public ClusterRecord withEvent(Instant now, ClusterEvent event) {
+    JournalEntry entry = new JournalEntry(spec.cluster(), nextEntry, now, event);
+    Incidents.Assigned assigned = Incidents.assign(this, entry);
     List<JournalEntry> longer = new ArrayList<>(outbox);
-    longer.add(told.entry());
-    return but(draft -> {
+    longer.add(assigned.entry());
+    return copyWith(draft -> {
       draft.nextEntry = nextEntry + 1;
       draft.outbox = longer;
-      draft.incidents = told.incidents();
+      draft.incidents = assigned.incidents();
     });
   }
 
-  /** The open incident about something, as {@link Incidents} names it. */
+  /** Returns the open incident with this key; see {@link Incidents}. */
   public Optional<Incident> incident(String about) {
     return incidents.stream().filter(i -> i.isOpen() && i.about().equals(about)).findFirst();
   }
@@ -178,7 +178,7 @@ public record ClusterRecord(
   /** Returns a copy without the entries that have reached the journal and the notifier. */
   public ClusterRecord delivered(Set<String> ids) {
     List<JournalEntry> left = outbox.stream().filter(entry -> !ids.contains(entry.id())).toList();
-    return but(draft -> draft.outbox = left);
+    return copyWith(draft -> draft.outbox = left);
   }
 
   /** Whether the records are equal apart from newer beats and deliveries. */
@@ -187,7 +187,7 @@ public record ClusterRecord(
   }
 
   private ClusterRecord withoutOutbox() {
-    return but(draft -> draft.outbox = List.of());
+    return copyWith(draft -> draft.outbox = List.of());
   }
 
   /** Whether nothing but the newest beats differs: no reason to write between two schedules. */
@@ -197,7 +197,7 @@ public record ClusterRecord(
     return withNodes(alike).addressesCheckedAt(other.addressesCheckedAt).equals(other);
   }
 
-  private ClusterRecord but(Consumer<Draft> change) {
+  private ClusterRecord copyWith(Consumer<Draft> change) {
     Draft draft = new Draft(this);
     change.accept(draft);
     return draft.record();

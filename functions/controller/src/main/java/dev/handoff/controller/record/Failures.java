@@ -51,11 +51,14 @@ public record Failures(
   }
 
   /** Applies the counter of a beat, with the node's description of the failure. */
-  public Failures reporting(long counter, @Nullable String said, Instant now) {
+  public Failures reporting(long counter, @Nullable String description, Instant now) {
     if (counter == reported) {
       return this;
     }
-    String kept = said == null ? null : said.substring(0, Math.min(said.length(), MAX_DETAIL));
+    String kept =
+        description == null
+            ? null
+            : description.substring(0, Math.min(description.length(), MAX_DETAIL));
     return counter > reported
         ? new Failures(counter, forgiven, now, kept, aftermath)
         : new Failures(counter, 0, counter > 0 ? now : null, counter > 0 ? kept : null, null);
@@ -76,7 +79,7 @@ public record Failures(
   }
 
   /** Applies the on-fail action that a beat reports. */
-  public Failures asking(@Nullable OnFailAction newest) {
+  public Failures withOnFailAction(@Nullable OnFailAction newest) {
     return new Failures(reported, forgiven, last, detail, newest);
   }
 

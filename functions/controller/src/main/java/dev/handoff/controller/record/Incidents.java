@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 public final class Incidents {
 
   /** Lead time of an operator constraint's expiry warning. Shorter constraints get none. */
-  public static final Duration AHEAD = Duration.ofMinutes(5);
+  public static final Duration EXPIRY_LEAD_TIME = Duration.ofMinutes(5);
 
-  /** A record has to stay small; the oldest are forgotten first. */
-  private static final int MOST = 100;
+  /** Keeps the record small. The oldest incidents are dropped first. */
+  private static final int MAX_INCIDENTS = 100;
 
   /** The subject of an incident about the whole cluster. */
   public static final String CLUSTER = "cluster";
 
   private Incidents() {}
 
-  /** An entry with its incident, and what is in trouble after it. */
-  record Told(JournalEntry entry, List<Incident> incidents) {}
+  /** An entry with its incident, and the updated list of incidents. */
+  record Assigned(JournalEntry entry, List<Incident> incidents) {}
 
   private enum Role {
     BEGINS,
@@ -71,21 +71,21 @@ public final class Incidents {
     return record.incidents().stream().anyMatch(incident -> incident.about().equals(about));
   }
 
-  static Told tell(ClusterRecord record, JournalEntry entry) {
+  static Assigned assign(ClusterRecord record, JournalEntry entry) {
     List<Incident> left = new ArrayList<>();
     for (Incident incident : record.incidents()) {
-      if (!incident.isForgotten(entry.at()) && exists(record, incident.about())) {
+      if (!incident.isExpired(entry.at()) && exists(record, incident.about())) {
         left.add(incident);
       }
     }
-    dropWhatMovedAway(record, entry.happening(), left);
+    dropAfterMove(record, entry.happening(), left);
     addShortConstraints(record, entry, left);
     Incident incident =
         part(record, entry.happening()).flatMap(part -> take(part, entry, left)).orElse(null);
-    while (left.size() > MOST) {
+    while (left.size() > MAX_INCIDENTS) {
       left.removeFirst();
     }
-    return new Told(entry.of(incident), left);
+    return new Assigned(entry.of(incident), left);
   }
 
   /** Returns the entry's incident, updated by the entry; empty: it has none. */
@@ -105,19 +105,19 @@ public final class Incidents {
     if (part.role() != Role.BEGINS) {
       return Optional.empty();
     }
-    int times = !isTrouble(entry.happening()) ? 0 : before == null ? 1 : before.times() + 1;
+    int times = !countsAsFailure(entry.happening()) ? 0 : before == null ? 1 : before.times() + 1;
     all.remove(before);
     Incident begun = new Incident(part.about(), entry.id(), entry.at(), times, null);
     all.add(begun);
     return Optional.of(begun);
   }
 
-  private static boolean isTrouble(ClusterEvent happening) {
-    return !(happening instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isUnplanned();
+  private static boolean countsAsFailure(ClusterEvent event) {
+    return !(event instanceof ClusterEvent.HandoverBegun begun) || begun.cause().isUnplanned();
   }
 
-  private static Optional<Part> part(ClusterRecord record, ClusterEvent happening) {
-    return switch (happening) {
+  private static Optional<Part> part(ClusterRecord record, ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.HandoverBegun h -> part(ofGroup(h.group()), Role.BEGINS);
       case ClusterEvent.OwnerChanged h -> part(ofGroup(h.group()), Role.ENDS);
       case ClusterEvent.GroupStopped h ->
@@ -135,7 +135,7 @@ public final class Incidents {
       case ClusterEvent.NodeSilent h -> part(ofNode(h.node()), Role.BEGINS);
       case ClusterEvent.NodeReturned h -> part(ofNode(h.node()), Role.ENDS);
       case ClusterEvent.ResourceFailed h ->
-          part(ofResource(h.resource(), h.node()), waits(h) ? Role.BEGINS : Role.GOES_ON);
+          part(ofResource(h.resource(), h.node()), awaitsRecovery(h) ? Role.BEGINS : Role.GOES_ON);
       case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
       case ClusterEvent.ConstraintExpiring h ->
           part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
@@ -168,19 +168,18 @@ public final class Incidents {
   }
 
   /**
-   * Whether the service stays where it is, and is to run again there. At its threshold the group
-   * leaves, which is another story.
+   * Whether the service is expected to run again on the same node. At its threshold the group
+   * moves, which is a separate incident.
    */
-  public static boolean waits(ClusterEvent.ResourceFailed failed) {
+  public static boolean awaitsRecovery(ClusterEvent.ResourceFailed failed) {
     boolean leaves = Meta.isAtThreshold(failed.failCount(), failed.threshold());
-    boolean given = failed.failCount() >= ResourceReport.FATAL;
-    return failed.onFail() != null || (!leaves && !given);
+    boolean fatal = failed.failCount() >= ResourceReport.FATAL;
+    return failed.onFail() != null || (!leaves && !fatal);
   }
 
-  /** Where a service is stopped because its group left, nobody waits for it to run again. */
-  private static void dropWhatMovedAway(
-      ClusterRecord record, ClusterEvent happening, List<Incident> left) {
-    switch (happening) {
+  /** Drops the incidents of services that were stopped because their group left the node. */
+  private static void dropAfterMove(ClusterRecord record, ClusterEvent event, List<Incident> left) {
+    switch (event) {
       case ClusterEvent.OwnerChanged h -> dropElsewhere(record, h.group(), h.to(), left);
       case ClusterEvent.GroupPartiallyActive h -> dropElsewhere(record, h.group(), h.node(), left);
       case ClusterEvent.GroupStopped h -> dropElsewhere(record, h.group(), "", left);
@@ -224,7 +223,7 @@ public final class Incidents {
         group == null ? null : record.spec().groupOf(group).map(GroupSpec::name).orElse(null);
     for (OperatorConstraint constraint : record.constraints()) {
       Instant until = constraint.until();
-      boolean isShort = until != null && !until.isAfter(entry.at().plus(AHEAD));
+      boolean isShort = until != null && !until.isAfter(entry.at().plus(EXPIRY_LEAD_TIME));
       String about = ofConstraint(constraint.group(), constraint.node(), until);
       if (isShort
           && constraint.group().equals(known)
@@ -236,12 +235,12 @@ public final class Incidents {
 
   /** Whether the subject of an incident still exists in the cluster. */
   private static boolean exists(ClusterRecord record, String about) {
-    String[] words = about.split(" ", -1);
+    String[] tokens = about.split(" ", -1);
     ClusterSpec spec = record.spec();
-    return switch (words[0]) {
-      case "group" -> spec.group(words[1]).isPresent();
-      case "node" -> spec.node(words[1]).isPresent();
-      case "resource" -> spec.groupOf(words[1]).isPresent() && spec.node(words[3]).isPresent();
+    return switch (tokens[0]) {
+      case "group" -> spec.group(tokens[1]).isPresent();
+      case "node" -> spec.node(tokens[1]).isPresent();
+      case "resource" -> spec.groupOf(tokens[1]).isPresent() && spec.node(tokens[3]).isPresent();
       case "wish" ->
           record.constraints().stream()
               .anyMatch(constraint ->

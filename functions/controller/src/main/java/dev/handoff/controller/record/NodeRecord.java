@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the controller knows of a node.
+ * The stored state of a node.
  *
  * @param standby the operator wants nothing to run there
  * @param lastBeat the newest beat that was seen; null before the first
  * @param failures by resource
- * @param endedBoots the boots before that of the sighting, the last one first, at most {@value
- *     #MOST_ENDED}: a boot that has been followed by another one does not come back
- * @param probes the values of probes as the journal last gave them, by name
+ * @param endedBoots the boots before that of the last beat, newest first, at most {@value
+ *     #MAX_ENDED_BOOTS}. An ended boot never returns
+ * @param probes the last journaled values of probes, by name
  */
 public record NodeRecord(
     Presence presence,
@@ -25,8 +25,8 @@ public record NodeRecord(
     List<String> endedBoots,
     Map<String, String> probes) {
 
-  /** A beat that is two reboots late is as late as they come. */
-  public static final int MOST_ENDED = 2;
+  /** A beat is assumed to be at most two reboots late. */
+  public static final int MAX_ENDED_BOOTS = 2;
 
   public static final NodeRecord UNSEEN = new NodeRecord(Presence.UNSEEN, false, null, Map.of());
 
@@ -36,7 +36,7 @@ public record NodeRecord(
     probes = SortedCopy.of(probes);
   }
 
-  /** A node of which no boot is known but that of the sighting. */
+  /** Creates the record of a node with no known earlier boots. */
   public NodeRecord(
       Presence presence,
       boolean standby,
@@ -59,8 +59,8 @@ public record NodeRecord(
   }
 
   /**
-   * With a newer sighting; if it is of another boot, the one before has ended. A boot that is
-   * sighted after all has not.
+   * Returns a copy with a newer beat. If its boot differs, the previous boot has ended. Its own
+   * boot no longer counts as ended.
    */
   public NodeRecord withLastBeat(@Nullable LastBeat newest) {
     return new NodeRecord(presence, standby, newest, failures, endedBy(newest), probes);
@@ -74,7 +74,7 @@ public record NodeRecord(
         lastBeat == null || lastBeat.isMalformed() ? Stream.empty() : Stream.of(lastBeat.boot());
     return Stream.concat(last, endedBoots.stream())
         .filter(boot -> !boot.equals(newest.boot()))
-        .limit(MOST_ENDED)
+        .limit(MAX_ENDED_BOOTS)
         .toList();
   }
 
@@ -91,8 +91,8 @@ public record NodeRecord(
   }
 
   /**
-   * Whether it has shut down, or is silent. One that was never seen may be there all the same, and
-   * run what a destroyed cluster of that name has left to it.
+   * Whether the node has shut down or is unreachable. A node that was never seen may still run
+   * services of a destroyed cluster with the same name.
    */
   public boolean isKnownToBeGone() {
     return switch (presence) {

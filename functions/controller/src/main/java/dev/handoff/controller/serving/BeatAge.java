@@ -18,7 +18,7 @@ import java.time.Instant;
 record BeatAge(Duration reported, Duration certain, boolean overdue) {
 
   /** A node may write any sequence number; this bound prevents an overflow. */
-  private static final long MOST_COUNTED = 1_000_000;
+  private static final long MAX_COUNTED_BEATS = 1_000_000;
 
   static BeatAge of(Beat beat, NodeRecord node, BeatSpec spec, Instant now) {
     Duration reported = Duration.between(beat.sent(), now);
@@ -26,7 +26,7 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
     boolean silent = node.hasSeen(beat) && node.presence() == NodeRecord.Presence.SILENT;
     LastBeat noted = node.lastBeat();
     if (noted != null && noted.boot().equals(beat.boot())) {
-      long later = Math.clamp(beat.sequence() - noted.sequence(), 0, MOST_COUNTED);
+      long later = Math.clamp(beat.sequence() - noted.sequence(), 0, MAX_COUNTED_BEATS);
       Duration counted =
           Duration.between(noted.since(), now).minus(spec.interval().multipliedBy(later));
       if (later == 0) {

@@ -25,7 +25,7 @@ public record ServiceStatus(
     NOT_SERVED
   }
 
-  /** What to expect of a group that is not known to be served. */
+  /** The kind of outage of a group that is not known to be served. */
   public enum Outage {
     /** The spec stops it. */
     INTENDED,

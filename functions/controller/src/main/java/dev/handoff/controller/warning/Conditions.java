@@ -53,7 +53,7 @@ public final class Conditions {
     if (record.maintenance()) {
       found.add(new Warning(Kind.MAINTENANCE, null, null, null, ""));
     }
-    if (end != null && !end.isAfter(now.plus(Incidents.AHEAD))) {
+    if (end != null && !end.isAfter(now.plus(Incidents.EXPIRY_LEAD_TIME))) {
       found.add(
           new Warning(
               Kind.MAINTENANCE_ENDING,

@@ -74,7 +74,7 @@ public final class Warnings {
     return next.withWarnings(kept);
   }
 
-  /** What a node has reported does not end because the node stops reporting. */
+  /** A condition that a node reported stays active while the node sends no beats. */
   private static boolean isUnheard(@Nullable LivenessVerdict node, ActiveWarning active) {
     Kind kind = active.warning().kind();
     return node != null

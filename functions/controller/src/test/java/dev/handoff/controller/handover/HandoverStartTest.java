@@ -117,11 +117,11 @@ class HandoverStartTest {
 
   @Test
   void implausiblyOldTimestampGivesNoDetectionTime() {
-    saidAt(NOON.minus(MissedBeat.LONGEST).minusMillis(1));
+    saidAt(NOON.minus(MissedBeat.MAX_SILENCE).minusMillis(1));
     assertEquals(Duration.ZERO, detect());
 
-    saidAt(NOON.minus(MissedBeat.LONGEST));
-    assertEquals(MissedBeat.LONGEST, detect());
+    saidAt(NOON.minus(MissedBeat.MAX_SILENCE));
+    assertEquals(MissedBeat.MAX_SILENCE, detect());
   }
 
   private void movedAt(Instant... moves) {

@@ -63,7 +63,7 @@ class HandoversTest {
     scene.results.put("eip", new Moved.Accepted(EIP));
     scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.RequeueAfter(scene.assignment, Handovers.LOOK_AGAIN), scene.advance());
+    assertEquals(new Step.RequeueAfter(scene.assignment, Handovers.POLL_INTERVAL), scene.advance());
   }
 
   @Test

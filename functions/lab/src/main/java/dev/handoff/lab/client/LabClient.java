@@ -24,20 +24,20 @@ public final class LabClient implements ClusterClient {
 
   private static final int CONNECT_MILLIS = 2_000;
 
-  /** An operator's command may see a whole handover through. */
+  /** An operator command may wait for a whole handover. */
   private static final int READ_MILLIS = 60_000;
 
-  private final LabFile.Endpoint reach;
+  private final LabFile.Endpoint endpoint;
 
-  public LabClient(LabFile.Endpoint reach) {
-    this.reach = reach;
+  public LabClient(LabFile.Endpoint endpoint) {
+    this.endpoint = endpoint;
   }
 
   @Override
   public String operate(OperatorCommand command) throws ClusterClientException {
     String by = System.getProperty("user.name");
-    String asked = Json.write(new OperatorEndpoint.CommandRequest(by, command));
-    return read(call("POST", "/operator", asked), String.class);
+    String request = Json.write(new OperatorEndpoint.CommandRequest(by, command));
+    return read(call("POST", "/operator", request), String.class);
   }
 
   @Override
@@ -75,11 +75,11 @@ public final class LabClient implements ClusterClient {
       throws ClusterClientException {
     try {
       HttpURLConnection call =
-          (HttpURLConnection) URI.create(reach.url() + path).toURL().openConnection();
+          (HttpURLConnection) URI.create(endpoint.url() + path).toURL().openConnection();
       call.setRequestMethod(method);
       call.setConnectTimeout(CONNECT_MILLIS);
       call.setReadTimeout(READ_MILLIS);
-      call.setRequestProperty("Authorization", "Bearer " + reach.token());
+      call.setRequestProperty("Authorization", "Bearer " + endpoint.token());
       if (body != null) {
         call.setDoOutput(true);
         call.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
@@ -94,7 +94,7 @@ public final class LabClient implements ClusterClient {
       }
     } catch (IOException | IllegalArgumentException e) {
       throw new ClusterClientException(
-          "the lab at " + reach.url() + " does not answer: " + e.getMessage(), false);
+          "the lab at " + endpoint.url() + " does not answer: " + e.getMessage(), false);
     }
   }
 
@@ -102,11 +102,11 @@ public final class LabClient implements ClusterClient {
     try {
       return Json.read(json, type);
     } catch (MalformedEvent e) {
-      throw new ClusterClientException("this is no answer of a lab: " + e.getMessage(), false);
+      throw new ClusterClientException("invalid response from the lab: " + e.getMessage(), false);
     }
   }
 
-  /** Each call has a connection of its own: nothing is left to close. */
+  /** Does nothing: each call uses its own connection. */
   @Override
   public void close() {}
 }

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where a running lab says how it can be reached: a file that only its owner can read, under {@code
- * ~/.handoff/labs}, for as long as the lab runs.
+ * A file under {@code ~/.handoff/labs} with the endpoint of a running lab. Only its owner can read
+ * it. It exists while the lab runs.
  */
 public final class LabFile implements AutoCloseable {
 
@@ -38,11 +38,11 @@ public final class LabFile implements AutoCloseable {
    * A running lab.
    *
    * @param url of its operator interface, on loopback
-   * @param token that has to be shown there
+   * @param token required by that interface
    */
   public record Endpoint(String cluster, long pid, String url, String token) {}
 
-  /** The folder of this user's running labs. */
+  /** Returns the directory of this user's lab files. */
   public static Path directory() {
     return Path.of(System.getProperty("user.home"), ".handoff", "labs");
   }
@@ -60,7 +60,7 @@ public final class LabFile implements AutoCloseable {
     return new LabFile(file);
   }
 
-  /** The labs that run, newest first. Files of labs that are gone are removed. */
+  /** Returns the running labs, newest first. Removes stale files. */
   public static List<Endpoint> running(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -81,14 +81,14 @@ public final class LabFile implements AutoCloseable {
 
   private static Optional<Endpoint> read(Path file) throws IOException {
     try {
-      Endpoint reach = Json.read(Files.readString(file), Endpoint.class);
-      if (ProcessHandle.of(reach.pid()).map(ProcessHandle::isAlive).orElse(false)) {
-        return Optional.of(reach);
+      Endpoint endpoint = Json.read(Files.readString(file), Endpoint.class);
+      if (ProcessHandle.of(endpoint.pid()).map(ProcessHandle::isAlive).orElse(false)) {
+        return Optional.of(endpoint);
       }
       Files.deleteIfExists(file);
       return Optional.empty();
     } catch (MalformedEvent e) {
-      // Being written at this moment, or by another version: no lab that we could talk to.
+      // The file is being written, or is from another version.
       return Optional.empty();
     }
   }
@@ -97,7 +97,7 @@ public final class LabFile implements AutoCloseable {
     try {
       return Files.getLastModifiedTime(file).toMillis();
     } catch (IOException e) {
-      return 0; // Gone in the meantime.
+      return 0; // Deleted concurrently.
     }
   }
 

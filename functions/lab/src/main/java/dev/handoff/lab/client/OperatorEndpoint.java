@@ -15,15 +15,15 @@ import java.security.MessageDigest;
 public final class OperatorEndpoint {
 
   /**
-   * What is posted to have a command carried out.
+   * Body of a command request.
    *
-   * @param by who asks
+   * @param by the user
    */
   record CommandRequest(String by, OperatorCommand command) {}
 
   static final int REFUSED = 409;
   static final int UNAVAILABLE = 503;
-  private static final int MOST_ENTRIES = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   private final Lab lab;
   private final String token;
@@ -33,7 +33,7 @@ public final class OperatorEndpoint {
     this.token = token;
   }
 
-  /** Answers from now on, for callers with that token. */
+  /** Registers the handlers, which require the token. */
   public static void open(LocalHttpServer server, Lab lab, String token) {
     OperatorEndpoint endpoint = new OperatorEndpoint(lab, token);
     server.handle("/operator", request -> endpoint.ifTrusted(request, endpoint::operate));
@@ -49,17 +49,17 @@ public final class OperatorEndpoint {
         MessageDigest.isEqual(
             token.getBytes(StandardCharsets.US_ASCII),
             request.token().getBytes(StandardCharsets.UTF_8));
-    return trusted ? handler.apply(request) : Reply.refused(403, "not with this token");
+    return trusted ? handler.apply(request) : Reply.refused(403, "invalid token");
   }
 
   private Reply operate(Request request) {
-    CommandRequest asked;
+    CommandRequest parsed;
     try {
-      asked = Json.read(request.body(), CommandRequest.class);
+      parsed = Json.read(request.body(), CommandRequest.class);
     } catch (MalformedEvent e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
-    return switch (lab.operate(asked.command(), asked.by())) {
+    return switch (lab.operate(parsed.command(), parsed.by())) {
       case Operator.Reply.Done done -> Reply.json(Json.write(done.message()));
       case Operator.Reply.Refused refused -> Reply.refused(REFUSED, refused.why());
       case Operator.Reply.Unavailable no -> Reply.refused(UNAVAILABLE, no.why());
@@ -92,9 +92,9 @@ public final class OperatorEndpoint {
   private Reply history(Request request) {
     int limit;
     try {
-      limit = Math.clamp(Integer.parseInt(request.path()), 1, MOST_ENTRIES);
+      limit = Math.clamp(Integer.parseInt(request.path()), 1, MAX_ENTRIES);
     } catch (NumberFormatException e) {
-      return Reply.refused(400, "how many entries? /history/NUMBER");
+      return Reply.refused(400, "expected /history/NUMBER");
     }
     return Reply.json(Json.write(lab.journal(limit)));
   }

@@ -1,4 +1,4 @@
-/** How a command reaches a running lab: a small interface on loopback, behind a token. */
+/** The token-protected loopback API of a running lab, and its client. */
 @NullMarked
 package dev.handoff.lab.client;
 

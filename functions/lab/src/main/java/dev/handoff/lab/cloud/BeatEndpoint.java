@@ -20,12 +20,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Where the lab's beacons publish their beats, as DynamoDB would take them: a beat comes back with
- * the node's orders, peers' beats can be read, the plan is fetched. A token speaks for one node
- * only, as an instance's own credentials do.
+ * Replaces DynamoDB for the lab's beacons. It answers a beat with the node's orders, and serves
+ * peer beats and plans. A token is valid for one node, like instance credentials.
  *
- * <p>Urgent beats are passed on at once, ordinary ones are not: the filter that the function's
- * stream has in production.
+ * <p>Only urgent beats are forwarded at once, as with the stream filter in production.
  */
 public final class BeatEndpoint {
 
@@ -37,11 +35,11 @@ public final class BeatEndpoint {
 
   private record Cut(String node, Link from) {}
 
-  /** What a node may know of a peer: enough to see whether it still speaks. */
+  /** The part of a peer's beat that shows whether it is alive. */
   private record PeerBeat(String key, String boot, long sequence) {}
 
   /** Longer than any beacon waits for an answer. */
-  private static final Duration SILENCE = Duration.ofSeconds(30);
+  private static final Duration HANG_TIME = Duration.ofSeconds(30);
 
   private final EmbeddedNodeChannel channel;
   private final Consumer<Beat> urgent;
@@ -49,7 +47,7 @@ public final class BeatEndpoint {
   private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
 
   /**
-   * Takes beats from now on.
+   * Registers the handlers.
    *
    * @param urgent receives every urgent beat, after it was stored
    */
@@ -61,14 +59,14 @@ public final class BeatEndpoint {
     server.handle("/plans", this::plan);
   }
 
-  /** Lets a node in, and gives it the token that it has to show. */
+  /** Registers a node and returns its token. */
   public String admit(String cluster, String node) {
     String token = LocalHttpServer.newToken();
     identities.put(token, new Identity(cluster, node));
     return token;
   }
 
-  /** Cuts a node from its beats' store, or from the beats of its peers; or joins it again. */
+  /** Cuts or restores a node's link to the store or its peers. */
   public void connected(String node, Link from, boolean connected) {
     if (connected) {
       cuts.remove(new Cut(node, from));
@@ -77,10 +75,10 @@ public final class BeatEndpoint {
     }
   }
 
-  /** As in a network that is cut: nobody refuses, nobody answers, the caller's patience ends. */
-  private void swallowIfCut(Identity identity, Link from) throws IOException {
+  /** Simulates a network partition: the caller times out. */
+  private void hangIfCut(Identity identity, Link from) throws IOException {
     if (cuts.contains(new Cut(identity.node, from))) {
-      LockSupport.parkNanos(SILENCE.toNanos());
+      LockSupport.parkNanos(HANG_TIME.toNanos());
       throw new IOException(identity.node + " is cut from the " + from);
     }
   }
@@ -88,9 +86,9 @@ public final class BeatEndpoint {
   private Reply beat(Request request) throws IOException {
     Identity identity = identities.get(request.token());
     if (identity == null) {
-      return stranger();
+      return forbidden();
     }
-    swallowIfCut(identity, Link.STORE);
+    hangIfCut(identity, Link.STORE);
     Beat beat;
     try {
       beat = Json.read(request.body(), Beat.class);
@@ -98,7 +96,7 @@ public final class BeatEndpoint {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
     if (!beat.cluster().equals(identity.cluster) || !beat.node().equals(identity.node)) {
-      return Reply.refused(403, "this token speaks for " + identity.key() + " only");
+      return Reply.refused(403, "this token is valid for " + identity.key() + " only");
     }
     Reply reply =
         channel.beat(identity.key(), request.body()).map(Reply::json).orElse(Reply.NOTHING);
@@ -111,10 +109,10 @@ public final class BeatEndpoint {
   private Reply peers(Request request) throws IOException {
     Identity identity = identities.get(request.token());
     if (identity == null) {
-      return stranger();
+      return forbidden();
     }
-    swallowIfCut(identity, Link.PEERS);
-    swallowIfCut(identity, Link.STORE);
+    hangIfCut(identity, Link.PEERS);
+    hangIfCut(identity, Link.STORE);
     List<PeerBeat> found = new ArrayList<>();
     try {
       for (String key : new Gson().fromJson(request.body(), String[].class)) {
@@ -134,13 +132,13 @@ public final class BeatEndpoint {
   private Reply plan(Request request) throws IOException {
     Identity identity = identities.get(request.token());
     if (identity == null || !identity.key().equals(request.path())) {
-      return stranger();
+      return forbidden();
     }
-    swallowIfCut(identity, Link.STORE);
+    hangIfCut(identity, Link.STORE);
     return channel.planOf(identity.key()).map(Reply::json).orElse(Reply.refused(404, "no plan"));
   }
 
-  private static Reply stranger() {
-    return Reply.refused(403, "no token of a node that may do this");
+  private static Reply forbidden() {
+    return Reply.refused(403, "missing or invalid node token");
   }
 }

@@ -12,13 +12,13 @@ import dev.handoff.lab.net.Link;
 import java.util.List;
 import java.util.Map;
 
-/** A cloud for the lab: the controller's ports, and what the lab itself asks of it. */
+/** The controller's ports, plus the cloud operations that the lab needs. */
 public interface LabCloud extends AutoCloseable {
 
   /**
-   * Creates what a spec needs and the cloud does not have.
+   * Creates the missing cloud resources of a spec.
    *
-   * @return the spec with the ids that the cloud gave
+   * @return the spec with the assigned ids
    */
   ClusterSpec prepare(ClusterSpec spec);
 
@@ -36,17 +36,17 @@ public interface LabCloud extends AutoCloseable {
 
   Fleet fleet();
 
-  /** How the beacon of a node reaches this cloud: the transport's part of its configuration. */
+  /** Returns the transport section of a node's beacon configuration. */
   Map<String, String> transport(ClusterSpec spec, String node);
 
   /**
-   * Cuts a node from the cloud, or joins it again.
+   * Cuts or restores a node's link to the cloud.
    *
-   * @throws UnsupportedOperationException if this cloud cannot cut that alone; says why
+   * @throws UnsupportedOperationException if this link cannot be cut separately
    */
   void connected(String node, Link from, boolean connected);
 
-  /** What a person should know about what was created, a line each. */
+  /** Returns notes about the created resources, one per line. */
   List<String> notes();
 
   @Override

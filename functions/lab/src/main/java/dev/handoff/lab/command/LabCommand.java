@@ -113,17 +113,17 @@ public final class LabCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     if (scenarioFile != null && specFile != null) {
       throw new ParameterException(
-          command.commandLine(), "a scenario names its spec itself: give one of the two");
+          command.commandLine(), "use either SPEC or --scenario: a scenario names its own spec");
     }
     Variables set = new Variables(variables);
-    return scenarioFile != null ? played(scenarioFile, set) : explored(set);
+    return scenarioFile != null ? runScenario(scenarioFile, set) : runSpec(set);
   }
 
-  private int played(Path file, Variables set) throws IOException {
+  private int runScenario(Path file, Variables set) throws IOException {
     return switch (ScenarioReader.read(file, set)) {
       case ScenarioResult.Invalid invalid -> refused(invalid.toString());
       case ScenarioResult.Valid valid ->
-          played(
+          runScenario(
               valid.scenario().spec(),
               valid.scenario().off(),
               valid.warnings(),
@@ -131,18 +131,18 @@ public final class LabCommand implements Callable<Integer> {
     };
   }
 
-  private int played(
+  private int runScenario(
       ClusterSpec spec,
       Set<String> off,
       List<String> warnings,
       Function<ScenarioTarget, Scenario> scenario)
       throws IOException {
-    LabReporter reporter = telling();
+    LabReporter reporter = newReporter();
     try (LabSession session = LabSession.start(spec, settings(spec, off), reporter)) {
-      reporter.opens(session.lab().spec(), session.lab().urls(), notes(session, warnings));
+      reporter.onLabStart(session.lab().spec(), session.lab().urls(), notes(session, warnings));
       boolean ok =
           new ScenarioPlayer(new LabTarget(session.lab()), reporter, new SystemTime())
-              .play(scenario.apply(new LabTarget(session.lab())));
+              .run(scenario.apply(new LabTarget(session.lab())));
       return ok ? ExitCode.DONE : ExitCode.FAILED;
     }
   }
@@ -150,13 +150,13 @@ public final class LabCommand implements Callable<Integer> {
   private LabSession.Settings settings(ClusterSpec spec, Set<String> off) {
     if (cloud == CloudKind.aws && endpoint == null) {
       throw new ParameterException(
-          command.commandLine(), "--cloud aws needs --endpoint URL: the AWS API server to play on");
+          command.commandLine(), "--cloud aws needs --endpoint URL: the AWS API server to use");
     }
     if (dashboard != null && (dashboard < 0 || dashboard > 65_535)) {
       throw new ParameterException(command.commandLine(), "a port is a number from 0 to 65535");
     }
     if (cloud == CloudKind.embedded && endpoint != null) {
-      throw new ParameterException(command.commandLine(), "--endpoint goes with --cloud aws");
+      throw new ParameterException(command.commandLine(), "--endpoint requires --cloud aws");
     }
     try {
       return new LabSession.Settings(
@@ -166,7 +166,7 @@ public final class LabCommand implements Callable<Integer> {
     }
   }
 
-  /** Spelt as it is typed. */
+  /** Lower case, as typed. */
   enum CloudKind {
     embedded,
     aws
@@ -178,57 +178,57 @@ public final class LabCommand implements Callable<Integer> {
     return notes;
   }
 
-  private LabReporter telling() {
+  private LabReporter newReporter() {
     PrintWriter out = command.commandLine().getOut();
     return json
         ? new JsonReporter(out::println, command.commandLine().getErr()::println)
         : new TextReporter(out::println, AnsiColors.ofEnvironment());
   }
 
-  private int explored(Variables set) throws IOException {
+  private int runSpec(Variables set) throws IOException {
     Path file = specFile == null ? quickstart() : specFile;
     boolean piped = file.toString().equals("-");
     return switch (piped ? SpecFile.read(System.in, set) : SpecFile.read(file, set)) {
       case SpecResult.Invalid invalid -> refused(invalid.toString());
       case SpecResult.Valid valid when piped ->
-          played(
+          runScenario(
               valid.spec(),
               Set.of(),
               valid.warnings(),
-              stage -> FailoverScenario.await(valid.spec(), stage, new SystemTime()));
+              target -> FailoverScenario.await(valid.spec(), target, new SystemTime()));
       case SpecResult.Valid valid -> {
         if (!json && AnsiColors.isTerminal()) {
-          onScreen(forPlay(valid.spec()));
+          runOnTerminal(forInteractiveUse(valid.spec()));
         } else {
-          byLines(forPlay(valid.spec()));
+          runLineMode(forInteractiveUse(valid.spec()));
         }
         yield ExitCode.DONE;
       }
     };
   }
 
-  /** A person causes more moves in minutes than the default limit allows in an hour. */
-  static ClusterSpec forPlay(ClusterSpec spec) {
+  /** Raises the default move limit, which interactive use would exceed in minutes. */
+  static ClusterSpec forInteractiveUse(ClusterSpec spec) {
     return spec.limits().equals(Limits.DEFAULT)
         ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))
         : spec;
   }
 
-  private void onScreen(ClusterSpec spec) throws IOException {
+  private void runOnTerminal(ClusterSpec spec) throws IOException {
     AnsiColors colors = AnsiColors.ofEnvironment();
     try (TerminalScreen screen = TerminalScreen.open(colors)) {
-      TextReporter story = new TextReporter(screen.lines(), colors);
-      try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), story)) {
-        story.opens(session.lab().spec(), session.lab().urls(), session.notes());
+      TextReporter textReporter = new TextReporter(screen.lines(), colors);
+      try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), textReporter)) {
+        textReporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
         screen.run(session.lab());
       }
     }
   }
 
-  private void byLines(ClusterSpec spec) throws IOException {
-    LabReporter reporter = telling();
+  private void runLineMode(ClusterSpec spec) throws IOException {
+    LabReporter reporter = newReporter();
     try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), reporter)) {
-      reporter.opens(session.lab().spec(), session.lab().urls(), session.notes());
+      reporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
       LineMode.run(
           session.lab(),
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),

@@ -19,23 +19,23 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A lab with all that belongs to it, which ends with this process, however it ends. */
+/** A lab and its servers. They end whenever this process ends. */
 public final class LabSession implements AutoCloseable {
 
   private final LocalHttpServer server;
   private final Lab lab;
   private final LabFile file;
   private final @Nullable DashboardServer page;
-  private final Thread farewell = new Thread(this::end, "farewell");
+  private final Thread shutdownHook = new Thread(this::end, "lab-shutdown");
   private boolean ended;
 
   /**
-   * How a lab is to be run.
+   * Lab settings.
    *
-   * @param off nodes that are not switched on yet
-   * @param schedule how often the controller looks by itself
-   * @param aws the API server to play on; null: the embedded cloud
-   * @param dashboard the port of a page; null: none is wanted
+   * @param off nodes that stay off
+   * @param schedule interval of scheduled evaluations
+   * @param aws the API server; null for the embedded cloud
+   * @param dashboard the dashboard port; null for none
    */
   public record Settings(
       Set<String> off,
@@ -60,10 +60,10 @@ public final class LabSession implements AutoCloseable {
     OperatorEndpoint.open(server, lab, token);
     file = LabFile.write(LabFile.directory(), spec.cluster(), server.url(), token);
     page = settings.dashboard() == null ? null : page(settings.dashboard(), token);
-    Runtime.getRuntime().addShutdownHook(farewell);
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
 
-  /** It reads as any other process of this user would. */
+  /** Opens the dashboard as an ordinary lab client. */
   private DashboardServer page(int port, String token) throws IOException {
     String cluster = lab.spec().cluster();
     long pid = ProcessHandle.current().pid();
@@ -72,7 +72,7 @@ public final class LabSession implements AutoCloseable {
       return DashboardServer.open(client, port, new SystemTime());
     } catch (IOException e) {
       end();
-      throw new IOException("port %d of 127.0.0.1 cannot be had".formatted(port), e);
+      throw new IOException("cannot listen on port %d of 127.0.0.1".formatted(port), e);
     }
   }
 
@@ -81,7 +81,7 @@ public final class LabSession implements AutoCloseable {
     return new LabSession(spec, settings, listener);
   }
 
-  /** What a person should know about this lab. */
+  /** Returns notes for the user. */
   List<String> notes() {
     List<String> notes = new ArrayList<>(lab.notes());
     if (page != null) {
@@ -90,7 +90,7 @@ public final class LabSession implements AutoCloseable {
     return notes;
   }
 
-  /** Where the page is; null: none was wanted. */
+  /** Returns the dashboard URL, or null. */
   public @Nullable URI page() {
     return page == null ? null : page.address();
   }
@@ -104,7 +104,7 @@ public final class LabSession implements AutoCloseable {
     end();
   }
 
-  /** Once: at the end of the command, or when the process is told to end. */
+  /** Runs once, when the command ends or the process shuts down. */
   private synchronized void end() {
     if (!ended) {
       ended = true;

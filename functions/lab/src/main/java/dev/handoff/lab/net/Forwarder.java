@@ -15,12 +15,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address, as the lab has it: a port on loopback that leads to one place at a time.
+ * A lab address: a loopback port that forwards to one target.
  *
- * <p>As with a real remap, existing connections do not survive a change of the place: they are cut
- * by a reset, and the client has to connect anew. An address that leads nowhere, or to a port where
- * nobody listens, resets each connection as soon as it was made. While {@linkplain #blackhole
- * blackholed} it takes connections and answers nothing, as a cut network does.
+ * <p>As with a real remap, changing the target resets existing connections. New connections are
+ * reset if there is no target or it is not listening. While {@linkplain #blackhole blackholed}, it
+ * accepts connections and never responds, like a partitioned network.
  */
 public final class Forwarder implements AutoCloseable {
 
@@ -39,7 +38,7 @@ public final class Forwarder implements AutoCloseable {
   }
 
   /**
-   * Opens a forwarder that leads nowhere yet.
+   * Opens a forwarder without a target.
    *
    * @param port on loopback; zero: any free one
    * @throws IOException if the port is taken
@@ -61,13 +60,13 @@ public final class Forwarder implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  /** Where new connections go; null: nowhere. */
+  /** Returns the target, or null. */
   public @Nullable InetSocketAddress target() {
     return target;
   }
 
-  /** Leads to another place from now on, and cuts what was connected to the former one. */
-  public void lead(@Nullable InetSocketAddress next) {
+  /** Changes the target and resets connections to the old one. */
+  public void pointTo(@Nullable InetSocketAddress next) {
     synchronized (change) {
       if (Objects.equals(target, next)) {
         return;
@@ -77,7 +76,7 @@ public final class Forwarder implements AutoCloseable {
     cutAll();
   }
 
-  /** While on, whatever arrives is swallowed; turned on or off, existing connections are cut. */
+  /** Discards all traffic while on. Every call resets existing connections. */
   public void blackhole(boolean on) {
     blackhole = on;
     cutAll();
@@ -102,7 +101,7 @@ public final class Forwarder implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(client));
       } catch (IOException e) {
         if (!listener.isClosed()) {
-          // Out of descriptors, or a client that was gone before we took it: the next one may do.
+          // Out of descriptors, or the client has already left. Retry.
           LockSupport.parkNanos(PAUSE_NANOS);
         }
       }
@@ -112,7 +111,7 @@ public final class Forwarder implements AutoCloseable {
   private void serve(Socket client) {
     InetSocketAddress place = target;
     if (blackhole) {
-      swallow(client);
+      discard(client);
       return;
     }
     if (place == null) {
@@ -139,7 +138,7 @@ public final class Forwarder implements AutoCloseable {
     copy(client, server);
   }
 
-  /** Copies one direction; at its end the other one may still go on, at an error both are cut. */
+  /** Copies one direction. End of stream half-closes; an error resets both sockets. */
   private void copy(Socket from, Socket to) {
     byte[] buffer = new byte[16 * 1024];
     try {
@@ -159,7 +158,7 @@ public final class Forwarder implements AutoCloseable {
     }
   }
 
-  private void swallow(Socket client) {
+  private void discard(Socket client) {
     byte[] buffer = new byte[4 * 1024];
     try {
       InputStream in = client.getInputStream();
@@ -168,7 +167,7 @@ public final class Forwarder implements AutoCloseable {
         n = in.read(buffer);
       }
     } catch (IOException e) {
-      // The client gave up, or the network is whole again: either way this connection is over.
+      // The client gave up, or the blackhole ended.
     }
     cut(client);
   }
@@ -177,12 +176,12 @@ public final class Forwarder implements AutoCloseable {
     open.forEach(this::cut);
   }
 
-  /** Closes with a reset, so that the peer learns of it at once. */
+  /** Closes with a reset, so the peer notices at once. */
   private void cut(Socket socket) {
     try {
       socket.setSoLinger(true, 0);
     } catch (IOException e) {
-      // Closed already: then there is nothing left to reset.
+      // Already closed.
     }
     finish(socket);
   }
@@ -192,7 +191,7 @@ public final class Forwarder implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // Nothing more can be done about a socket that does not close.
+      // There is no way to recover.
     }
   }
 }

@@ -1,13 +1,13 @@
 package dev.handoff.lab.net;
 
-/** What a node can be cut from. */
+/** A node's network link that can be cut. */
 public enum Link {
   /** The controller's store: beats do not arrive, orders do not come back. */
   STORE,
   /** The beats of its peers. */
   PEERS,
-  /** What its probes ask for. */
+  /** The targets of its probes. */
   GATEWAY,
-  /** Whoever asks it for its service, by whichever address. */
+  /** The clients of its services, on any address. */
   CLIENTS
 }

@@ -3,12 +3,12 @@ package dev.handoff.lab.net;
 import java.time.Duration;
 
 /**
- * How long a client went without a good answer. Times are nanoseconds of one monotonic clock,
- * whichever; the caller reads it.
+ * Tracks how long a client had no successful response. The caller supplies nanoseconds from one
+ * monotonic clock.
  *
- * <p>A gap is the time between one good answer and the next. The one that matters began with the
- * last good answer before something was broken, so a break does not start a gap: it only starts the
- * search for the largest one. A gap that has not ended yet counts for as long as it has lasted.
+ * <p>A gap is the time between two successful responses. It starts at the last one before a fault,
+ * so a fault only restarts the search for the largest gap. An open gap counts with its length so
+ * far.
  */
 public final class OutageLog {
 
@@ -18,17 +18,17 @@ public final class OutageLog {
   private long answers;
 
   /**
-   * Starts with nothing seen.
+   * Creates an empty log.
    *
-   * @param now when the client begins; until the first answer the gap counts from here
+   * @param now start of the client and of the first gap
    */
   public OutageLog(long now) {
     lastGood = now;
     steadySince = now;
   }
 
-  /** A good answer arrived. Answers may be reported out of order; a late one changes nothing. */
-  public synchronized void good(long at) {
+  /** Records a successful response. Ignores one that is reported out of order. */
+  public synchronized void recordSuccess(long at) {
     if (at <= lastGood && answers > 0) {
       return;
     }
@@ -42,9 +42,8 @@ public final class OutageLog {
   }
 
   /**
-   * Something is about to break: forgets all gaps but the one that is open now, and how long all
-   * has gone well. Where nobody was ever answered there was nothing to lose: who waits, waits from
-   * now on.
+   * Resets the steady time and all closed gaps before a fault. If there has been no response yet,
+   * the open gap starts now.
    */
   public synchronized void mark(long now) {
     largest = 0;
@@ -52,14 +51,14 @@ public final class OutageLog {
     steadySince = Math.max(steadySince, now);
   }
 
-  /** The largest gap since the last {@link #mark}, the open one included. */
+  /** Returns the largest gap since the last {@link #mark}, including the open one. */
   public synchronized Duration largest(long now) {
     return Duration.ofNanos(Math.max(largest, now - lastGood));
   }
 
   /**
-   * How long answers have arrived without a pause that a person would notice, since the last {@link
-   * #mark} at most; zero in a gap.
+   * Returns how long responses have arrived without a noticeable pause, at most since the last
+   * {@link #mark}. Returns zero in a gap.
    */
   public synchronized Duration steadyFor(long now) {
     return answers == 0 || now - lastGood > STEADY_NANOS

@@ -8,17 +8,17 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What {@code curl} asks a port of loopback. A status from 200 to 299 is a good answer; nothing is
- * ever asked a second time, so that what is cut off shows.
+ * Sends an HTTP GET to a loopback port. Status 200 to 299 is a success. It never retries, so resets
+ * are visible.
  */
-record PortProbe(int port) implements ProbeClient.Question {
+record PortProbe(int port) implements ProbeClient.Request {
 
   private static final byte[] REQUEST =
       "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
           .getBytes(StandardCharsets.US_ASCII);
 
   @Override
-  public boolean isAnswered() throws IOException {
+  public boolean succeeds() throws IOException {
     try (Socket socket = new Socket()) {
       socket.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
@@ -29,7 +29,7 @@ record PortProbe(int port) implements ProbeClient.Question {
     }
   }
 
-  /** Reads the whole answer, and tells whether its status line is {@code HTTP/1.x 2xx}. */
+  /** Reads the whole response and checks for {@code HTTP/1.x 2xx}. */
   private static boolean isGood(InputStream in) throws IOException {
     byte[] answer = in.readAllBytes();
     return answer.length > 10

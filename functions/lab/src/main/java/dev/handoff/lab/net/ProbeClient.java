@@ -6,55 +6,53 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client that asks every few milliseconds, as new visitors come. Requests overlap, so that one
- * that hangs does not hide that the next would have been answered.
+ * Sends a request every few milliseconds. Requests overlap, so a hung one does not hide a recovery.
  *
- * <p>But only a few overlap: a server on a busy machine that does not get through its requests in
- * time must not be asked so many more that it never gets through them.
+ * <p>Concurrency is limited to avoid overloading a slow server.
  */
 public final class ProbeClient implements AutoCloseable {
 
-  /** For so long a client waits for a connection, and again for an answer. */
+  /** Connect timeout, and also read timeout. */
   static final int TIMEOUT_MILLIS = 1_000;
 
-  private static final Duration PACE = Duration.ofMillis(10);
-  private static final int AT_ONCE = 16;
+  private static final Duration INTERVAL = Duration.ofMillis(10);
+  private static final int MAX_CONCURRENT = 16;
 
-  private final Question question;
+  private final Request request;
   private final OutageLog gaps = new OutageLog(System.nanoTime());
-  private final Semaphore free = new Semaphore(AT_ONCE);
+  private final Semaphore free = new Semaphore(MAX_CONCURRENT);
   private volatile boolean closed;
 
-  private ProbeClient(Question question) {
-    this.question = question;
+  private ProbeClient(Request request) {
+    this.request = request;
   }
 
-  /** One request, over a connection of its own. */
+  /** One request on a new connection. */
   @FunctionalInterface
-  public interface Question {
+  public interface Request {
 
     /**
-     * Asks once.
+     * Sends the request.
      *
-     * @return whether the answer was good
-     * @throws IOException if there was none
+     * @return whether it succeeded
+     * @throws IOException if there was no response
      */
-    boolean isAnswered() throws IOException;
+    boolean succeeds() throws IOException;
   }
 
-  /** Starts to ask. */
-  public static ProbeClient start(Question question) {
-    ProbeClient loop = new ProbeClient(question);
-    Thread.ofVirtual().name("client of " + question).start(loop::run);
+  /** Starts probing. */
+  public static ProbeClient start(Request request) {
+    ProbeClient loop = new ProbeClient(request);
+    Thread.ofVirtual().name("client of " + request).start(loop::run);
     return loop;
   }
 
-  /** Starts to ask the address that listens on this port of loopback. */
+  /** Starts probing a loopback port. */
   public static ProbeClient start(int port) {
     return start(new PortProbe(port));
   }
 
-  /** What this client has seen. */
+  /** Returns the outages seen. */
   public OutageLog gaps() {
     return gaps;
   }
@@ -67,19 +65,19 @@ public final class ProbeClient implements AutoCloseable {
   private void run() {
     while (!closed) {
       if (free.tryAcquire()) {
-        Thread.ofVirtual().start(this::ask);
+        Thread.ofVirtual().start(this::probe);
       }
-      LockSupport.parkNanos(PACE.toNanos());
+      LockSupport.parkNanos(INTERVAL.toNanos());
     }
   }
 
-  private void ask() {
+  private void probe() {
     try {
-      if (question.isAnswered()) {
-        gaps.good(System.nanoTime());
+      if (request.succeeds()) {
+        gaps.recordSuccess(System.nanoTime());
       }
     } catch (IOException e) {
-      // No answer: exactly what this loop is here to notice, and it does so by the silence.
+      // The outage log shows a failed request as a gap.
     } finally {
       free.release();
     }

@@ -6,18 +6,17 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 
 /**
- * What a browser asks a URL, TLS included. A status below 400 is a good answer; redirects are not
- * followed. The JDK asks once more when a connection is cut before the answer began, as browsers
- * do.
+ * Requests a URL, with TLS if needed. A status below 400 is a success. Redirects are not followed.
+ * Like a browser, the JDK retries once if the connection is reset before the response.
  *
  * @param url with the scheme http or https
  */
-public record UrlProbe(URI url) implements ProbeClient.Question {
+public record UrlProbe(URI url) implements ProbeClient.Request {
 
   private static final int FIRST_BAD = 400;
 
   @Override
-  public boolean isAnswered() throws IOException {
+  public boolean succeeds() throws IOException {
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     connection.setConnectTimeout(ProbeClient.TIMEOUT_MILLIS);
     connection.setReadTimeout(ProbeClient.TIMEOUT_MILLIS);

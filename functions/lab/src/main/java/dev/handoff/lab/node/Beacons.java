@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The command lines of what the lab starts, all on the Java and the class path of the lab. */
+/** Launches the lab's processes with its own JVM and class path. */
 public final class Beacons implements LabMachine.BeaconLauncher {
 
-  /** As a beacon runs in production; measured there, and reasoned about in the beacon's notes. */
+  /** The production flags. The beacon's notes explain the measurements behind them. */
   private static final List<String> BEACON_FLAGS =
       List.of(
           "-Xmx24m",
@@ -27,7 +27,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
           "-XX:-UsePerfData",
           "-Xshare:auto");
 
-  /** A server without memory would answer nothing and look alive; gone, it is started again. */
+  /** Exit when out of memory, so the server is restarted instead of hanging. */
   private static final List<String> SERVER_FLAGS =
       List.of(
           "-Xmx32m",
@@ -70,7 +70,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
         .start();
   }
 
-  /** JSON is YAML, and needs no quoting of ours. */
+  /** Writes JSON, which is valid YAML and handles quoting. */
   private String config(String node, String boot, Path directory) {
     JsonObject transport = new JsonObject();
     JsonObject config = new JsonObject();
@@ -86,7 +86,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
     return config.toString();
   }
 
-  /** In the lab, whoever writes the spec owns the machine. */
+  /** Allows everything: the spec's author owns the machine. */
   private static JsonObject allowed() {
     JsonObject allowed = new JsonObject();
     allowed.addProperty("commands", "any");
@@ -94,7 +94,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
     return allowed;
   }
 
-  /** What starts a {@link DemoServer}. */
+  /** Returns the command that starts a {@link DemoServer}. */
   public static List<String> demoServer() {
     return JavaProcess.command(SERVER_FLAGS, DemoServer.class);
   }

@@ -14,34 +14,33 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service of a lab node: a web server of a few lines that answers every request with the name
- * of its node. A spec starts it as {@code handoff-demo-server}; the port is its only argument, or
- * comes from {@code HANDOFF_PORT}.
+ * A minimal web server that responds with its node's name. A spec starts it as {@code
+ * handoff-demo-server}. The port is its only argument, or {@code HANDOFF_PORT}.
  *
- * <p>It ends with the process that {@code HANDOFF_LAB_PID} names, so that no lab leaves it behind.
- * While the file that {@code HANDOFF_FAULT} names exists, it answers with the status written there:
- * the fault outlives a restart, as a broken deployment does.
+ * <p>It exits with the process {@code HANDOFF_LAB_PID}. While the file {@code HANDOFF_FAULT}
+ * exists, it responds with the status in that file. So the fault survives a restart, like a broken
+ * deployment.
  */
 public final class DemoServer {
 
-  /** What a spec calls this server. */
+  /** The command name in a spec. */
   public static final String COMMAND = "handoff-demo-server";
 
   /** Environment: the node's name, for the answer. */
   public static final String NODE = "HANDOFF_NODE";
 
-  /** Environment: the port to listen on, where no argument names one. */
+  /** Environment: the port, if no argument is given. */
   public static final String PORT = "HANDOFF_PORT";
 
-  /** Environment: file that holds the HTTP status to answer with; absent: all is well. */
+  /** Environment: file with the HTTP status to return. Without it the status is 200. */
   public static final String FAULT = "HANDOFF_FAULT";
 
-  /** Environment: process to live with. */
+  /** Environment: exit when this process exits. */
   public static final String LAB_PID = "HANDOFF_LAB_PID";
 
   private static final int BAD_USAGE = 2;
 
-  /** Answers given at once. More requests than these wait, and take next to no memory meanwhile. */
+  /** Maximum concurrent responses. Further requests queue and use little memory. */
   private static final int THREADS = 8;
 
   private final String node;
@@ -54,7 +53,7 @@ public final class DemoServer {
     this.server = server;
   }
 
-  /** Runs until killed. Argument: the port, unless the environment tells it. */
+  /** Runs until killed. The optional argument is the port. */
   public static void main(String[] args) throws IOException {
     Map<String, String> environment = System.getenv();
     Optional<Integer> port = port(args, environment.get(PORT));

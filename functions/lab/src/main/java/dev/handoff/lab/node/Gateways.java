@@ -12,20 +12,19 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What stands for the network beyond each node: a port of loopback that accepts connections for as
- * long as the node is connected to its gateway. Each node has one of its own, so that one can be
- * cut off alone.
+ * Simulates each node's gateway as a loopback port that accepts connections unless it is cut. Each
+ * node has its own, so it can be cut separately.
  */
 public final class Gateways implements AutoCloseable {
 
   private static final int BACKLOG = 16;
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final int MOST_ATTEMPTS = 40;
+  private static final int MAX_ATTEMPTS = 40;
 
   private final Map<String, Gateway> gateways = new HashMap<>();
   private boolean closed;
 
-  /** The port that stays the same, and whoever listens on it, if somebody does. */
+  /** A fixed port and its listener, which may be closed. */
   private static final class Gateway {
     private final int port;
     private ServerSocket socket;
@@ -47,22 +46,22 @@ public final class Gateways implements AutoCloseable {
       socket.close();
     }
 
-    /** Whoever comes is let in, and seen off. */
+    /** Accepts every connection and closes it. */
     private static void serve(ServerSocket socket) {
       Thread.ofVirtual()
           .name("gateway-" + socket.getLocalPort())
           .start(() -> {
             while (!socket.isClosed()) {
-              try (Socket visitor = socket.accept()) {
-                visitor.shutdownOutput();
+              try (Socket client = socket.accept()) {
+                client.shutdownOutput();
               } catch (IOException _) {
-                // The gateway is cut, or the visitor has left at once: both are all right.
+                // Expected: the gateway was cut, or the client has left.
               }
             }
           });
     }
 
-    /** Between two connections of somebody else a port may be taken for a moment. */
+    /** Binds with retries, because another connection may use the port briefly. */
     private static ServerSocket listening(int port) throws IOException {
       for (int attempt = 1; ; attempt++) {
         try {
@@ -71,7 +70,7 @@ public final class Gateways implements AutoCloseable {
           socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BACKLOG);
           return socket;
         } catch (IOException e) {
-          if (attempt == MOST_ATTEMPTS) {
+          if (attempt == MAX_ATTEMPTS) {
             throw e;
           }
           LockSupport.parkNanos(PAUSE.toNanos());
@@ -80,7 +79,7 @@ public final class Gateways implements AutoCloseable {
     }
   }
 
-  /** The port of a node's gateway; the same one for as long as the lab runs. */
+  /** Returns the port of a node's gateway, which is fixed for the run. */
   public synchronized int port(String node) {
     try {
       return of(node).port;
@@ -90,7 +89,7 @@ public final class Gateways implements AutoCloseable {
   }
 
   /**
-   * Cuts a node from its gateway, or joins it again.
+   * Cuts or restores a node's link to its gateway.
    *
    * @throws IOException if the gateway's port cannot be opened again
    */

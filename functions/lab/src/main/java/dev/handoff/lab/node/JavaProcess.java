@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Command lines on the Java and the class path that the lab itself runs on. */
+/** Builds command lines with the lab's JVM and class path. */
 public final class JavaProcess {
 
   private JavaProcess() {}
 
-  /** A program on the lab's own class path. */
+  /** Uses the lab's class path. */
   static List<String> command(List<String> flags, Class<?> main, String... arguments) {
     return command(flags, classPath(), main.getName(), arguments);
   }
 
-  /** A program on a class path of its own. */
+  /** Uses the given class path. */
   private static List<String> command(
       List<String> flags, String classPath, String main, String... arguments) {
     List<String> command = new ArrayList<>();
@@ -28,21 +28,21 @@ public final class JavaProcess {
   }
 
   /**
-   * Prepares a program on another class path, that ends with the lab.
+   * Prepares a process that exits with the lab.
    *
-   * @param extraClassPath what it needs; the lab's own follows
+   * @param extraClassPath prepended to the lab's class path
    */
-  public static ProcessBuilder tethered(
+  public static ProcessBuilder boundToLab(
       List<String> flags, String extraClassPath, String main, String... arguments) {
-    List<String> words = new ArrayList<>(List.of(main));
-    words.addAll(List.of(arguments));
+    List<String> args = new ArrayList<>(List.of(main));
+    args.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(
             command(
                 flags,
                 extraClassPath + System.getProperty("path.separator") + classPath(),
                 ParentBoundProcess.class.getName(),
-                words.toArray(String[]::new)));
+                args.toArray(String[]::new)));
     builder.environment().put(DemoServer.LAB_PID, Long.toString(ProcessHandle.current().pid()));
     return builder;
   }

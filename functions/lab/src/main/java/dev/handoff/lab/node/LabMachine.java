@@ -20,18 +20,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of the lab: a real beacon process with a state directory of its own, and the services that
- * this beacon runs. Powering it on is a boot with a new boot id.
+ * A lab node: a real beacon process, its state directory and its services. Each power-on gets a new
+ * boot id.
  */
 public final class LabMachine implements EmbeddedFence.Machine {
 
   /** Longer than services of an example take to stop. */
-  private static final int FAREWELL_SECONDS = 30;
+  private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
   private final String node;
   private final Path directory;
   private final BeaconLauncher launcher;
-  private final Consumer<String> trouble;
+  private final Consumer<String> errors;
   private final Map<String, StoppedProcessReaper> stopped = new HashMap<>();
   private @Nullable Process beacon;
   private boolean frozen;
@@ -41,14 +41,14 @@ public final class LabMachine implements EmbeddedFence.Machine {
   @FunctionalInterface
   public interface BeaconLauncher {
     /**
-     * Starts it.
+     * Starts the beacon.
      *
      * @param directory for its configuration, state and log
      */
     Process start(String node, String boot, Path directory) throws IOException;
   }
 
-  /** How a machine looks from outside. */
+  /** Power state of a machine. */
   public enum State {
     ON,
     OFF,
@@ -56,24 +56,23 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   /**
-   * A machine that is off.
+   * Creates a machine that is off.
    *
-   * @param directory of its own, where it keeps everything
-   * @param trouble receives what a person should know, such as a beacon that ended by itself
+   * @param directory holds all its files
+   * @param errors receives errors, such as an unexpected beacon exit
    */
-  public LabMachine(
-      String node, Path directory, BeaconLauncher launcher, Consumer<String> trouble) {
+  public LabMachine(String node, Path directory, BeaconLauncher launcher, Consumer<String> errors) {
     this.node = node;
     this.directory = directory;
     this.launcher = launcher;
-    this.trouble = trouble;
+    this.errors = errors;
   }
 
   public synchronized State state() {
     return beacon == null ? State.OFF : frozen ? State.FROZEN : State.ON;
   }
 
-  /** The beacon's process id, while the machine is on. */
+  /** Returns the beacon's pid while the machine is on. */
   public synchronized Optional<Long> beaconPid() {
     return Optional.ofNullable(beacon).map(Process::pid);
   }
@@ -102,16 +101,16 @@ public final class LabMachine implements EmbeddedFence.Machine {
       }
       powerOff();
     }
-    trouble.accept(
+    errors.accept(
         "the beacon of "
             + node
-            + " ended by itself (exit code "
+            + " exited unexpectedly (exit code "
             + code
             + "); its log: "
             + directory.resolve("beacon.log"));
   }
 
-  /** Everything on it dies at once, as when the power fails. */
+  /** Kills all its processes at once, like a power failure. */
   @Override
   public synchronized void powerOff() {
     Process process = beacon;
@@ -121,16 +120,16 @@ public final class LabMachine implements EmbeddedFence.Machine {
       return;
     }
     if (process.isAlive()) {
-      // Stopped first, so that it cannot start anything while we look for what it has started.
+      // Pause the beacon first, so it cannot spawn processes while we list them.
       Signals.stop(List.of(process.toHandle()));
     }
-    Signals.kill(everything(process));
+    Signals.kill(allProcesses(process));
     releaseAll();
   }
 
   /**
-   * It is told to shut down: the beacon stops what it runs and says goodbye, and then everything
-   * ends. One that takes too long over it loses its power.
+   * Shuts down gracefully: the beacon stops its services and reports that it is leaving. Powers off
+   * afterwards, or on timeout.
    */
   public synchronized void shutDown() {
     Process process = beacon;
@@ -140,7 +139,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
     thaw();
     process.destroy();
     try {
-      process.waitFor(FAREWELL_SECONDS, TimeUnit.SECONDS);
+      process.waitFor(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -148,31 +147,31 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   /**
-   * Whether a process of a service exists here, be it stopped or not. Asked very often, it waits
-   * for nothing that is being done to the machine.
+   * Returns whether the service has a process here, even a paused one. Takes no lock, because it is
+   * called very often.
    */
   public boolean runs(String service) {
-    return noted(pidFile(service)).stream()
-        // Of a process that is dead, but not buried yet, nobody can tell what it ran.
+    return readPidFile(pidFile(service)).stream()
+        // A zombie process has no command.
         .anyMatch(process -> process.isAlive() && process.info().command().isPresent());
   }
 
-  /** Nothing on it gets any time to run, until it is thawed. */
+  /** Pauses all processes until {@link #thaw}. */
   public synchronized void freeze() {
     if (beacon != null && !frozen) {
       frozen = true;
-      stop("", everything(beacon));
+      stop("", allProcesses(beacon));
     }
   }
 
   public synchronized void thaw() {
     if (beacon != null && frozen) {
       frozen = false;
-      resume("", everything(beacon));
+      resume("", allProcesses(beacon));
     }
   }
 
-  /** SIGKILL of a service; false if it does not run here. */
+  /** Sends SIGKILL. Returns false if the service does not run here. */
   public synchronized boolean kill(String service) {
     List<ProcessHandle> processes = processes(service);
     Signals.kill(processes);
@@ -180,7 +179,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return !processes.isEmpty();
   }
 
-  /** SIGSTOP of a service; false if it does not run here. */
+  /** Sends SIGSTOP. Returns false if the service does not run here. */
   public synchronized boolean hang(String service) {
     List<ProcessHandle> processes = processes(service);
     if (!processes.isEmpty()) {
@@ -189,7 +188,7 @@ public final class LabMachine implements EmbeddedFence.Machine {
     return !processes.isEmpty();
   }
 
-  /** SIGCONT of a service; false if it does not run here. */
+  /** Sends SIGCONT. Returns false if the service does not run here. */
   public synchronized boolean resume(String service) {
     List<ProcessHandle> processes = processes(service);
     resume(service, processes);
@@ -219,8 +218,8 @@ public final class LabMachine implements EmbeddedFence.Machine {
     stopped.clear();
   }
 
-  /** The beacon, and what it runs: as its children, or as it has noted. */
-  private List<ProcessHandle> everything(Process process) {
+  /** Returns the beacon, its descendants and the processes in its pid files. */
+  private List<ProcessHandle> allProcesses(Process process) {
     Set<ProcessHandle> all = new LinkedHashSet<>(Signals.tree(process.toHandle()));
     try (DirectoryStream<Path> pids =
         Files.newDirectoryStream(directory.resolve("state/services"), "*.pid")) {
@@ -244,11 +243,11 @@ public final class LabMachine implements EmbeddedFence.Machine {
   }
 
   private static List<ProcessHandle> processes(Path file) {
-    return noted(file).map(Signals::tree).orElse(List.of());
+    return readPidFile(file).map(Signals::tree).orElse(List.of());
   }
 
-  /** A pid file holds the process id, and after a space when it was started. */
-  private static Optional<ProcessHandle> noted(Path file) {
+  /** Reads a pid file: the pid, a space and the start time. */
+  private static Optional<ProcessHandle> readPidFile(Path file) {
     try {
       long pid = Long.parseLong(Files.readString(file).strip().split(" ", 2)[0]);
       return ProcessHandle.of(pid);

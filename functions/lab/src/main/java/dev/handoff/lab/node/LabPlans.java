@@ -25,16 +25,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fits a node's plan to the lab, so that an ordinary spec runs on one machine:
+ * Adapts a node's plan so that an ordinary spec runs on one machine.
  *
  * <ul>
- *   <li>the port of a service becomes the node's own, wherever that number stands by itself in its
- *       command, its environment and its checks of the loopback;
- *   <li>what a probe would ask of other machines, it asks of the node's own {@link Gateways
- *       gateway};
- *   <li>what a developer's machine should not or cannot run (systemd units, OCF agents, commands,
- *       programs that are not installed) is played by the {@link DemoServer};
- *   <li>an address that a node would put on its interface is a process there.
+ *   <li>A service's port becomes a per-node port in its command, environment and loopback checks.
+ *   <li>Probes of other machines go to the node's {@link Gateways gateway}.
+ *   <li>The {@link DemoServer} replaces systemd units, OCF agents, commands and programs that are
+ *       not installed.
+ *   <li>A process replaces an interface address.
  * </ul>
  */
 public final class LabPlans {
@@ -45,7 +43,7 @@ public final class LabPlans {
   private final ToIntFunction<String> gateways;
 
   /**
-   * Fits plans to this machine.
+   * Creates the adapter.
    *
    * @param demoServer the command line that starts a {@link DemoServer}
    * @param faultFile where a service's fault is kept, by node and resource
@@ -62,15 +60,15 @@ public final class LabPlans {
     this.gateways = gateways;
   }
 
-  /** The plan as this node of the lab is to run it. */
-  public Plan fitted(Plan plan) {
+  /** Returns the plan adapted to the lab. */
+  public Plan adapt(Plan plan) {
     return plan.with(
-        plan.groups().stream().map(group -> fitted(group, plan.node())).toList(),
-        plan.probes().stream().map(probe -> fitted(probe, plan.node())).toList());
+        plan.groups().stream().map(group -> adapt(group, plan.node())).toList(),
+        plan.probes().stream().map(probe -> adapt(probe, plan.node())).toList());
   }
 
-  /** Whoever is asked, and by whichever way, is as near as the gateway. */
-  private Probe fitted(Probe probe, String node) {
+  /** Redirects ping and remote TCP probes to the gateway. */
+  private Probe adapt(Probe probe, String node) {
     Probe.Endpoint gateway = new Probe.Endpoint("127.0.0.1", gateways.applyAsInt(node));
     return switch (probe) {
       case Probe.Ping ping ->
@@ -91,24 +89,24 @@ public final class LabPlans {
     };
   }
 
-  private GroupSpec fitted(GroupSpec group, String node) {
+  private GroupSpec adapt(GroupSpec group, String node) {
     List<Resource> resources = new ArrayList<>();
     for (Resource resource : group.resources()) {
       resources.add(
           switch (resource) {
-            case Service service -> fitted(service, node);
-            case Address address -> fitted(address);
+            case Service service -> adapt(service, node);
+            case Address address -> adapt(address);
           });
     }
     return group.with(resources);
   }
 
-  /** A node of the lab has no interface of its own: a process that waits stands for the address. */
-  private static Resource fitted(Address address) {
-    return address.onMachine().<Resource>map(LabPlans::played).orElse(address);
+  /** Replaces an interface address with an idle process: lab nodes have no interface. */
+  private static Resource adapt(Address address) {
+    return address.onMachine().<Resource>map(LabPlans::simulated).orElse(address);
   }
 
-  private static Service played(Service onInterface) {
+  private static Service simulated(Service onInterface) {
     String lab = Long.toString(ProcessHandle.current().pid());
     boolean linux = System.getProperty("os.name").equals("Linux");
     List<String> command =
@@ -125,17 +123,17 @@ public final class LabPlans {
         null);
   }
 
-  private Service fitted(Service service, String node) {
-    if (service.kind() instanceof Kind.External && !isPlayed(service)) {
+  private Service adapt(Service service, String node) {
+    if (service.kind() instanceof Kind.External && !isSimulated(service)) {
       return service;
     }
     int named = NodePorts.named(service).orElse(0);
     int own = ports.of(node, service.name());
     Kind kind = kind(service, node, named, own);
-    boolean played = !kind.getClass().equals(service.kind().getClass());
+    boolean simulated = !kind.getClass().equals(service.kind().getClass());
     List<Monitor> monitors =
         service.monitors().stream()
-            .map(m -> m.asking(check(m.check(), named, own, played, isPlayed(service))))
+            .map(m -> m.withCheck(check(m.check(), named, own, simulated, isSimulated(service))))
             .toList();
     return new Service(
         service.name(),
@@ -145,26 +143,24 @@ public final class LabPlans {
         service.stopTimeout(),
         service.runs(),
         own,
-        played ? List.of() : service.standbyCheck());
+        simulated ? List.of() : service.standbyCheck());
   }
 
-  /** What is not itself in the lab, a line each. */
+  /** Returns one line for each substitution. */
   public static List<String> standIns(ClusterSpec spec) {
     List<String> lines = new ArrayList<>();
     for (GroupSpec group : spec.groups()) {
       for (Service service : group.services()) {
         if (service.kind() instanceof Kind.InterfaceAddress) {
-          lines.add(
-              "A process of the lab stands for " + service.name() + " on the interface of a node.");
-        } else if (isPlayed(service) && !isDemoServer(service)) {
-          lines.add(
-              "A small web server of the lab stands in for " + service.name() + " on each node.");
+          lines.add("A lab process simulates " + service.name() + " on the interface of a node.");
+        } else if (isSimulated(service) && !isDemoServer(service)) {
+          lines.add("A demo web server replaces " + service.name() + " on each node.");
         }
       }
     }
     for (Probe probe : spec.probes()) {
       if (probe instanceof Probe.Ping || probe instanceof Probe.Tcp) {
-        lines.add("What " + probe.name() + " asks for is a gateway of the lab, one for each node.");
+        lines.add("Probe " + probe.name() + " checks a simulated gateway, one for each node.");
       }
     }
     return lines;
@@ -175,13 +171,13 @@ public final class LabPlans {
         && supervised.command().getFirst().equals(DemoServer.COMMAND);
   }
 
-  /** Whether the demo server plays this service in the lab, as far as this machine can tell. */
-  public static boolean isPlayed(Service service) {
+  /** Returns whether the demo server replaces this service on this machine. */
+  public static boolean isSimulated(Service service) {
     return switch (service.kind()) {
       case Kind.Supervised supervised -> !isInstalled(supervised.command().getFirst());
       case Kind.Systemd _, Kind.Ocf _, Kind.Command _ -> true;
       case Kind.InterfaceAddress _ -> false;
-      // Such checks look at a node's own processes and files, which this machine does not have.
+      // These checks need processes and files that exist only on a real node.
       case Kind.External _ ->
           service.runs() == Service.Runs.EVERYWHERE
               && service.monitors().stream()
@@ -206,19 +202,21 @@ public final class LabPlans {
     return new Kind.Supervised(demoServer, environment, null);
   }
 
-  private static Check check(Check check, int named, int own, boolean played, boolean demo) {
+  private static Check check(Check check, int named, int own, boolean simulated, boolean demo) {
     // The demo server answers for every loopback port that its monitors ask.
     boolean redirected = NodePorts.loopbackPort(check).filter(p -> demo || p == named).isPresent();
     return switch (check) {
       case Check.Http http when redirected ->
-          // What only the real service would answer is not asked of its stand-in.
-          played ? new Check.Http(withPort(http.url(), own)) : http.at(withPort(http.url(), own));
+          // Drop the conditions that only the real service can meet.
+          simulated
+              ? new Check.Http(withPort(http.url(), own))
+              : http.at(withPort(http.url(), own));
       case Check.Tcp tcp when redirected -> new Check.Tcp(tcp.host(), own);
-      case Check.Command command when !played ->
+      case Check.Command command when !simulated ->
           new Check.Command(
               command.command().stream().map(word -> replaced(word, named, own)).toList());
       case Check.Command _ -> new Check.Own();
-      case Check.PidFile _, Check.Processes _ -> played ? new Check.Own() : check;
+      case Check.PidFile _, Check.Processes _ -> simulated ? new Check.Own() : check;
       case Check.Http _, Check.Tcp _, Check.Own _ -> check;
     };
   }
@@ -230,7 +228,7 @@ public final class LabPlans {
     return uri.getScheme() + "://" + uri.getHost() + ":" + port + rest;
   }
 
-  /** Replaces a number where it stands by itself: not as a part of a longer one. */
+  /** Replaces a number unless it is part of a longer one. */
   private static String replaced(String word, int number, int by) {
     return number == 0
         ? word

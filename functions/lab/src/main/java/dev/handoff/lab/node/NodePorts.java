@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Which port a service listens on at each node. All nodes of the lab share one machine, so the port
- * that a spec names is another one on every node, as if each had a published port of a container.
+ * Assigns each service a port per node, like a container's published port, because all lab nodes
+ * share one machine.
  */
 public final class NodePorts {
 
@@ -29,15 +29,12 @@ public final class NodePorts {
 
   private final Map<Key, Integer> ports = new ConcurrentHashMap<>();
 
-  /** The port of a service on a node; the same one for as long as the lab runs. */
+  /** Returns a service's port on a node, which is fixed for the run. */
   public int of(String node, String service) {
     return ports.computeIfAbsent(new Key(node, service), key -> anyFree());
   }
 
-  /**
-   * The port that the spec gives a service: its own, or else the one that its monitors ask on the
-   * loopback.
-   */
+  /** Returns the service's declared port, or else the loopback port that its monitors check. */
   public static Optional<Integer> named(Service service) {
     Integer port = service.port();
     return port != null
@@ -46,8 +43,8 @@ public final class NodePorts {
   }
 
   /**
-   * The service that an address leads to: the first that has a port, or else the first that the lab
-   * plays. It is of the address's group, or of a group that must run with it.
+   * Returns the service behind an address: the first with a port, or else the first simulated one.
+   * Searches the address's group and groups that must run with it.
    */
   public static Optional<Service> behind(ClusterSpec spec, Address address) {
     Set<GroupSpec> groups = new LinkedHashSet<>(spec.groupOf(address.name()).stream().toList());
@@ -63,7 +60,7 @@ public final class NodePorts {
     List<Service> services = groups.stream().flatMap(group -> group.services().stream()).toList();
     return Stream.concat(
             services.stream().filter(s -> named(s).isPresent()),
-            services.stream().filter(LabPlans::isPlayed))
+            services.stream().filter(LabPlans::isSimulated))
         .findFirst();
   }
 

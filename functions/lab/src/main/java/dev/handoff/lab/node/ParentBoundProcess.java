@@ -4,16 +4,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * Runs another class's {@code main}, in a process that ends with the lab which started it; what
- * that process has started ends with it. So a beacon runs as it does in production, and yet no lab
- * leaves it behind.
+ * Runs a main class in a process that exits with the lab, as do its children. So the lab can run an
+ * unmodified beacon without leaking it.
  */
 public final class ParentBoundProcess {
 
   private ParentBoundProcess() {}
 
   /**
-   * Runs it. Arguments: the name of the class, and then its own.
+   * Takes the class name, followed by its arguments.
    *
    * @throws ReflectiveOperationException if there is no such {@code main}
    */

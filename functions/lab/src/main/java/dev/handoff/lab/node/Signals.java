@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Signals to processes. Java itself can only send two of them. */
+/** Sends signals. Java itself supports only two. */
 final class Signals {
 
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private Signals() {}
 
-  /** Stops processes where they are, until they are {@linkplain #resume resumed} or killed. */
+  /** Pauses processes until they are {@linkplain #resume resumed} or killed. */
   static void stop(Collection<ProcessHandle> processes) {
     send("STOP", processes);
   }
@@ -24,12 +24,12 @@ final class Signals {
     send("CONT", processes);
   }
 
-  /** Ends processes at once; a stopped one too. */
+  /** Kills processes, even paused ones. */
   static void kill(Collection<ProcessHandle> processes) {
     processes.forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** A process and all that it has started, as far as they are still its descendants. */
+  /** Returns a process and its live descendants. */
   static List<ProcessHandle> tree(ProcessHandle root) {
     return Stream.concat(Stream.of(root), root.descendants())
         .filter(ProcessHandle::isAlive)
@@ -48,7 +48,7 @@ final class Signals {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
-      kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (IOException e) {
       throw new UncheckedIOException("the command 'kill' is needed and cannot be run", e);
     } catch (InterruptedException e) {

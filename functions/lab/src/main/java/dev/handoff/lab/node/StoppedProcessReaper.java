@@ -7,9 +7,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Sees to it that stopped processes do not outlive the lab. A process that got SIGSTOP cannot watch
- * anything, so a shell waits in its place: when the lab is gone, however it went, the shell's input
- * ends and it kills them.
+ * Kills paused processes when the lab exits. After SIGSTOP they cannot watch the lab, so a shell
+ * does: it kills them when its input closes.
  */
 final class StoppedProcessReaper implements AutoCloseable {
 
@@ -35,7 +34,7 @@ final class StoppedProcessReaper implements AutoCloseable {
     }
   }
 
-  /** Lets go: the processes run again, or are dead. */
+  /** Stops watching, once the processes are resumed or dead. */
   @Override
   public void close() {
     shell.destroyForcibly();

@@ -6,7 +6,7 @@ import dev.handoff.events.text.Kebab;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** What a scenario expects of the world. */
+/** A condition that a scenario checks. */
 public sealed interface Expectation {
 
   /**
@@ -25,7 +25,7 @@ public sealed interface Expectation {
   record FailCountIs(String resource, String node, int count, Duration within)
       implements Expectation {}
 
-  /** A service is in a state on a node, as that node tells. */
+  /** A node reports this state for a service. */
   record ServiceIs(String resource, String node, ResourceReport.State state, Duration within)
       implements Expectation {}
 
@@ -33,31 +33,31 @@ public sealed interface Expectation {
   record AttributeIs(String node, String attribute, String value, Duration within)
       implements Expectation {}
 
-  /** A service never ran on two nodes at once, from the beginning of the play until now. */
+  /** A service never ran on two nodes at once since the scenario started. */
   record NeverTwo(String resource) implements Expectation {}
 
   /**
-   * A service runs on no node, or the cloud leads an address to none; also of a cluster that there
-   * was before.
+   * A service runs on no node, or an address is unassigned. Also works after the cluster is
+   * deleted.
    */
   record Nowhere(String resource, Duration within) implements Expectation {}
 
-  /** The controller knows nothing of the cluster any more. */
+  /** The controller has no record of the cluster. */
   record ClusterGone(Duration within) implements Expectation {}
 
-  /** The cloud leads an address to a node: asked of the cloud, not of the controller. */
+  /** An address points to a node, according to the cloud itself. */
   record AddressAt(String address, String node, Duration within) implements Expectation {}
 
-  /** Since the last deed an alert was sent that holds both texts, in subject or text. */
+  /** An alert since the last action has both texts in its subject or body. */
   record AlertSent(String about, String contains, Duration within) implements Expectation {}
 
-  /** A client of the address was never longer without an answer since something was broken. */
+  /** No client outage since the last fault reached this duration. */
   record GapUnder(String address, Duration under) implements Expectation {}
 
-  /** A group stays active on a node, untouched, for so long. */
+  /** A group stays active on a node for the period, with no handover. */
   record Still(Duration period, String group, String node) implements Expectation {}
 
-  /** What a group can be, for a scenario. */
+  /** Group states that a scenario can expect. */
   enum State {
     ACTIVE,
     /** A part of it runs. */
@@ -67,7 +67,7 @@ public sealed interface Expectation {
     HELD
   }
 
-  /** The expectation as a person would write it down. */
+  /** Describes the expectation. */
   default String describe() {
     return switch (this) {
       case GroupIs e ->
@@ -81,13 +81,13 @@ public sealed interface Expectation {
       case ServiceIs e ->
           e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
       case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
-      case TakenOver e -> e.group + " active on another node than " + e.from + within(e.within);
+      case TakenOver e -> e.group + " active on a node other than " + e.from + within(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";
       case Nowhere e -> e.resource + " is nowhere" + within(e.within);
       case ClusterGone e -> "the cluster is gone" + within(e.within);
-      case AddressAt e -> e.address + " leads to " + e.node + within(e.within);
+      case AddressAt e -> e.address + " points to " + e.node + within(e.within);
       case AlertSent e ->
-          "an alert about '" + e.about + "' that tells of '" + e.contains + "'" + within(e.within);
+          "an alert about '" + e.about + "' that contains '" + e.contains + "'" + within(e.within);
       case GapUnder e ->
           "clients of " + e.address + " waited less than " + DurationFormat.describe(e.under);
       case Still e -> e.group + " stays on " + e.node + " for " + DurationFormat.describe(e.period);

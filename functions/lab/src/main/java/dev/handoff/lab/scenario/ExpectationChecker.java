@@ -19,34 +19,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Looks at the world until it is as expected, or the time is over. */
+/** Polls until an expectation is met or times out. */
 final class ExpectationChecker {
 
-  /** How often it looks. */
-  private static final Duration PACE = Duration.ofMillis(10);
+  /** Time between checks. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  /** So long has an address to answer without a pause before its gap counts as over. */
+  /** A gap is over once the address has responded steadily for this long. */
   private static final Duration STEADY = Duration.ofMillis(250);
 
-  private final ScenarioTarget stage;
+  private final ScenarioTarget target;
   private final Time time;
   private final int alertsBefore;
   private final Set<String> addresses;
 
   /**
-   * Looks at a stage.
+   * Creates a checker.
    *
-   * @param alertsBefore alerts of before the last deed, which are not news
-   * @param addresses names of the addresses of the cluster
+   * @param alertsBefore number of alerts before the last action, which are ignored
+   * @param addresses the cluster's address names
    */
-  ExpectationChecker(ScenarioTarget stage, Time time, int alertsBefore, Set<String> addresses) {
-    this.stage = stage;
+  ExpectationChecker(ScenarioTarget target, Time time, int alertsBefore, Set<String> addresses) {
+    this.target = target;
     this.time = time;
     this.alertsBefore = alertsBefore;
     this.addresses = Set.copyOf(addresses);
   }
 
-  /** Waits for an expectation of what is recorded, led, or sent. */
+  /** Waits for any expectation except a gap. */
   StepResult await(Expectation expectation) {
     return switch (expectation) {
       case Expectation.GroupIs e -> until(e.within(), () -> group(e));
@@ -68,7 +68,7 @@ final class ExpectationChecker {
   /** Waits until the address answers again, or the gap is too long already. */
   StepResult awaitGap(Expectation.GapUnder expected) {
     while (true) {
-      OutageLog gaps = stage.gaps(expected.address()).orElse(null);
+      OutageLog gaps = target.gaps(expected.address()).orElse(null);
       if (gaps == null) {
         return StepResult.notMet(expected.address() + " has no client");
       }
@@ -81,16 +81,16 @@ final class ExpectationChecker {
       if (gaps.steadyFor(now).compareTo(STEADY) >= 0) {
         return StepResult.met("they waited " + DurationFormat.describe(largest) + " at most");
       }
-      time.pause(PACE);
+      time.pause(POLL_INTERVAL);
     }
   }
 
-  private StepResult until(Duration within, Supplier<StepResult> look) {
+  private StepResult until(Duration within, Supplier<StepResult> check) {
     long deadline = time.nanos() + within.toNanos();
-    StepResult seen = look.get();
+    StepResult seen = check.get();
     while (!seen.isMet() && deadline - time.nanos() > 0) {
-      time.pause(PACE);
-      seen = look.get();
+      time.pause(POLL_INTERVAL);
+      seen = check.get();
     }
     return seen;
   }
@@ -109,14 +109,14 @@ final class ExpectationChecker {
       if (epoch(expected.group()) != epoch) {
         return StepResult.notMet(expected.group() + " changed its owner in the meantime");
       }
-      time.pause(PACE);
+      time.pause(POLL_INTERVAL);
     }
     return StepResult.met("nothing changed");
   }
 
   private StepResult takenOver(Expectation.TakenOver expected) {
     String owner =
-        stage
+        target
             .record()
             .map(record -> record.group(expected.group()).owner())
             .orElse(expected.from());
@@ -126,11 +126,11 @@ final class ExpectationChecker {
   }
 
   private long epoch(String group) {
-    return stage.record().map(record -> record.group(group).epoch()).orElse(-1L);
+    return target.record().map(record -> record.group(group).epoch()).orElse(-1L);
   }
 
   private StepResult group(Expectation.GroupIs expected) {
-    ClusterRecord record = stage.record().orElse(null);
+    ClusterRecord record = target.record().orElse(null);
     if (record == null) {
       return StepResult.notMet("the cluster is not there, or cannot be read");
     }
@@ -139,130 +139,132 @@ final class ExpectationChecker {
     String state = held ? "held" : ClusterView.state(assignment);
     boolean isState =
         state.equals(Kebab.of(expected.state()))
-            // What is held is all the same where it is.
+            // A held group also matches its underlying state.
             || (held
                 && ClusterView.state(assignment.held(null)).equals(Kebab.of(expected.state())));
     boolean isThere = expected.node() == null || expected.node().equals(assignment.owner());
-    String words =
+    String message =
         expected.group()
             + " is "
             + state
             + (assignment.owner() == null ? "" : " on " + assignment.owner());
-    return isState && isThere ? StepResult.met(words) : StepResult.notMet(words);
+    return isState && isThere ? StepResult.met(message) : StepResult.notMet(message);
   }
 
   private StepResult failCount(Expectation.FailCountIs expected) {
     int count =
-        stage
+        target
             .record()
             .map(r -> r.node(expected.node()).failures(expected.resource()).count())
             .orElse(0);
-    String words =
+    String message =
         "fail-count of " + expected.resource() + " on " + expected.node() + " is " + count;
-    return count == expected.count() ? StepResult.met(words) : StepResult.notMet(words);
+    return count == expected.count() ? StepResult.met(message) : StepResult.notMet(message);
   }
 
   private StepResult service(Expectation.ServiceIs expected) {
     String state =
-        stage.view().stream()
+        target.view().stream()
             .flatMap(view -> view.groups().stream())
             .flatMap(group -> group.services().stream())
             .filter(s -> s.name().equals(expected.resource()) && s.node().equals(expected.node()))
             .map(ClusterView.ServiceView::state)
             .findFirst()
             .orElse("not known");
-    String words = expected.resource() + " is " + state + " on " + expected.node();
+    String message = expected.resource() + " is " + state + " on " + expected.node();
     return state.equals(Kebab.of(expected.state()))
-        ? StepResult.met(words)
-        : StepResult.notMet(words);
+        ? StepResult.met(message)
+        : StepResult.notMet(message);
   }
 
   private StepResult attribute(Expectation.AttributeIs expected) {
     String value =
-        stage.view().stream()
+        target.view().stream()
             .flatMap(view -> view.nodes().stream())
             .filter(node -> node.name().equals(expected.node()))
             .flatMap(
                 node -> Optional.ofNullable(node.attributes().get(expected.attribute())).stream())
             .findFirst()
             .orElse(null);
-    String words =
+    String message =
         expected.attribute()
             + " of "
             + expected.node()
             + (value == null ? " is not defined" : " is " + value);
-    return expected.value().equals(value) ? StepResult.met(words) : StepResult.notMet(words);
+    return expected.value().equals(value) ? StepResult.met(message) : StepResult.notMet(message);
   }
 
   private StepResult neverTwo(Expectation.NeverTwo expected) {
-    InstanceCount count = stage.headcount(expected.resource());
-    String words =
+    InstanceCount count = target.instanceCount(expected.resource());
+    String message =
         expected.resource()
             + " ran on "
             + count.most()
             + " at once, in "
             + count.looks()
-            + " looks";
+            + " samples";
     return count.most() <= 1 && count.looks() > 0
-        ? StepResult.met(words)
-        : StepResult.notMet(words);
+        ? StepResult.met(message)
+        : StepResult.notMet(message);
   }
 
   private StepResult nowhere(Expectation.Nowhere expected) {
     String name = expected.resource();
     if (addresses.contains(name)) {
-      Place place = stage.place(name);
-      String words = "the cloud has " + name + " " + ClusterView.words(place);
-      return place instanceof Place.Nowhere ? StepResult.met(words) : StepResult.notMet(words);
+      Place place = target.place(name);
+      String message = "the cloud has " + name + " " + ClusterView.describe(place);
+      return place instanceof Place.Nowhere ? StepResult.met(message) : StepResult.notMet(message);
     }
-    InstanceCount count = stage.headcount(name);
-    String words = name + " runs on " + count.now() + (count.now() == 1 ? " node" : " nodes");
-    return count.now() == 0 && count.looks() > 0 ? StepResult.met(words) : StepResult.notMet(words);
+    InstanceCount count = target.instanceCount(name);
+    String message = name + " runs on " + count.now() + (count.now() == 1 ? " node" : " nodes");
+    return count.now() == 0 && count.looks() > 0
+        ? StepResult.met(message)
+        : StepResult.notMet(message);
   }
 
   private StepResult gone() {
-    return stage.record().isEmpty()
+    return target.record().isEmpty()
         ? StepResult.met("there is no cluster any more")
         : StepResult.notMet("the cluster is still there");
   }
 
   private StepResult address(Expectation.AddressAt expected) {
-    Place place = stage.place(expected.address());
-    String words = "the cloud has " + expected.address() + " " + ClusterView.words(place);
+    Place place = target.place(expected.address());
+    String message = "the cloud has " + expected.address() + " " + ClusterView.describe(place);
     return place.equals(new Place.AtNode(expected.node()))
-        ? StepResult.met(words)
-        : StepResult.notMet(words);
+        ? StepResult.met(message)
+        : StepResult.notMet(message);
   }
 
   private StepResult alert(Expectation.AlertSent expected) {
-    List<Alert> news = news();
-    for (Alert alert : news) {
-      if (tells(alert, expected.about()) && tells(alert, expected.contains())) {
+    List<Alert> newAlerts = newAlerts();
+    for (Alert alert : newAlerts) {
+      if (mentions(alert, expected.about()) && mentions(alert, expected.contains())) {
         return StepResult.met("\"" + alert.subject() + "\"");
       }
     }
     return StepResult.notMet(
-        news.isEmpty()
-            ? "no alert was sent since the last step that did something"
+        newAlerts.isEmpty()
+            ? "no alert was sent since the last action"
             : "only these were sent: "
-                + String.join("; ", news.stream().map(Alert::subject).toList()));
+                + String.join("; ", newAlerts.stream().map(Alert::subject).toList()));
   }
 
-  /** What was mailed since the last deed, of what holds that text; each once, by its id. */
+  /** Returns the alerts since the last action that contain the text, deduplicated by id. */
   List<Alert> mailed(String about) {
     Map<String, Alert> mails = new LinkedHashMap<>();
-    news().stream()
-        .filter(alert -> tells(alert, about))
+    newAlerts().stream()
+        .filter(alert -> mentions(alert, about))
         .forEach(alert -> mails.putIfAbsent(alert.id(), alert));
     return List.copyOf(mails.values());
   }
 
-  private List<Alert> news() {
-    List<Alert> all = stage.alerts();
+  private List<Alert> newAlerts() {
+    List<Alert> all = target.alerts();
     return all.subList(Math.min(alertsBefore, all.size()), all.size());
   }
 
-  private static boolean tells(Alert alert, String words) {
-    return alert.subject().contains(words) || alert.text().contains(words);
+  private static boolean mentions(Alert alert, String message) {
+    return alert.subject().contains(message) || alert.text().contains(message);
   }
 }

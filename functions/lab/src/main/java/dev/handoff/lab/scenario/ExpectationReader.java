@@ -7,11 +7,11 @@ import dev.handoff.events.yaml.Problems;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what an {@code expect} step expects, which its keys tell. */
+/** Parses an {@code expect} step. Its keys determine the kind. */
 final class ExpectationReader {
 
-  /** Where an expectation does not say how long it may take. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** Applies when {@code within} is missing. */
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String INFINITY = "INFINITY";
 
@@ -23,7 +23,7 @@ final class ExpectationReader {
     this.problems = problems;
   }
 
-  /** The step; null after a problem. */
+  /** Returns the step, or null if it is invalid. */
   @Nullable ScenarioStep read(Fields fields) {
     Expectation expectation = expectation(fields);
     return expectation == null ? null : new ScenarioStep.Expect(expectation);
@@ -88,26 +88,27 @@ final class ExpectationReader {
     return null;
   }
 
-  /** What can be expected of a cluster as a whole. */
+  /** Cluster states that a scenario can expect. */
   private enum Presence {
     GONE
   }
 
   private int failCount(Fields fields) {
-    int most = (int) ResourceReport.FATAL;
+    int max = (int) ResourceReport.FATAL;
     if (fields.required("fail-count") == null) {
       return 0;
     }
     return INFINITY.equals(fields.optionalArgument("fail-count"))
-        ? most
-        : fields.whole("fail-count", 0, 0, most);
+        ? max
+        : fields.integer("fail-count", 0, 0, max);
   }
 
   private Duration within(Fields fields) {
-    return fields.duration("within", PATIENCE, Duration.ofMillis(1), StepReader.LONGEST);
+    return fields.duration(
+        "within", DEFAULT_TIMEOUT, Duration.ofMillis(1), StepReader.MAX_DURATION);
   }
 
   private static Duration atLeastAMilli(Fields fields, String key, Duration absent) {
-    return fields.duration(key, absent, Duration.ofMillis(1), StepReader.LONGEST);
+    return fields.duration(key, absent, Duration.ofMillis(1), StepReader.MAX_DURATION);
   }
 }

@@ -20,7 +20,7 @@ public final class FailoverScenario {
    * Waits up to a minute for a group to become active, and returns its failover. A group with an
    * address is preferred. If it does not become active, the scenario explains why and fails.
    */
-  public static Scenario await(ClusterSpec spec, ScenarioTarget stage, Time time) {
+  public static Scenario await(ClusterSpec spec, ScenarioTarget target, Time time) {
     GroupSpec group =
         Collections.min(
             spec.groups(),
@@ -28,10 +28,10 @@ public final class FailoverScenario {
                     !g.isManaged() || g.targetRole() == GroupSpec.TargetRole.STOPPED)
                 .thenComparing(g -> g.addresses().isEmpty()));
     String name = group.name();
-    new ExpectationChecker(stage, time, 0, Set.of())
+    new ExpectationChecker(target, time, 0, Set.of())
         .await(new Expectation.GroupIs(name, null, Expectation.State.ACTIVE, TIMEOUT));
-    new IdleWaiter(stage, time, spec.beat().interval()).await();
-    String owner = stage.record().map(record -> record.group(name).owner()).orElse(null);
+    new IdleWaiter(target, time, spec.beat().interval()).await();
+    String owner = target.record().map(record -> record.group(name).owner()).orElse(null);
     ScenarioStep active =
         new ScenarioStep.Expect(
             new Expectation.GroupIs(name, owner, Expectation.State.ACTIVE, Duration.ZERO));

@@ -9,73 +9,73 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Waits until a cluster has come to rest: nothing is on its way, and a whole beat has told nothing
- * new. So what a scenario shows does not depend on how fast a machine is.
+ * Waits until nothing is in transition and a full beat interval brings no change. This makes
+ * scenario output independent of machine speed.
  */
 final class IdleWaiter {
 
-  private static final Duration PACE = Duration.ofMillis(20);
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final Set<String> ON_ITS_WAY = Set.of("starting", "stopping");
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Set<String> TRANSITIONAL = Set.of("starting", "stopping");
 
-  private final ScenarioTarget stage;
+  private final ScenarioTarget target;
   private final Time time;
-  private final long enough;
+  private final long quietNanos;
   private boolean met;
 
   /**
-   * Watches a stage.
+   * Creates a waiter.
    *
-   * @param interval from one beat of a node to the next
+   * @param interval the beat interval
    */
-  IdleWaiter(ScenarioTarget stage, Time time, Duration interval) {
-    this.stage = stage;
+  IdleWaiter(ScenarioTarget target, Time time, Duration interval) {
+    this.target = target;
     this.time = time;
-    this.enough = interval.multipliedBy(3).dividedBy(2).toNanos();
+    this.quietNanos = interval.multipliedBy(3).dividedBy(2).toNanos();
   }
 
-  /** The cluster at rest, or as it is when patience has ended; empty: there is none. */
+  /** Returns the cluster once it is idle or the wait times out. Empty if there is none. */
   Optional<ClusterView> await() {
-    long end = time.nanos() + PATIENCE.toNanos();
-    Optional<ClusterView> seen = look();
+    long end = time.nanos() + TIMEOUT.toNanos();
+    Optional<ClusterView> seen = poll();
     long since = time.nanos();
     while (time.nanos() - end < 0) {
-      Optional<ClusterView> now = look();
-      if (!now.equals(seen) || !isAtRest(now)) {
+      Optional<ClusterView> now = poll();
+      if (!now.equals(seen) || !isIdle(now)) {
         seen = now;
         since = time.nanos();
-      } else if (time.nanos() - since >= enough) {
+      } else if (time.nanos() - since >= quietNanos) {
         met = true;
-        return stage.view();
+        return target.view();
       }
-      time.pause(PACE);
+      time.pause(POLL_INTERVAL);
     }
-    return stage.view();
+    return target.view();
   }
 
-  private Optional<ClusterView> look() {
-    return stage.view().map(ClusterView::timeless);
+  private Optional<ClusterView> poll() {
+    return target.view().map(ClusterView::timeless);
   }
 
-  /** Whether it has come to rest. */
+  /** Returns whether the cluster became idle. */
   boolean isMet() {
     return met;
   }
 
-  private static boolean isAtRest(Optional<ClusterView> view) {
+  private static boolean isIdle(Optional<ClusterView> view) {
     return view.stream()
         .flatMap(v -> v.groups().stream())
         .noneMatch(group ->
             group.state().equals("moving")
-                || group.services().stream().anyMatch(service -> isOnItsWay(group, service)));
+                || group.services().stream().anyMatch(service -> isInTransition(group, service)));
   }
 
-  /** What has failed on a node that waits is tried there for as long as it takes. */
-  private static boolean isOnItsWay(GroupView group, ServiceView service) {
-    boolean isTriedAgain =
+  /** Ignores a failed service on a standby node, which is retried indefinitely. */
+  private static boolean isInTransition(GroupView group, ServiceView service) {
+    boolean isRetrying =
         service.state().equals("starting")
             && service.failCount() > 0
             && !service.node().equals(group.owner());
-    return ON_ITS_WAY.contains(service.state()) && !isTriedAgain;
+    return TRANSITIONAL.contains(service.state()) && !isRetrying;
   }
 }

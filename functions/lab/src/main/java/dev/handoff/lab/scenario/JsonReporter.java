@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One JSON object a line, each with {@code at} and {@code event}. */
+/** Writes one JSON object per line, each with {@code at} and {@code event}. */
 public final class JsonReporter implements LabReporter {
 
   private static final int MILLIS_OF_SECOND = 1_000;
@@ -24,10 +24,10 @@ public final class JsonReporter implements LabReporter {
   private final Consumer<String> errors;
 
   /**
-   * Writes lines.
+   * Creates a reporter.
    *
-   * @param out receives each line, without its end
-   * @param errors where troubles of the lab itself go, which are no events
+   * @param out receives each line, without a newline
+   * @param errors receives the lab's own errors
    */
   public JsonReporter(Consumer<String> out, Consumer<String> errors) {
     this.out = out;
@@ -35,12 +35,12 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void opens(ClusterSpec spec, Map<String, String> urls, List<String> notes) {
+  public void onLabStart(ClusterSpec spec, Map<String, String> urls, List<String> notes) {
     notes.forEach(errors);
   }
 
   @Override
-  public void happened(JournalEntry entry) {
+  public void onEvent(JournalEntry entry) {
     JsonObject line = of(entry.happening());
     if (line != null) {
       write(entry.at(), line);
@@ -115,7 +115,7 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void alerted(Alert alert) {
+  public void onAlert(Alert alert) {
     JsonObject line = event("alert");
     line.addProperty("id", alert.id());
     line.addProperty("subject", alert.subject());
@@ -123,26 +123,26 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void troubled(String what) {
+  public void onError(String what) {
     errors.accept(what);
   }
 
   @Override
-  public void begins(Scenario.Placed step) {}
+  public void onStepStart(Scenario.Placed step) {}
 
   @Override
-  public void ends(Scenario.Placed step, boolean ok, String detail, Duration took) {
+  public void onStepEnd(Scenario.Placed step, boolean ok, String detail, Duration took) {
     JsonObject line = event("step");
     line.addProperty("index", step.index());
     line.addProperty("ok", ok);
-    String words = step.step().describe();
-    String seen = detail.isEmpty() ? words : words + ": " + detail;
+    String description = step.step().describe();
+    String seen = detail.isEmpty() ? description : description + ": " + detail;
     line.addProperty("detail", ok ? seen : step.place() + ": " + seen);
     write(Instant.now(), line);
   }
 
   @Override
-  public void shows(Scenario.Placed step, List<String> lines) {
+  public void onOutput(Scenario.Placed step, List<String> lines) {
     JsonObject line = event("shown");
     line.addProperty("index", step.index());
     line.addProperty("title", step.step().describe());
@@ -161,7 +161,7 @@ public final class JsonReporter implements LabReporter {
   }
 
   @Override
-  public void closes(Scenario scenario, boolean ok, Duration took) {
+  public void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
     JsonObject line = event("result");
     line.addProperty("ok", ok);
     write(Instant.now(), line);
@@ -173,7 +173,7 @@ public final class JsonReporter implements LabReporter {
     return line;
   }
 
-  /** Writes an object of any event with its moment in front. */
+  /** Writes an event with its timestamp first. */
   private synchronized void write(Instant at, JsonObject rest) {
     JsonObject line = new JsonObject();
     line.addProperty("at", Timestamps.iso(at));

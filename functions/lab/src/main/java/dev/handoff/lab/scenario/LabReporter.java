@@ -5,14 +5,14 @@ import dev.handoff.lab.LabListener;
 import java.util.List;
 import java.util.Map;
 
-/** Tells everything about one run of the lab. */
+/** Reports one lab run. */
 public interface LabReporter extends LabListener, ScenarioListener {
 
   /**
    * The lab is up.
    *
-   * @param urls where each address is served, by name
-   * @param notes what else a person should know
+   * @param urls the URL of each address, by name
+   * @param notes notes for the user
    */
-  void opens(ClusterSpec spec, Map<String, String> urls, List<String> notes);
+  void onLabStart(ClusterSpec spec, Map<String, String> urls, List<String> notes);
 }

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The lab as a stage: deeds are done to its real processes. */
+/** Applies scenario actions to the lab's processes. */
 public final class LabTarget implements ScenarioTarget {
 
   private final Lab lab;
@@ -39,7 +39,7 @@ public final class LabTarget implements ScenarioTarget {
         case ScenarioStep.Resume d ->
             running(machine(d.node()).resume(d.resource()), d.resource(), d.node());
         case ScenarioStep.Fail d -> fail(d);
-        case ScenarioStep.Mend d ->
+        case ScenarioStep.Heal d ->
             Files.deleteIfExists(lab.directory().fault(d.node(), d.resource()));
         case ScenarioStep.StopNode d -> machine(d.node()).powerOff();
         case ScenarioStep.ShutDownNode d -> machine(d.node()).shutDown();
@@ -71,20 +71,20 @@ public final class LabTarget implements ScenarioTarget {
     }
   }
 
-  private void fail(ScenarioStep.Fail deed) throws ActionFailed, IOException {
+  private void fail(ScenarioStep.Fail step) throws ActionFailed, IOException {
     Resource resource =
         lab.spec()
-            .groupOf(deed.resource())
-            .flatMap(group -> group.resource(deed.resource()))
+            .groupOf(step.resource())
+            .flatMap(group -> group.resource(step.resource()))
             .orElse(null);
-    if (!(resource instanceof Service service) || !LabPlans.isPlayed(service)) {
+    if (!(resource instanceof Service service) || !LabPlans.isSimulated(service)) {
       throw new ActionFailed(
-          deed.resource() + " is a program of your own: the lab cannot tell it what to answer");
+          step.resource() + " is not the demo server: the lab cannot set its response");
     }
-    Path file = lab.directory().fault(deed.node(), deed.resource());
+    Path file = lab.directory().fault(step.node(), step.resource());
     Files.createDirectories(file.getParent());
     Path next = file.resolveSibling(file.getFileName() + ".next");
-    Files.writeString(next, Integer.toString(deed.status()));
+    Files.writeString(next, Integer.toString(step.status()));
     Files.move(next, file, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
   }
 
@@ -105,12 +105,12 @@ public final class LabTarget implements ScenarioTarget {
 
   @Override
   public void count(String service) {
-    lab.headcounts().begin(service);
+    lab.instanceCounter().begin(service);
   }
 
   @Override
-  public InstanceCount headcount(String service) {
-    return lab.headcounts().of(service);
+  public InstanceCount instanceCount(String service) {
+    return lab.instanceCounter().of(service);
   }
 
   @Override

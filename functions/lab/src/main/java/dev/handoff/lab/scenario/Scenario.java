@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A story to play.
+ * A spec and the steps to run on it.
  *
- * @param name what messages call it
- * @param off nodes that are not switched on when the play begins
+ * @param name used in messages
+ * @param off nodes that are off at the start
  */
 public record Scenario(String name, ClusterSpec spec, Set<String> off, List<Placed> steps) {
 
@@ -18,7 +18,7 @@ public record Scenario(String name, ClusterSpec spec, Set<String> off, List<Plac
   }
 
   /**
-   * A step, and where the file has it.
+   * A step and its position in the file.
    *
    * @param index counted from one
    */

@@ -14,42 +14,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Plays a scenario's steps one after the other, up to the first that does not come true. */
+/** Runs a scenario's steps in order, until one fails. */
 public final class ScenarioPlayer {
 
-  private final ScenarioTarget stage;
+  private final ScenarioTarget target;
   private final ScenarioListener listener;
   private final Time time;
-  private final Set<String> gapsTold = new HashSet<>();
+  private final Set<String> reportedGaps = new HashSet<>();
   private boolean broken;
   private int alertsBefore;
 
-  public ScenarioPlayer(ScenarioTarget stage, ScenarioListener listener, Time time) {
-    this.stage = stage;
+  public ScenarioPlayer(ScenarioTarget target, ScenarioListener listener, Time time) {
+    this.target = target;
     this.listener = listener;
     this.time = time;
   }
 
-  /** Plays it; true if every expectation was met. */
-  public boolean play(Scenario scenario) {
+  /** Runs the scenario. Returns true if every expectation was met. */
+  public boolean run(Scenario scenario) {
     long begin = time.nanos();
     boolean ok = true;
     scenario.steps().forEach(this::countIfAsked);
     for (Placed placed : scenario.steps()) {
       if (ok) {
-        ok = play(scenario, placed);
+        ok = run(scenario, placed);
       }
     }
-    tellGaps(scenario);
-    listener.closes(scenario, ok, since(begin));
+    reportGaps(scenario);
+    listener.onScenarioEnd(scenario, ok, since(begin));
     return ok;
   }
 
-  private boolean play(Scenario scenario, Placed placed) {
+  private boolean run(Scenario scenario, Placed placed) {
     if (placed.step() instanceof ScenarioStep.Action action && action.breaks()) {
-      tellGaps(scenario);
+      reportGaps(scenario);
     }
-    listener.begins(placed);
+    listener.onStepStart(placed);
     long begin = time.nanos();
     StepResult seen =
         switch (placed.step()) {
@@ -63,90 +63,92 @@ public final class ScenarioPlayer {
             if (expect.expectation() instanceof Expectation.GapUnder gap) {
               yield gap(scenario, gap);
             }
-            yield expectant(scenario).await(expect.expectation());
+            yield checker(scenario).await(expect.expectation());
           }
         };
-    listener.ends(placed, seen.isMet(), seen.words(), since(begin));
+    listener.onStepEnd(placed, seen.isMet(), seen.message(), since(begin));
     return seen.isMet();
   }
 
-  /** What is expected of the whole play has to be watched from its beginning. */
+  /** Starts counting early for expectations that cover the whole run. */
   private void countIfAsked(Placed placed) {
     if (placed.step() instanceof ScenarioStep.Expect(Expectation.NeverTwo(String resource))) {
-      stage.count(resource);
+      target.count(resource);
     }
     if (placed.step()
         instanceof ScenarioStep.Expect(Expectation.Nowhere(String resource, Duration _))) {
-      stage.count(resource);
+      target.count(resource);
     }
   }
 
   private StepResult show(Scenario scenario, Placed placed, ScenarioStep.Show show) {
-    IdleWaiter calm = new IdleWaiter(stage, time, scenario.spec().beat().interval());
-    Optional<ClusterView> view = calm.await();
+    IdleWaiter waiter = new IdleWaiter(target, time, scenario.spec().beat().interval());
+    Optional<ClusterView> view = waiter.await();
     List<String> lines =
         switch (show) {
           case ScenarioStep.Status _ ->
               view.map(StatusText::lines)
                   .orElse(
                       List.of("there is no cluster " + scenario.spec().cluster() + " any more"));
-          case ScenarioStep.Explain explain -> stage.explain(explain.group());
+          case ScenarioStep.Explain explain -> target.explain(explain.group());
           case ScenarioStep.Mail mail -> mailed(scenario, mail);
         };
-    listener.shows(placed, lines);
-    return calm.isMet() ? StepResult.met("") : StepResult.notMet("it does not come to rest");
+    listener.onOutput(placed, lines);
+    return waiter.isMet()
+        ? StepResult.met("")
+        : StepResult.notMet("timed out waiting for the cluster to settle");
   }
 
   private List<String> mailed(Scenario scenario, ScenarioStep.Mail mail) {
-    return expectant(scenario).mailed(mail.about()).stream()
+    return checker(scenario).mailed(mail.about()).stream()
         .flatMap(alert -> alert.text().lines())
         .toList();
   }
 
   private StepResult perform(Scenario scenario, ScenarioStep.Action action) {
-    alertsBefore = stage.alerts().size();
+    alertsBefore = target.alerts().size();
     if (action.breaks()) {
       broken = true;
-      gapsTold.clear();
+      reportedGaps.clear();
       scenario
           .spec()
           .addresses()
-          .forEach(a -> stage.gaps(a.name()).ifPresent(g -> g.mark(time.nanos())));
+          .forEach(a -> target.gaps(a.name()).ifPresent(g -> g.mark(time.nanos())));
     }
     try {
-      stage.perform(action);
+      target.perform(action);
       return StepResult.met("");
     } catch (ActionFailed e) {
       return StepResult.notMet(String.valueOf(e.getMessage()));
     }
   }
 
-  private ExpectationChecker expectant(Scenario scenario) {
+  private ExpectationChecker checker(Scenario scenario) {
     Set<String> addresses = scenario.spec().addresses().map(Address::name).collect(toSet());
-    return new ExpectationChecker(stage, time, alertsBefore, addresses);
+    return new ExpectationChecker(target, time, alertsBefore, addresses);
   }
 
   private StepResult gap(Scenario scenario, Expectation.GapUnder expected) {
-    StepResult seen = expectant(scenario).awaitGap(expected);
-    gapsTold.add(expected.address());
-    tellGap(expected.address());
+    StepResult seen = checker(scenario).awaitGap(expected);
+    reportedGaps.add(expected.address());
+    reportGap(expected.address());
     return seen;
   }
 
-  /** A gap that no expectation has asked for is told all the same, before the next one begins. */
-  private void tellGaps(Scenario scenario) {
+  /** Reports the gaps that no expectation checked, before the next fault. */
+  private void reportGaps(Scenario scenario) {
     if (!broken) {
       return;
     }
     for (Address address : scenario.spec().addresses().toList()) {
-      if (gapsTold.add(address.name())) {
-        tellGap(address.name());
+      if (reportedGaps.add(address.name())) {
+        reportGap(address.name());
       }
     }
   }
 
-  private void tellGap(String address) {
-    stage.gaps(address).ifPresent(gaps -> listener.gap(address, gaps.largest(time.nanos())));
+  private void reportGap(String address) {
+    target.gaps(address).ifPresent(gaps -> listener.gap(address, gaps.largest(time.nanos())));
   }
 
   private Duration since(long begin) {

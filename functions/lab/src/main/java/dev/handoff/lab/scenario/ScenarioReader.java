@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads a scenario and its spec, or says everything that is wrong with them. */
+/** Reads a scenario and its spec, and collects all their problems. */
 public final class ScenarioReader {
 
   private final Path file;
@@ -33,7 +33,7 @@ public final class ScenarioReader {
     this.problems = new Problems(file.toString());
   }
 
-  /** Reads a file; the spec that it names is looked for relative to it. */
+  /** Reads a file. The spec's path is relative to it. */
   public static ScenarioResult read(Path file, Variables variables) {
     return new ScenarioReader(file, variables).read();
   }
@@ -41,7 +41,7 @@ public final class ScenarioReader {
   private ScenarioResult read() {
     YamlText yaml = new YamlText("scenario", problems);
     String text = yaml.load(file);
-    Node root = text == null ? null : yaml.tree(variables.applied(text, problems));
+    Node root = text == null ? null : yaml.tree(variables.substitute(text, problems));
     Scenario scenario = root == null ? null : scenario(root);
     if (scenario != null && problems.none()) {
       return new ScenarioResult.Valid(scenario, warnings);
@@ -78,7 +78,7 @@ public final class ScenarioReader {
   private @Nullable ClusterSpec spec(Fields fields, Node node) {
     SpecResult result =
         node instanceof MappingNode
-            ? SpecFile.rehearsed(file, SpecReader.read(node, problems))
+            ? SpecFile.checkAdmission(file, SpecReader.read(node, problems))
             : SpecFile.read(specPath(fields), variables);
     return switch (result) {
       case SpecResult.Valid valid -> {

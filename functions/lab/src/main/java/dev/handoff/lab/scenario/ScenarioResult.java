@@ -3,13 +3,13 @@ package dev.handoff.lab.scenario;
 import dev.handoff.events.yaml.SpecProblem;
 import java.util.List;
 
-/** What came of reading a scenario. */
+/** Result of reading a scenario. */
 public sealed interface ScenarioResult {
 
   /**
-   * The file can be played.
+   * The file is valid.
    *
-   * @param warnings a line each: what is legal and still likely not meant
+   * @param warnings likely mistakes, one per line
    */
   record Valid(Scenario scenario, List<String> warnings) implements ScenarioResult {
     public Valid {
@@ -27,7 +27,7 @@ public sealed interface ScenarioResult {
       problems = List.copyOf(problems);
     }
 
-    /** Every problem on a line of its own. */
+    /** Returns one line per problem. */
     @Override
     public String toString() {
       return String.join("\n", problems.stream().map(SpecProblem::toString).toList());

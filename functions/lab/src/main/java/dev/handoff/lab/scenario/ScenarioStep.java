@@ -8,14 +8,14 @@ import java.time.Duration;
 /** One step of a scenario. */
 public sealed interface ScenarioStep {
 
-  /** A step that changes the world. After one that breaks something, gaps are counted anew. */
+  /** A step that changes the cluster. A disruptive one resets the gap measurement. */
   sealed interface Action extends ScenarioStep {
 
-    /** Whether it breaks something, as opposed to mending it. */
+    /** Returns whether the action is disruptive. */
     default boolean breaks() {
       return switch (this) {
         case Kill _, Hang _, Fail _, StopNode _, ShutDownNode _, FreezeNode _, Cut _ -> true;
-        case Resume _, Mend _, StartNode _, ThawNode _, Join _ -> false;
+        case Resume _, Heal _, StartNode _, ThawNode _, Join _ -> false;
         case Run run ->
             switch (run.command) {
               case OperatorCommand.Apply _,
@@ -43,26 +43,26 @@ public sealed interface ScenarioStep {
   /** Undoes {@link Hang}. */
   record Resume(String node, String resource) implements Action {}
 
-  /** A demo service answers with this HTTP status until {@link Mend}. */
+  /** A demo service answers with this HTTP status until {@link Heal}. */
   record Fail(String node, String resource, int status) implements Action {}
 
-  record Mend(String node, String resource) implements Action {}
+  record Heal(String node, String resource) implements Action {}
 
   /** Beacon and services die at once. */
   record StopNode(String node) implements Action {}
 
-  /** The node stops its services, says goodbye and powers off, as an operator would have it. */
+  /** The node stops its services, reports that it is leaving and powers off. */
   record ShutDownNode(String node) implements Action {}
 
   /** Boots a node again. */
   record StartNode(String node) implements Action {}
 
-  /** Nothing on the node gets any time to run. */
+  /** Pauses all processes of the node. */
   record FreezeNode(String node) implements Action {}
 
   record ThawNode(String node) implements Action {}
 
-  /** The node cannot reach something any more. */
+  /** Cuts a link of the node. */
   record Cut(String node, Link from) implements Action {}
 
   /** Undoes {@link Cut}. */
@@ -77,38 +77,38 @@ public sealed interface ScenarioStep {
 
   record Wait(Duration duration) implements ScenarioStep {}
 
-  /** Shows something to whoever watches, as soon as nothing is on its way any more. */
+  /** Prints output once the cluster is idle. */
   sealed interface Show extends ScenarioStep {}
 
   /**
-   * What {@code handoff status} prints.
+   * Prints {@code handoff status}.
    *
-   * @param title what has happened, in words
+   * @param title describes the situation
    */
   record Status(String title) implements Show {}
 
-  /** What {@code handoff explain} prints of a group. */
+  /** Prints {@code handoff explain} for a group. */
   record Explain(String group) implements Show {}
 
   /**
-   * What people were mailed since the last deed.
+   * Prints the alerts since the last action.
    *
-   * @param about what a mail has to tell of, in subject or text
+   * @param about text that the subject or body must contain
    */
   record Mail(String about) implements Show {}
 
   record Expect(Expectation expectation) implements ScenarioStep {}
 
-  /** The step as a person would write it down. */
+  /** Describes the step. */
   default String describe() {
     return switch (this) {
       case Kill s -> "kill " + s.resource + " on " + s.node;
       case Hang s -> "hang " + s.resource + " on " + s.node;
       case Resume s -> "resume " + s.resource + " on " + s.node;
       case Fail s -> "let " + s.resource + " on " + s.node + " answer " + s.status;
-      case Mend s -> "mend " + s.resource + " on " + s.node;
+      case Heal s -> "heal " + s.resource + " on " + s.node;
       case StopNode s -> "stop " + s.node + ": beacon and services die at once";
-      case ShutDownNode s -> "shut " + s.node + " down: it stops its services and says goodbye";
+      case ShutDownNode s -> "shut " + s.node + " down: it stops its services and leaves";
       case StartNode s -> "start " + s.node;
       case FreezeNode s -> "freeze " + s.node;
       case ThawNode s -> "thaw " + s.node;

@@ -9,38 +9,38 @@ import dev.handoff.status.ClusterView;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a scenario is played. */
+/** The cluster that a scenario runs on. */
 public interface ScenarioTarget {
 
   /**
-   * Does something to the world.
+   * Performs an action.
    *
-   * @throws DeedFailed if it cannot be done
+   * @throws ActionFailed if it fails
    */
   void perform(ScenarioStep.Action action) throws ActionFailed;
 
-  /** What the controller has recorded; empty: there is nothing, or it cannot be read. */
+  /** Returns the cluster record, or empty if it is missing or unreadable. */
   Optional<ClusterRecord> record();
 
-  /** The cluster as it is now; empty: there is none, or it cannot be read. */
+  /** Returns the current state, or empty if it is missing or unreadable. */
   Optional<ClusterView> view();
 
-  /** Why a group is where it is, as lines for people. */
+  /** Explains a group's placement. */
   List<String> explain(String group);
 
-  /** From now on it is counted on how many nodes a service runs. */
+  /** Starts counting the nodes that run a service. */
   void count(String service);
 
-  /** What {@linkplain #count counting} has shown so far. */
-  InstanceCount headcount(String service);
+  /** Returns the result of {@link #count} so far. */
+  InstanceCount instanceCount(String service);
 
-  /** Where the cloud leads an address of the spec. */
+  /** Returns where an address points to. */
   Place place(String address);
 
-  /** What the client of an address has seen; empty: the address has no client. */
+  /** Returns the outages seen by the address's client, if it has one. */
   Optional<OutageLog> gaps(String address);
 
-  /** Every alert so far, oldest first. */
+  /** Returns all alerts, oldest first. */
   List<Alert> alerts();
 
   /** A step could not be done. The message says why. */

@@ -17,21 +17,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a spec that may hold variables, and refuses at once what the controller would refuse: a
- * spec may be well written and still be more than any evaluation can bear.
+ * Reads a spec with variables and runs the controller's admission check. A well-formed spec can
+ * still be too large to evaluate.
  */
 public final class SpecFile {
 
   private SpecFile() {}
 
-  /** Reads the spec of a file; messages call it by the path as it is given here. */
+  /** Reads a spec file. Messages use the path as given. */
   public static SpecResult read(Path file, Variables variables) {
     Problems problems = new Problems(file.toString());
     YamlText yaml = new YamlText("cluster spec", problems);
     return parsed(file, yaml.load(file), variables, problems);
   }
 
-  /** Reads the spec of standard input. */
+  /** Reads a spec from standard input. */
   public static SpecResult read(InputStream in, Variables variables) throws IOException {
     Path name = Path.of("standard input");
     // The reader refuses what is too large, long before this limit.
@@ -44,14 +44,14 @@ public final class SpecFile {
 
   private static SpecResult parsed(
       Path file, @Nullable String text, Variables variables, Problems problems) {
-    String applied = text == null ? "" : variables.applied(text, problems);
+    String applied = text == null ? "" : variables.substitute(text, problems);
     return problems.none()
-        ? rehearsed(file, SpecReader.read(file.toString(), applied))
+        ? checkAdmission(file, SpecReader.read(file.toString(), applied))
         : new SpecResult.Invalid(problems.sorted());
   }
 
-  /** What was read from a file, held against what the controller would say. */
-  static SpecResult rehearsed(Path file, SpecResult result) {
+  /** Applies the controller's admission check. */
+  static SpecResult checkAdmission(Path file, SpecResult result) {
     return switch (result) {
       case SpecResult.Invalid invalid -> invalid;
       case SpecResult.Valid valid -> {

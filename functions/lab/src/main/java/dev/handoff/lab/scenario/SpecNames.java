@@ -15,7 +15,7 @@ import dev.handoff.events.yaml.Suggestion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The names that a scenario may use, because its spec declares them. */
+/** Validates the names in a scenario against its spec. */
 final class SpecNames {
 
   private final ClusterSpec spec;

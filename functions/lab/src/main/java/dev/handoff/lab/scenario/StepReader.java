@@ -14,10 +14,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads one step: a mapping of one key, which says what is done, to what it is done with. */
+/** Parses a step: a mapping with one key, from the action to its arguments. */
 final class StepReader {
 
-  static final Duration LONGEST = Duration.ofHours(1);
+  static final Duration MAX_DURATION = Duration.ofHours(1);
 
   private static final List<String> KINDS =
       List.of(
@@ -25,7 +25,7 @@ final class StepReader {
           "hang",
           "resume",
           "fail",
-          "mend",
+          "heal",
           "stop-node",
           "shut-down-node",
           "start-node",
@@ -48,9 +48,9 @@ final class StepReader {
   private final Problems problems;
 
   /**
-   * Reads the steps of one scenario.
+   * Creates a reader for one scenario.
    *
-   * @param directory that files named by operators' commands are relative to
+   * @param directory base of relative file names in operator commands
    */
   StepReader(SpecNames names, Path directory, Problems problems) {
     this.names = names;
@@ -58,7 +58,7 @@ final class StepReader {
     this.problems = problems;
   }
 
-  /** The step; null after a problem. */
+  /** Returns the step, or null if it is invalid. */
   @Nullable ScenarioStep read(Node node) {
     Fields step = Fields.of(node, "a step", problems);
     if (!step.readable()) {
@@ -82,7 +82,7 @@ final class StepReader {
     return switch (entry.key()) {
       case "wait" ->
           new ScenarioStep.Wait(
-              step.duration("wait", Duration.ZERO, Duration.ofMillis(1), LONGEST));
+              step.duration("wait", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
       case "run" -> run(step);
       case "status" -> new ScenarioStep.Status(step.text("status", Forms.ANY));
       case "explain" -> new ScenarioStep.Explain(names.group(step, "explain"));
@@ -102,12 +102,12 @@ final class StepReader {
           case "kill" -> new ScenarioStep.Kill(names.node(fields), names.service(fields));
           case "hang" -> new ScenarioStep.Hang(names.node(fields), names.service(fields));
           case "resume" -> new ScenarioStep.Resume(names.node(fields), names.service(fields));
-          case "mend" -> new ScenarioStep.Mend(names.node(fields), names.service(fields));
+          case "heal" -> new ScenarioStep.Heal(names.node(fields), names.service(fields));
           case "fail" ->
               new ScenarioStep.Fail(
                   names.node(fields),
                   names.service(fields),
-                  fields.whole("with", 503, LOWEST_STATUS, HIGHEST_STATUS));
+                  fields.integer("with", 503, LOWEST_STATUS, HIGHEST_STATUS));
           case "stop-node" -> new ScenarioStep.StopNode(names.node(fields));
           case "shut-down-node" -> new ScenarioStep.ShutDownNode(names.node(fields));
           case "start-node" -> new ScenarioStep.StartNode(names.node(fields));
@@ -129,7 +129,7 @@ final class StepReader {
     if (from == Link.GATEWAY && !names.anyProbes()) {
       problems.add(
           fields.placeOf("from"),
-          "nobody would notice that the gateway is gone: the spec has no probes",
+          "cutting the gateway has no effect: the spec has no probes",
           "allowed: store, peers, clients");
     }
     return from;

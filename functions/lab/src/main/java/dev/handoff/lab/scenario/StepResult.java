@@ -1,17 +1,17 @@
 package dev.handoff.lab.scenario;
 
 /**
- * What came of a step.
+ * Result of a step.
  *
- * @param words what was seen
+ * @param message the observed state
  */
-record StepResult(boolean isMet, String words) {
+record StepResult(boolean isMet, String message) {
 
-  static StepResult met(String words) {
-    return new StepResult(true, words);
+  static StepResult met(String message) {
+    return new StepResult(true, message);
   }
 
-  static StepResult notMet(String words) {
-    return new StepResult(false, words);
+  static StepResult notMet(String message) {
+    return new StepResult(false, message);
   }
 }

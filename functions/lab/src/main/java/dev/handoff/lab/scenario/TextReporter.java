@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The lab as a story: what is done, what happens, how long it takes, what a client notices. */
+/** Prints a lab run as text: steps, events, durations and client outages. */
 public final class TextReporter implements LabReporter {
 
   private static final int WIDTH = 80;
@@ -34,12 +34,12 @@ public final class TextReporter implements LabReporter {
   private final List<String> early = new ArrayList<>();
   private final Set<String> mailed = new HashSet<>();
   private boolean isOpen;
-  private @Nullable String lastTrouble;
+  private @Nullable String lastError;
 
   /**
-   * Tells a story.
+   * Creates a reporter.
    *
-   * @param out receives each line, without its end
+   * @param out receives each line, without a newline
    */
   public TextReporter(Consumer<String> out, AnsiColors colors) {
     this.out = out;
@@ -47,7 +47,8 @@ public final class TextReporter implements LabReporter {
   }
 
   @Override
-  public synchronized void opens(ClusterSpec spec, Map<String, String> urls, List<String> notes) {
+  public synchronized void onLabStart(
+      ClusterSpec spec, Map<String, String> urls, List<String> notes) {
     isOpen = true;
     String nodes = String.join(", ", spec.nodes().stream().map(NodeSpec::name).toList());
     line(colors.bold("Cluster " + spec.cluster()) + ": nodes " + nodes);
@@ -60,7 +61,7 @@ public final class TextReporter implements LabReporter {
               + address.displayName()
               + (url == null ? "" : "; try it: curl " + url));
     }
-    line("  A client asks each address a hundred times a second, to see every gap.");
+    line("  A client probes each address 100 times a second to measure outages.");
     notes.forEach(note -> line("  " + note));
     line("");
     early.forEach(out);
@@ -68,40 +69,41 @@ public final class TextReporter implements LabReporter {
   }
 
   @Override
-  public synchronized void happened(JournalEntry entry) {
+  public synchronized void onEvent(JournalEntry entry) {
     note(JournalMessages.of(entry.happening()), part -> part);
   }
 
   @Override
-  public synchronized void alerted(Alert alert) {
-    // A mail may arrive twice; whoever reads it knows it by its id.
+  public synchronized void onAlert(Alert alert) {
+    // An alert may arrive twice. Deduplicate by id.
     if (mailed.add(alert.id())) {
       note("mail: " + alert.subject(), colors::yellow);
     }
   }
 
   @Override
-  public synchronized void troubled(String what) {
-    if (!what.equals(lastTrouble)) {
-      lastTrouble = what;
+  public synchronized void onError(String what) {
+    if (!what.equals(lastError)) {
+      lastError = what;
       note("(" + what + ")", colors::dim);
     }
   }
 
   @Override
-  public synchronized void begins(Scenario.Placed step) {
-    String words = step.step().describe();
+  public synchronized void onStepStart(Scenario.Placed step) {
+    String description = step.step().describe();
     boolean asks =
         step.step() instanceof ScenarioStep.Expect || step.step() instanceof ScenarioStep.Show;
-    line("%3d  %s".formatted(step.index(), asks ? words : colors.bold(words)));
+    line("%3d  %s".formatted(step.index(), asks ? description : colors.bold(description)));
   }
 
   @Override
-  public synchronized void ends(Scenario.Placed step, boolean ok, String detail, Duration took) {
+  public synchronized void onStepEnd(
+      Scenario.Placed step, boolean ok, String detail, Duration took) {
     if (!ok) {
       line(
           "     "
-              + colors.red("NOT SO")
+              + colors.red("FAILED")
               + " after "
               + DurationFormat.describe(took)
               + ": "
@@ -109,19 +111,14 @@ public final class TextReporter implements LabReporter {
       line("     " + step.place());
     } else if (step.step() instanceof ScenarioStep.Expect) {
       line(
-          "     "
-              + colors.green("yes")
-              + " after "
-              + DurationFormat.describe(took)
-              + ": "
-              + detail);
+          "     " + colors.green("ok") + " after " + DurationFormat.describe(took) + ": " + detail);
     } else if (!detail.isEmpty()) {
       line("     " + detail);
     }
   }
 
   @Override
-  public synchronized void shows(Scenario.Placed step, List<String> lines) {
+  public synchronized void onOutput(Scenario.Placed step, List<String> lines) {
     lines.forEach(shown -> line(INDENT + shown));
   }
 
@@ -134,34 +131,32 @@ public final class TextReporter implements LabReporter {
   }
 
   @Override
-  public synchronized void closes(Scenario scenario, boolean ok, Duration took) {
+  public synchronized void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
     line("");
     int steps = scenario.steps().size();
     line(
         ok
-            ? colors.green("All " + steps + " steps came true")
+            ? colors.green("All " + steps + " steps passed")
                 + " in "
                 + DurationFormat.describe(took)
                 + "."
-            : colors.red("The scenario did not come true") + ": " + scenario.name());
+            : colors.red("Scenario failed") + ": " + scenario.name());
     worst.forEach((address, gap) ->
-        line(
-            "The longest that a client of %s ever waited: %s."
-                .formatted(address, DurationFormat.describe(gap))));
+        line("Longest client wait for %s: %s.".formatted(address, DurationFormat.describe(gap))));
   }
 
-  /** A moment and what happened then, in as many lines of a narrow terminal as it takes. */
-  private void note(String what, UnaryOperator<String> painted) {
+  /** Prints a timestamped message, wrapped for a narrow terminal. */
+  private void note(String what, UnaryOperator<String> style) {
     String when = clock();
     String margin = colors.dim(when) + "  ";
     for (String part :
         LineWrapper.lines("", "", what, WIDTH - INDENT.length() - when.length() - 2)) {
-      line(INDENT + margin + painted.apply(part));
+      line(INDENT + margin + style.apply(part));
       margin = " ".repeat(when.length() + 2);
     }
   }
 
-  /** What happens while the lab is still starting is told after the beginning. */
+  /** Prints a line, or buffers it until the header is printed. */
   private void line(String text) {
     if (isOpen) {
       out.accept(text);

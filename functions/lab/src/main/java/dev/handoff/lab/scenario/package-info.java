@@ -1,4 +1,4 @@
-/** How the lab tells what happens: as a story for people, as lines of JSON for scripts. */
+/** Reads and runs scenarios, and reports them as text or JSON lines. */
 @NullMarked
 package dev.handoff.lab.scenario;
 

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads what a person wants to break or mend, such as {@code kill httpd} or {@code kill node-a}.
+ * Parses commands that inject or undo faults, such as {@code kill httpd} or {@code kill node-a}.
  */
 final class FaultCommandParser {
 
@@ -30,7 +30,7 @@ final class FaultCommandParser {
           "hang",
           "resume",
           "fail",
-          "mend",
+          "heal",
           "freeze",
           "thaw",
           "cut",
@@ -53,7 +53,7 @@ final class FaultCommandParser {
     this.owner = owner;
   }
 
-  /** The line names nothing that could be done. The message says what would be. */
+  /** The line is invalid. The message says what is allowed. */
   static final class NotUnderstood extends Exception {
     NotUnderstood(String message) {
       super(message);
@@ -103,7 +103,7 @@ final class FaultCommandParser {
       case "hang" -> new ScenarioStep.Hang(node(words), service(target));
       case "resume" -> new ScenarioStep.Resume(node(words), service(target));
       case "fail", "let" -> fail(words);
-      case "mend" -> new ScenarioStep.Mend(node(words), service(target));
+      case "heal" -> new ScenarioStep.Heal(node(words), service(target));
       default -> throw new NotUnderstood(verb + " is not known");
     };
   }
@@ -118,7 +118,7 @@ final class FaultCommandParser {
 
   private String nodeOnly(String verb, String target) throws NotUnderstood {
     if (spec.node(target).isEmpty()) {
-      throw new NotUnderstood("no node is called " + target + "; " + targets(verb));
+      throw new NotUnderstood("unknown node " + target + "; " + targets(verb));
     }
     return target;
   }
@@ -129,12 +129,12 @@ final class FaultCommandParser {
       List<String> all = new ArrayList<>(services());
       all.addAll(nodes());
       throw new NotUnderstood(
-          "nothing here is called " + name + "; " + Suggestion.instead(name, all));
+          "unknown service or node " + name + "; " + Suggestion.instead(name, all));
     }
     return name;
   }
 
-  /** The node that the line names, or else the one where the service's group is. */
+  /** Returns the named node, or else the owner of the service's group. */
   private String node(List<String> words) throws NotUnderstood {
     String target = words.get(1);
     if (words.size() > 2) {
@@ -164,7 +164,7 @@ final class FaultCommandParser {
     return switch (verb) {
       case "kill", "stop" ->
           "a service (" + words(services()) + ") or a node (" + words(nodes()) + ")";
-      case "hang", "resume", "fail", "let", "mend" -> "a service: " + words(services());
+      case "hang", "resume", "fail", "let", "heal" -> "a service: " + words(services());
       default -> "a node: " + words(nodes());
     };
   }

@@ -6,12 +6,12 @@ import dev.handoff.lab.Lab;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Explains the lab to somebody who has never heard of a cluster. At most 80 columns. */
+/** Help texts for users who are new to clusters. At most 80 columns. */
 final class LabHelp {
 
   private LabHelp() {}
 
-  /** What a person reads first. */
+  /** Returns the welcome text. */
   static List<String> welcome(Lab lab) {
     FaultCommandParser names =
         new FaultCommandParser(lab.spec(), group -> java.util.Optional.empty());
@@ -34,43 +34,43 @@ final class LabHelp {
     lines.add("  %-26s %s".formatted("kill " + node, "a whole machine dies"));
     lines.add("  %-26s %s".formatted("start " + node, "and boots again"));
     lines.add("  %-26s %s".formatted("freeze " + node, "a machine hangs ('thaw' ends that)"));
-    lines.add("  %-26s %s".formatted("move " + group + " " + other, "you ask for a change"));
-    lines.add("  %-26s %s".formatted("cleanup " + group, "failures are forgiven"));
+    lines.add("  %-26s %s".formatted("move " + group + " " + other, "move the group manually"));
+    lines.add("  %-26s %s".formatted("cleanup " + group, "reset its fail-counts"));
     lines.add("  help, status, history, quit");
     lines.add("");
     return lines;
   }
 
-  /** Every command, with the names that can be used now. */
+  /** Lists all commands and the valid names. */
   static List<String> help(FaultCommandParser names) {
     return List.of(
-        "Break and mend (services: %s; nodes: %s)"
+        "Inject and undo faults (services: %s; nodes: %s)"
             .formatted(String.join(", ", names.services()), String.join(", ", names.nodes())),
         "  kill SERVICE [NODE]     its process dies (SIGKILL)",
         "  stop NODE, kill NODE    beacon and services of that machine die at once",
-        "  shutdown NODE           it stops its services, says goodbye and powers off",
+        "  shutdown NODE           it stops its services and powers off",
         "  start NODE              boots it again",
         "  hang SERVICE [NODE]     its process stops answering; 'resume' undoes it",
-        "  fail SERVICE [NODE]     it answers 503, until 'mend'",
-        "  freeze NODE             nothing on that machine runs any more, until 'thaw'",
+        "  fail SERVICE [NODE]     it answers 503, until 'heal'",
+        "  freeze NODE             pauses that machine until 'thaw'",
         "  cut NODE [store|peers|gateway|clients]",
         "                          it loses that connection; default: the store",
         "  join NODE               undoes every cut of that machine",
         "Operate (as the command line 'handoff' does)",
-        "  move GROUP [NODE] [--lifetime 30m]   ask for another node",
+        "  move GROUP [NODE] [--lifetime 30m]   move to another node",
         "  ban GROUP [NODE]                     forbid a node",
-        "  clear GROUP                          take back moves and bans",
-        "  cleanup GROUP [NODE]                 forgive failures",
-        "  standby NODE, online NODE            empty a machine, take it back",
+        "  clear GROUP                          remove moves and bans",
+        "  cleanup GROUP [NODE]                 reset fail-counts",
+        "  standby NODE, online NODE            drain a node, bring it back",
         "  maintenance on|off                   watch, and change nothing",
-        "  apply FILE, destroy --yes            another spec, none at all",
+        "  apply FILE, destroy --yes            change or delete the cluster",
         "  explain web, history                 why it is there; what happened",
-        "Look",
+        "Inspect",
         "  status, history, help, quit",
-        "Words",
-        "  group      what runs together on one machine: an address and its services",
-        "  fail-count how often a service failed on a machine; at the threshold",
-        "             the group leaves that machine until 'cleanup'",
-        "  silent     a machine that has given no sign of life for too long");
+        "Terms",
+        "  group       what runs together on one machine: an address and its services",
+        "  fail-count  how often a service failed on a machine; at the threshold",
+        "              the group leaves that machine until 'cleanup'",
+        "  unreachable a machine that has sent no beat for too long");
   }
 }

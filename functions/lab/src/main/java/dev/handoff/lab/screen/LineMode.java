@@ -5,12 +5,12 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** The lab without a terminal: commands come in as lines, the story goes out as lines. */
+/** Runs the lab without a terminal, with line-based input and output. */
 public final class LineMode {
 
   private LineMode() {}
 
-  /** Runs until the input ends or says that it wants to. */
+  /** Runs until end of input or {@code quit}. */
   public static void run(Lab lab, BufferedReader in, Consumer<String> out) throws IOException {
     LabHelp.welcome(lab).forEach(out);
     Prompt prompt = new Prompt(lab, out);

@@ -30,7 +30,7 @@ public final class PanelText {
                 : "")
             + (view.hold() == null ? "" : "  ON HOLD: " + view.hold()));
     for (NodeView node : view.nodes()) {
-      lines.add("  node %-14s %s".formatted(node.name(), words(node) + services(view, node)));
+      lines.add("  node %-14s %s".formatted(node.name(), describe(node) + services(view, node)));
     }
     for (GroupView group : view.groups()) {
       lines.add(
@@ -47,14 +47,14 @@ public final class PanelText {
     return lines;
   }
 
-  private static String words(NodeView node) {
+  private static String describe(NodeView node) {
     String presence =
         switch (node.presence()) {
           case "present" -> "up";
           case "overdue" -> "no recent beat";
-          case "silent" -> "SILENT";
+          case "silent" -> "UNREACHABLE";
           case "left" -> "shut down";
-          default -> "not heard yet";
+          default -> "never seen";
         };
     return node.standby() ? presence + ", standby" : presence;
   }

@@ -25,17 +25,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Does what a person types: breaks, mends, operates, shows. */
+/** Runs the commands typed at the lab prompt. */
 final class Prompt {
 
   private static final int HISTORY = 20;
 
-  private static final Duration PACE = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-  /** A break that clients have not noticed after this time is not going to be noticed. */
-  private static final Duration UNNOTICED = Duration.ofSeconds(15);
+  /** Stop watching if a fault has caused no outage after this long. */
+  private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(15);
 
-  /** The address answers again when it has done so without a pause for so long. */
+  /** An outage is over once the address has responded steadily for this long. */
   private static final Duration STEADY = Duration.ofMillis(300);
 
   private final Lab lab;
@@ -52,7 +52,7 @@ final class Prompt {
     this.out = out;
   }
 
-  /** Does what a line says; false: the person wants to leave. */
+  /** Runs a line. Returns false if the user quits. */
   boolean perform(String typed) {
     // Messages print commands with the name of the program.
     String line = typed.strip().replaceFirst("^(handoff|operator:)\\s+", "");
@@ -66,7 +66,7 @@ final class Prompt {
       case "status" ->
           lab.view()
               .map(StatusText::lines)
-              .orElse(List.of("there is no cluster any more; 'apply FILE' creates it anew"))
+              .orElse(List.of("there is no cluster any more; 'apply FILE' recreates it"))
               .forEach(out);
       case "explain" ->
           lab.explain(words.size() < 2 ? "" : words.get(1))
@@ -76,7 +76,7 @@ final class Prompt {
       case "history" -> lab.journal(HISTORY).forEach(this::show);
       default -> {
         if (FaultCommandParser.VERBS.contains(words.getFirst())) {
-          breakOrMend(words);
+          runFaultCommand(words);
         } else {
           operate(line);
         }
@@ -104,10 +104,10 @@ final class Prompt {
         .findFirst();
   }
 
-  private void breakOrMend(List<String> words) {
+  private void runFaultCommand(List<String> words) {
     try {
-      List<ScenarioStep.Action> deeds = faults().readAll(words);
-      for (ScenarioStep.Action action : deeds) {
+      List<ScenarioStep.Action> actions = faults().readAll(words);
+      for (ScenarioStep.Action action : actions) {
         if (action.breaks()) {
           watchClients();
         }
@@ -115,8 +115,8 @@ final class Prompt {
       }
       out.accept(
           "done: "
-              + (deeds.size() == 1
-                  ? deeds.getFirst().describe()
+              + (actions.size() == 1
+                  ? actions.getFirst().describe()
                   : "join " + words.get(1) + ": every cut is undone"));
     } catch (NotUnderstood | ActionFailed e) {
       out.accept(String.valueOf(e.getMessage()));
@@ -153,7 +153,7 @@ final class Prompt {
     };
   }
 
-  /** Tells how long clients waited, once they are served again. */
+  /** Prints how long clients waited, once they are served again. */
   private void watchClients() {
     long thisBreak = breaks.incrementAndGet();
     for (Address address : lab.spec().addresses().toList()) {
@@ -169,7 +169,7 @@ final class Prompt {
     long begin = System.nanoTime();
     boolean noticed = false;
     while (breaks.get() == thisBreak) {
-      LockSupport.parkNanos(PACE.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       long now = System.nanoTime();
       Duration steady = gaps.steadyFor(now);
       noticed |= steady.isZero();
@@ -182,7 +182,7 @@ final class Prompt {
                 + " at most");
         return;
       }
-      if (!noticed && now - begin > UNNOTICED.toNanos()) {
+      if (!noticed && now - begin > WATCH_TIMEOUT.toNanos()) {
         return;
       }
     }

@@ -20,13 +20,10 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 
-/**
- * The lab on a terminal: the story scrolls by, below it a prompt, and at the bottom a panel that
- * shows the cluster as it is now.
- */
+/** The lab's terminal UI: a scrolling log, a prompt and a live status panel. */
 public final class TerminalScreen implements AutoCloseable {
 
-  private static final long PACE_NANOS = 200_000_000;
+  private static final long REFRESH_NANOS = 200_000_000;
 
   private final Terminal terminal;
   private final PanelReader reader;
@@ -77,7 +74,7 @@ public final class TerminalScreen implements AutoCloseable {
     return columns < 20 ? 80 : columns;
   }
 
-  /** Runs until the person leaves: by {@code quit}, Ctrl-C or Ctrl-D. */
+  /** Runs until {@code quit}, Ctrl-C or Ctrl-D. */
   public void run(Lab lab) {
     FaultCommandParser names = new FaultCommandParser(lab.spec(), _ -> Optional.empty());
     reader.setCompleter(
@@ -89,7 +86,7 @@ public final class TerminalScreen implements AutoCloseable {
                 .flatMap(List::stream)
                 .toList()));
     LabHelp.welcome(lab).forEach(lines());
-    Thread.ofVirtual().name("panel").start(() -> keepPanel(lab));
+    Thread.ofVirtual().name("panel").start(() -> refreshPanel(lab));
     Prompt prompt = new Prompt(lab, lines());
     boolean goOn = true;
     while (goOn) {
@@ -101,10 +98,10 @@ public final class TerminalScreen implements AutoCloseable {
     }
   }
 
-  private void keepPanel(Lab lab) {
+  private void refreshPanel(Lab lab) {
     while (!closed) {
       showPanel(lab.view().map(PanelText::lines).orElse(List.of("no cluster")));
-      LockSupport.parkNanos(PACE_NANOS);
+      LockSupport.parkNanos(REFRESH_NANOS);
     }
   }
 
@@ -118,15 +115,15 @@ public final class TerminalScreen implements AutoCloseable {
                 line.length() < width
                     ? line
                     : LineWrapper.lines("", "", line, width - 3).getFirst() + " …")
-            .map(line -> AttributedString.fromAnsi(coloured(line)))
+            .map(line -> AttributedString.fromAnsi(colorize(line)))
             .toList());
   }
 
-  private String coloured(String line) {
+  private String colorize(String line) {
     if (!colors.isOn()) {
       return line;
     }
-    return line.replace("SILENT", colors.red("SILENT"))
+    return line.replace("UNREACHABLE", colors.red("UNREACHABLE"))
         .replace("ON HOLD", colors.red("ON HOLD"))
         .replace("NOT SERVED", colors.red("NOT SERVED"))
         .replace("NOT KNOWN", colors.yellow("NOT KNOWN"))
@@ -149,7 +146,7 @@ public final class TerminalScreen implements AutoCloseable {
     try {
       terminal.close();
     } catch (IOException e) {
-      // The terminal is gone: nothing of it has to be restored.
+      // The terminal is gone, so there is nothing to restore.
       closed = true;
     }
   }

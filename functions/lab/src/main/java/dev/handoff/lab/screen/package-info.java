@@ -1,4 +1,4 @@
-/** The lab as a person plays with it: a prompt, a panel that is always up to date, and a story. */
+/** The interactive lab: a prompt, a live panel and an event log. */
 @NullMarked
 package dev.handoff.lab.screen;
 

@@ -18,7 +18,7 @@ final class LabFileTest {
   @TempDir private Path parent = Path.of("");
 
   @Test
-  void tellsOfALabForAsLongAsItRuns() throws IOException {
+  void listsALabWhileItRuns() throws IOException {
     Path directory = parent.resolve("labs");
     LabFile file = LabFile.write(directory, "web", "http://127.0.0.1:1", "secret");
     long self = ProcessHandle.current().pid();
@@ -54,7 +54,7 @@ final class LabFileTest {
   }
 
   @Test
-  void takesNoNoticeOfWhatIsNoLabsFile() throws IOException {
+  void ignoresOtherFiles() throws IOException {
     Files.writeString(parent.resolve("1.json"), "half a fi");
 
     assertEquals(List.of(), LabFile.running(parent));

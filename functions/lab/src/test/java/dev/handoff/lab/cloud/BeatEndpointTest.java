@@ -68,7 +68,7 @@ final class BeatEndpointTest {
   }
 
   @Test
-  void aTokenSpeaksForItsOwnNodeOnly() {
+  void tokenIsValidForOneNode() {
     HttpResponse<String> reply = post("/beats", token, Json.write(beat("n2", true)));
 
     assertEquals(403, reply.statusCode());
@@ -77,14 +77,14 @@ final class BeatEndpointTest {
   }
 
   @Test
-  void aStrangerIsRefused() {
+  void rejectsUnknownToken() {
     assertEquals(403, post("/beats", "guessed", Json.write(beat("n1", true))).statusCode());
     assertEquals(403, post("/peers", "guessed", "[\"web.n1\"]").statusCode());
     assertEquals(403, get("/plans/web.n1", "guessed").statusCode());
   }
 
   @Test
-  void whatIsNoBeatIsRefusedAndNotStored() {
+  void malformedBeatIsRejectedAndNotStored() {
     assertEquals(400, post("/beats", token, "{}").statusCode());
     assertTrue(channel.beatOf("web.n1").isEmpty());
   }

@@ -40,61 +40,61 @@ final class ForwarderTest {
   }
 
   @Test
-  void leadsToItsTargetAndBack() throws IOException {
-    forwarder().lead(server(first).address());
+  void forwardsBothDirections() throws IOException {
+    forwarder().pointTo(server(first).address());
 
     assertEquals("first: hello", ask("hello"));
   }
 
   @Test
-  void leadsNewConnectionsToTheNewPlaceAfterAMove() throws IOException {
-    forwarder().lead(server(first).address());
-    forwarder().lead(server(second).address());
+  void forwardsToTheNewTargetAfterAMove() throws IOException {
+    forwarder().pointTo(server(first).address());
+    forwarder().pointTo(server(second).address());
 
     assertEquals("second: hello", ask("hello"));
   }
 
   @Test
   void cutsExistingConnectionsAtAMove() throws IOException {
-    forwarder().lead(server(first).address());
+    forwarder().pointTo(server(first).address());
     try (Socket client = connect()) {
       assertEquals("first: one", exchange(client, "one"));
 
-      forwarder().lead(server(second).address());
+      forwarder().pointTo(server(second).address());
 
       assertThrows(IOException.class, () -> exchange(client, "two"));
     }
   }
 
   @Test
-  void keepsConnectionsWhenItIsLedToWhereItLeadsAlready() throws IOException {
-    forwarder().lead(server(first).address());
+  void keepsConnectionsIfTargetIsUnchanged() throws IOException {
+    forwarder().pointTo(server(first).address());
     try (Socket client = connect()) {
       exchange(client, "one");
 
-      forwarder().lead(server(first).address());
+      forwarder().pointTo(server(first).address());
 
       assertEquals("first: two", exchange(client, "two"));
     }
   }
 
   @Test
-  void resetsConnectionsWhileItLeadsNowhere() {
+  void resetsConnectionsWithoutATarget() {
     assertThrows(IOException.class, () -> ask("hello"));
   }
 
   @Test
-  void resetsConnectionsWhenNobodyListensAtItsTarget() throws IOException {
+  void resetsConnectionsIfTargetIsNotListening() throws IOException {
     InetSocketAddress gone = server(first).address();
     server(first).close();
-    forwarder().lead(gone);
+    forwarder().pointTo(gone);
 
     assertThrows(IOException.class, () -> ask("hello"));
   }
 
   @Test
   void answersNothingWhileItIsABlackhole() throws IOException {
-    forwarder().lead(server(first).address());
+    forwarder().pointTo(server(first).address());
     forwarder().blackhole(true);
     try (Socket client = connect()) {
       client.setSoTimeout(50);
@@ -105,7 +105,7 @@ final class ForwarderTest {
 
   @Test
   void answersAgainAfterABlackhole() throws IOException {
-    forwarder().lead(server(first).address());
+    forwarder().pointTo(server(first).address());
     forwarder().blackhole(true);
     forwarder().blackhole(false);
 

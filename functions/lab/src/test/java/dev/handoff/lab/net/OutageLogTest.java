@@ -11,71 +11,71 @@ final class OutageLogTest {
 
   @Test
   void countsFromTheLastGoodAnswerBeforeTheBreakToTheFirstAfterIt() {
-    gaps.good(millis(10));
-    gaps.good(millis(20));
+    gaps.recordSuccess(millis(10));
+    gaps.recordSuccess(millis(20));
     gaps.mark(millis(20));
-    gaps.good(millis(520));
-    gaps.good(millis(530));
+    gaps.recordSuccess(millis(520));
+    gaps.recordSuccess(millis(530));
 
     assertEquals(Duration.ofMillis(500), gaps.largest(millis(535)));
   }
 
   @Test
   void countsAGapThatIsStillOpen() {
-    gaps.good(millis(10));
+    gaps.recordSuccess(millis(10));
     gaps.mark(millis(10));
 
     assertEquals(Duration.ofSeconds(2), gaps.largest(millis(2_010)));
   }
 
   @Test
-  void forgetsWhatWasBeforeTheMark() {
-    gaps.good(millis(3_000));
+  void markResetsEarlierGaps() {
+    gaps.recordSuccess(millis(3_000));
     gaps.mark(millis(3_000));
-    gaps.good(millis(3_020));
+    gaps.recordSuccess(millis(3_020));
 
     assertEquals(Duration.ofMillis(20), gaps.largest(millis(3_025)));
   }
 
   @Test
-  void countsFromTheBreakWhereNobodyWasEverAnswered() {
+  void countsFromTheMarkIfThereWasNoResponse() {
     gaps.mark(millis(6_000));
-    gaps.good(millis(6_200));
+    gaps.recordSuccess(millis(6_200));
 
     assertEquals(Duration.ofMillis(200), gaps.largest(millis(6_200)));
   }
 
   @Test
   void ignoresAnAnswerThatArrivesLate() {
-    gaps.good(millis(50));
-    gaps.good(millis(40));
+    gaps.recordSuccess(millis(50));
+    gaps.recordSuccess(millis(40));
 
     assertEquals(Duration.ofMillis(50), gaps.largest(millis(60)));
   }
 
   @Test
   void isNotSteadyInAGap() {
-    gaps.good(millis(10));
+    gaps.recordSuccess(millis(10));
 
     assertEquals(Duration.ZERO, gaps.steadyFor(millis(500)));
   }
 
   @Test
   void isSteadySinceTheFirstAnswerAfterAGap() {
-    gaps.good(millis(10));
-    gaps.good(millis(1_000));
-    gaps.good(millis(1_050));
-    gaps.good(millis(1_100));
+    gaps.recordSuccess(millis(10));
+    gaps.recordSuccess(millis(1_000));
+    gaps.recordSuccess(millis(1_050));
+    gaps.recordSuccess(millis(1_100));
 
     assertEquals(Duration.ofMillis(120), gaps.steadyFor(millis(1_120)));
   }
 
   @Test
-  void isNotSteadyForLongerThanSinceTheMark() {
-    gaps.good(millis(10));
-    gaps.good(millis(60));
+  void markResetsSteadyTime() {
+    gaps.recordSuccess(millis(10));
+    gaps.recordSuccess(millis(60));
     gaps.mark(millis(65));
-    gaps.good(millis(110));
+    gaps.recordSuccess(millis(110));
 
     assertEquals(Duration.ofMillis(55), gaps.steadyFor(millis(120)));
   }

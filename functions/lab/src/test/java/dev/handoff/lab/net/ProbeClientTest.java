@@ -47,7 +47,7 @@ class ProbeClientTest {
   }
 
   @Test
-  void aServerThatIsGoneMakesAGapThatGrows() {
+  void gapGrowsWhileServerIsDown() {
     await(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
     client.gaps().mark(System.nanoTime());
 
@@ -58,7 +58,7 @@ class ProbeClientTest {
   }
 
   @Test
-  void anErrorIsNoAnswer() {
+  void errorStatusIsAFailure() {
     await(() -> client.gaps().steadyFor(System.nanoTime()).isPositive());
     client.gaps().mark(System.nanoTime());
 
@@ -68,7 +68,7 @@ class ProbeClientTest {
   }
 
   @Test
-  void aRedirectIsAnAnswer() {
+  void redirectIsASuccess() {
     status.set(302);
 
     await(() -> client.gaps().steadyFor(System.nanoTime()).compareTo(LONG) > 0);

@@ -52,7 +52,7 @@ final class DemoServerTest {
   }
 
   @Test
-  void answersWithTheFaultForAsLongAsItIsThere() throws Exception {
+  void returnsFaultStatusWhileFileExists() throws Exception {
     Files.writeString(fault, "503\n");
     assertEquals(503, ask().statusCode());
 
@@ -61,7 +61,7 @@ final class DemoServerTest {
   }
 
   @Test
-  void answersAllOfManyThatComeAtOnce() throws Exception {
+  void handlesManyConcurrentRequests() throws Exception {
     List<Socket> clients = new ArrayList<>();
     try {
       for (int i = 0; i < 40; i++) {

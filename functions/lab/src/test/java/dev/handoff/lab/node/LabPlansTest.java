@@ -28,7 +28,7 @@ final class LabPlansTest {
       new LabPlans(ports, DEMO, (node, service) -> Path.of("/run", node, service), node -> GATEWAY);
 
   @Test
-  void givesEveryNodeAPortOfItsOwnAndKeepsIt() {
+  void assignsAStablePortPerNode() {
     int a = ports.of("node-a", "httpd");
 
     assertNotEquals(a, ports.of("node-b", "httpd"));
@@ -36,7 +36,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void putsTheDemoServerInThePlaceOfItsName() {
+  void resolvesTheDemoServerCommand() {
     Service fitted =
         fitted("{type: process, command: [handoff-demo-server], port: 8080}", "node-a");
 
@@ -48,7 +48,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void playsWhatThisMachineShouldNotRun() {
+  void simulatesServicesThatShouldNotRunLocally() {
     for (String service :
         List.of(
             "{type: systemd, unit: httpd}",
@@ -62,7 +62,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void givesAProgramThatIsInstalledThePortOfItsNode() {
+  void installedProgramGetsTheNodePort() {
     Service fitted =
         fitted(
             "{type: process, command: [/bin/sh, -c, 'serve --port=8080 --id 18080'], port: 8080,"
@@ -76,7 +76,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void asksTheMonitorsOfTheLoopbackAtThePortOfTheNode() {
+  void loopbackMonitorsUseTheNodePort() {
     Service fitted =
         fitted(
             "{type: process, command: [handoff-demo-server], port: 8080, monitor: ["
@@ -96,7 +96,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void takesThePortFromAMonitorWhereTheServiceNamesNone() {
+  void fallsBackToTheMonitorPort() {
     Service fitted =
         fitted(
             "{type: systemd, unit: httpd, monitor: {http: 'http://127.0.0.1/server-status'}}",
@@ -108,7 +108,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void asksAStandInOnlyWhatItCanAnswer() {
+  void dropsChecksThatAStandInCannotPass() {
     Service fitted =
         fitted(
             "{type: systemd, unit: httpd, port: 80, monitor: ["
@@ -123,7 +123,7 @@ final class LabPlansTest {
   }
 
   @Test
-  void leavesAloneWhatIsOnlyMonitored() {
+  void keepsMonitorOnlyServices() {
     String service = "{type: external, monitor: {tcp: '127.0.0.1:8080'}}";
 
     assertEquals(serviceOf(spec(service)), fitted(service, "node-a"));
@@ -146,7 +146,7 @@ final class LabPlansTest {
             """);
     Plan sample = Samples.plan("p1", spec, spec.nodes().getFirst());
 
-    List<Probe> fitted = plans.fitted(sample).probes();
+    List<Probe> fitted = plans.adapt(sample).probes();
 
     Probe.Timing timing = spec.probes().getFirst().timing();
     assertEquals(
@@ -160,9 +160,9 @@ final class LabPlansTest {
   }
 
   @Test
-  void saysOnceWhatIsNotItself() {
+  void listsEachSubstitutionOnce() {
     assertEquals(
-        List.of("A small web server of the lab stands in for httpd on each node."),
+        List.of("A demo web server replaces httpd on each node."),
         LabPlans.standIns(spec("{type: systemd, unit: httpd}")));
     assertEquals(
         List.of(), LabPlans.standIns(spec("{type: process, command: [handoff-demo-server]}")));
@@ -185,7 +185,7 @@ final class LabPlansTest {
             spec.groups(),
             List.of(),
             List.of());
-    return serviceOf(plans.fitted(plan).groups());
+    return serviceOf(plans.adapt(plan).groups());
   }
 
   private static Service serviceOf(ClusterSpec spec) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A world in virtual time: things happen at the moments that a test has planned. */
+/** A fake cluster with events scheduled in virtual time. */
 final class FakeTarget implements ScenarioTarget {
 
   final ClusterSpec spec = Samples.spec("web", 2);
@@ -42,7 +42,7 @@ final class FakeTarget implements ScenarioTarget {
   private boolean serving = true;
   private InstanceCount headcount = new InstanceCount(0, 0, 0);
 
-  /** Plans something, so long from the beginning. */
+  /** Schedules an event, relative to the start. */
   FakeTarget at(Duration moment, Runnable what) {
     plan.computeIfAbsent(moment.toNanos(), at -> new ArrayList<>()).add(what);
     return this;
@@ -76,7 +76,7 @@ final class FakeTarget implements ScenarioTarget {
     readable = false;
   }
 
-  /** Lets everything happen that was planned for until now, and the client ask every 10 ms. */
+  /** Runs all due events, and a client request every 10 ms. */
   private void live() {
     long now = time.nanos();
     for (var due = plan.pollFirstEntry(); due != null; due = plan.pollFirstEntry()) {
@@ -94,7 +94,7 @@ final class FakeTarget implements ScenarioTarget {
     while (answered + 10_000_000 <= until) {
       answered += 10_000_000;
       if (serving) {
-        gaps.good(answered);
+        gaps.recordSuccess(answered);
       }
     }
   }
@@ -102,7 +102,7 @@ final class FakeTarget implements ScenarioTarget {
   @Override
   public void perform(ScenarioStep.Action action) throws ActionFailed {
     live();
-    if (action instanceof ScenarioStep.Mend) {
+    if (action instanceof ScenarioStep.Heal) {
       throw new ActionFailed("it cannot be mended");
     }
     deeds.add(action);
@@ -144,7 +144,7 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   @Override
-  public InstanceCount headcount(String service) {
+  public InstanceCount instanceCount(String service) {
     live();
     return headcount;
   }

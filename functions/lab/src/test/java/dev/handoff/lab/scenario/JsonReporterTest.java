@@ -60,21 +60,21 @@ final class JsonReporterTest {
             new ClusterEvent.Held("front", new Hold.AllSilent()),
             """
             "event":"held","group":"front",\
-            "reason":"every node is silent, so nothing is moved until one is heard again\"\
+            "reason":"every node is unreachable, so nothing is moved until one reports again\"\
             """));
   }
 
   @ParameterizedTest
   @MethodSource("happenings")
-  void writesWhatHappensWithItsMoment(ClusterEvent happening, String members) {
-    lines.happened(new JournalEntry("web", 7, Samples.NOON, happening));
+  void writesEventsWithTimestamps(ClusterEvent happening, String members) {
+    lines.onEvent(new JournalEntry("web", 7, Samples.NOON, happening));
 
     assertEquals("{\"at\":\"2026-01-01T12:00:00.123Z\"," + members + "}\n", written());
   }
 
   @Test
-  void keepsToTheEventsOfTheContract() {
-    lines.happened(
+  void writesOnlyDocumentedEvents() {
+    lines.onEvent(
         new JournalEntry("web", 7, Samples.NOON, new ClusterEvent.SpecApplied(List.of("created"))));
 
     assertEquals("", written());
@@ -84,11 +84,11 @@ final class JsonReporterTest {
   void writesStepsGapsAlertsAndTheResult() {
     Scenario.Placed wait =
         new Scenario.Placed(3, "s.yaml:9:5", new ScenarioStep.Wait(Duration.ofSeconds(1)));
-    lines.ends(wait, true, "", Duration.ZERO);
-    lines.ends(wait, false, "it did not", Duration.ZERO);
+    lines.onStepEnd(wait, true, "", Duration.ZERO);
+    lines.onStepEnd(wait, false, "it did not", Duration.ZERO);
     lines.gap("eip", Duration.ofMillis(1_234));
-    lines.alerted(new Alert("web-7", "web", "subject", "text", "{}", Map.of()));
-    lines.closes(
+    lines.onAlert(new Alert("web-7", "web", "subject", "text", "{}", Map.of()));
+    lines.onScenarioEnd(
         new Scenario("s", Samples.spec("web", 1), Set.of(), List.of()), false, Duration.ZERO);
 
     String all = written();
@@ -100,9 +100,9 @@ final class JsonReporterTest {
   }
 
   @Test
-  void keepsTroublesOutOfTheLines() {
-    lines.troubled("the disk is full");
-    lines.opens(Samples.spec("web", 1), Map.of(), List.of("eipalloc-1 was created"));
+  void writesErrorsSeparately() {
+    lines.onError("the disk is full");
+    lines.onLabStart(Samples.spec("web", 1), Map.of(), List.of("eipalloc-1 was created"));
 
     assertEquals("", written());
     assertEquals("the disk is full\neipalloc-1 was created\n", errors.toString());

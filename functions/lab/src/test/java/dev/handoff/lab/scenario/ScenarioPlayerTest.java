@@ -33,7 +33,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void stopsAtTheFirstExpectationThatDoesNotComeTrue() {
+  void stopsAtTheFirstFailedExpectation() {
     stage.settled(1, "n2");
 
     assertFalse(play(group("n1", State.ACTIVE, 5), new ScenarioStep.Kill("n1", "httpd")));
@@ -43,7 +43,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void tellsActiveStoppedMovingAndHeldApart() {
+  void distinguishesGroupStates() {
     stage.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
     assertTrue(play(group("n1", State.HELD, 1)));
     assertFalse(play(group("n1", State.STOPPED, 1)));
@@ -63,7 +63,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void aClusterThatCannotBeReadIsNotAsExpected() {
+  void unreadableClusterFailsTheExpectation() {
     stage.unreadable();
 
     assertFalse(play(group("n1", State.ACTIVE, 1)));
@@ -86,7 +86,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void onlyAlertsSinceTheLastDeedAreNews() {
+  void ignoresAlertsBeforeTheLastAction() {
     stage.alert("front moved n1 -> n2");
     Expectation alert = new Expectation.AlertSent("front", "n2", SECOND);
 
@@ -97,7 +97,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void showsAMailOnceHoweverOftenItArrives() {
+  void showsDuplicateMailOnce() {
     stage.alert("front moved n1 -> n2");
     stage.at(SECOND, () -> stage.alert("front moved n2 -> n1"));
     stage.at(SECOND, () -> stage.alert("front moved n2 -> n1"));
@@ -111,7 +111,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void anAddressIsNowhereWhenTheCloudLeadsItToNoNode() {
+  void unassignedAddressIsNowhere() {
     Expectation nowhere = new Expectation.Nowhere("eip", SECOND);
 
     assertTrue(play(nowhere));
@@ -121,7 +121,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void aServiceIsNowhereWhenTheLastLookHasFoundItOnNoNode() {
+  void serviceIsNowhereIfLastSampleIsZero() {
     Expectation nowhere = new Expectation.Nowhere("httpd", SECOND);
 
     assertFalse(play(nowhere));
@@ -131,7 +131,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void aClusterIsGoneWhenNothingIsRecordedOfIt() {
+  void clusterWithoutARecordIsGone() {
     Expectation gone = new Expectation.ClusterGone(SECOND);
 
     assertFalse(play(gone));
@@ -141,7 +141,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void measuresTheGapFromTheLastAnswerBeforeTheBreakToTheFirstAfterIt() {
+  void measuresTheGapBetweenResponses() {
     stage.at(SECOND, () -> stage.serving(false));
     stage.at(Duration.ofMillis(2_500), () -> stage.serving(true));
 
@@ -155,7 +155,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void aGapThatIsTooLongIsNotAwaitedToItsEnd() {
+  void failsAsSoonAsAGapIsTooLong() {
     stage.at(SECOND, () -> stage.serving(false));
 
     assertFalse(
@@ -167,7 +167,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void tellsGapsThatNobodyAskedForBeforeTheNextBreakAndAtTheEnd() {
+  void reportsUncheckedGapsBeforeTheNextFaultAndAtTheEnd() {
     assertTrue(
         play(
             new ScenarioStep.Wait(SECOND),
@@ -179,7 +179,7 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void stillMeansThatNobodyTouchesIt() {
+  void stillRequiresNoChange() {
     stage.settled(1, "n1");
     Expectation still = new Expectation.Still(Duration.ofSeconds(5), "front", "n1");
 
@@ -191,8 +191,8 @@ final class ScenarioPlayerTest {
   }
 
   @Test
-  void aDeedThatCannotBeDoneEndsTheScenario() {
-    assertFalse(play(new ScenarioStep.Mend("n1", "httpd"), new ScenarioStep.Kill("n1", "httpd")));
+  void failedActionEndsTheScenario() {
+    assertFalse(play(new ScenarioStep.Heal("n1", "httpd"), new ScenarioStep.Kill("n1", "httpd")));
     assertEquals(List.of("1 no: it cannot be mended"), told.steps);
   }
 
@@ -206,7 +206,7 @@ final class ScenarioPlayerTest {
       placed.add(new Scenario.Placed(placed.size() + 1, "test", step));
     }
     Scenario scenario = new Scenario("test", stage.spec, Set.of(), placed);
-    return new ScenarioPlayer(stage, told, stage.time).play(scenario);
+    return new ScenarioPlayer(stage, told, stage.time).run(scenario);
   }
 
   private static Expectation group(@Nullable String node, State state, int seconds) {
@@ -223,17 +223,17 @@ final class ScenarioPlayerTest {
     final List<List<String>> shown = new ArrayList<>();
 
     @Override
-    public void begins(Scenario.Placed step) {}
+    public void onStepStart(Scenario.Placed step) {}
 
     @Override
-    public void ends(Scenario.Placed step, boolean ok, String detail, Duration took) {
+    public void onStepEnd(Scenario.Placed step, boolean ok, String detail, Duration took) {
       if (step.step() instanceof ScenarioStep.Expect || !ok) {
         steps.add(step.index() + (ok ? " yes: " : " no: ") + detail);
       }
     }
 
     @Override
-    public void shows(Scenario.Placed step, List<String> lines) {
+    public void onOutput(Scenario.Placed step, List<String> lines) {
       shown.add(lines);
     }
 
@@ -243,6 +243,6 @@ final class ScenarioPlayerTest {
     }
 
     @Override
-    public void closes(Scenario scenario, boolean ok, Duration took) {}
+    public void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {}
   }
 }

@@ -55,7 +55,7 @@ final class ScenarioReaderTest {
         Arguments.of(
             "fail: {node: a, resource: httpd, with: 404}",
             new ScenarioStep.Fail("a", "httpd", 404)),
-        Arguments.of("mend: {node: a, resource: httpd}", new ScenarioStep.Mend("a", "httpd")),
+        Arguments.of("heal: {node: a, resource: httpd}", new ScenarioStep.Heal("a", "httpd")),
         Arguments.of("stop-node: {node: b}", new ScenarioStep.StopNode("b")),
         Arguments.of("start-node: {node: b}", new ScenarioStep.StartNode("b")),
         Arguments.of("freeze-node: {node: b}", new ScenarioStep.FreezeNode("b")),
@@ -197,7 +197,7 @@ final class ScenarioReaderTest {
   }
 
   @Test
-  void tellsTheProblemsOfTheSpecInItsOwnFile() throws IOException {
+  void reportsSpecProblemsWithTheSpecFile() throws IOException {
     Files.writeString(directory.resolve("cluster.yaml"), SPEC.replace("groups:", "gruops:"));
 
     assertProblem(

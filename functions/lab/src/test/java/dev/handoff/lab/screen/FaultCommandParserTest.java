@@ -47,7 +47,7 @@ final class FaultCommandParserTest {
         Arguments.of("hang httpd", new ScenarioStep.Hang("node-b", "httpd")),
         Arguments.of("resume httpd", new ScenarioStep.Resume("node-b", "httpd")),
         Arguments.of("fail httpd", new ScenarioStep.Fail("node-b", "httpd", 503)),
-        Arguments.of("mend httpd", new ScenarioStep.Mend("node-b", "httpd")),
+        Arguments.of("heal httpd", new ScenarioStep.Heal("node-b", "httpd")),
         Arguments.of("freeze node-a", new ScenarioStep.FreezeNode("node-a")),
         Arguments.of("thaw node-a", new ScenarioStep.ThawNode("node-a")),
         Arguments.of("cut node-a", new ScenarioStep.Cut("node-a", Link.STORE)),
@@ -58,8 +58,7 @@ final class FaultCommandParserTest {
 
   @ParameterizedTest
   @MethodSource("deeds")
-  void understandsWhatToBreakAndMend(String line, ScenarioStep.Action expected)
-      throws NotUnderstood {
+  void parsesFaultCommands(String line, ScenarioStep.Action expected) throws NotUnderstood {
     assertEquals(expected, lines.read(List.of(line.split(" ", -1))));
   }
 
@@ -69,7 +68,7 @@ final class FaultCommandParserTest {
       value = {
         "kill | kill what? a service (httpd, db) or a node (node-a, node-b)",
         "kill htpd | did you mean 'httpd'?",
-        "freeze httpd | no node is called httpd; a node: node-a, node-b",
+        "freeze httpd | unknown node httpd; a node: node-a, node-b",
         "kill db | db runs nowhere; name the node: node-a, node-b",
         "cut node-a moon | a node can be cut from store, peers",
       })
@@ -80,7 +79,7 @@ final class FaultCommandParserTest {
   }
 
   @Test
-  void whatTheLabPrintsCanBeTyped() throws FaultCommandParser.NotUnderstood {
+  void parsesPrintedSteps() throws FaultCommandParser.NotUnderstood {
     for (ScenarioStep.Action action :
         List.of(
             new ScenarioStep.StopNode("node-b"),

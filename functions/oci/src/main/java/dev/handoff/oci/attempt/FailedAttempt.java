@@ -5,12 +5,11 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /**
- * An attempt that brought nothing: OCI answered with an error, or not so that it could be read.
- * Which errors may be repeated: API Errors,
+ * An attempt that got an error or no readable response. For retryable errors, see API Errors,
  * docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm.
  *
- * @param status of HTTP; {@link #UNANSWERED} if there was no answer
- * @param code OCI's error code; empty if the answer had none
+ * @param status HTTP status, or {@link #UNANSWERED} if there was no response
+ * @param code OCI's error code; empty if the response had none
  */
 record FailedAttempt(int status, String code, String message, String request) {
 
@@ -30,17 +29,17 @@ record FailedAttempt(int status, String code, String message, String request) {
         Objects.requireNonNullElse(e.getOpcRequestId(), ""));
   }
 
-  /** An answer that breaks off, or lacks what every answer of OCI has. */
+  /** Wraps a response that is truncated or lacks a required field. */
   static FailedAttempt of(UncheckedIOException e) {
     return new FailedAttempt(UNANSWERED, "", String.valueOf(e.getMessage()), "");
   }
 
-  /** Whether somebody else has changed the thing since. */
+  /** Whether the resource changed since it was read. */
   boolean isStale() {
     return status == STALE;
   }
 
-  /** Whether the same call may be taken later. */
+  /** Whether a retry may succeed. */
   boolean isTemporary() {
     return status == UNANSWERED
         || status == THROTTLED
@@ -51,12 +50,12 @@ record FailedAttempt(int status, String code, String message, String request) {
                 || code.equals("LockConflict")));
   }
 
-  /** Whether it is known that nothing was done. */
+  /** Whether the call definitely had no effect. */
   boolean isDefinite() {
     return status != UNANSWERED && status < 500;
   }
 
-  /** What OCI objected to, with a hint where its own words hide the reason. */
+  /** Describes the error, with a hint if OCI's message hides the cause. */
   String describe(String action) {
     if (status == UNANSWERED) {
       return action + ": no answer: " + message.strip();

@@ -3,33 +3,33 @@ package dev.handoff.oci.attempt;
 import java.util.function.Function;
 
 /**
- * What a call came to, repetitions included.
+ * Result of a call, after any retries.
  *
- * @param <T> what OCI answers
+ * @param <T> the response type
  */
 public sealed interface OciResult<T> {
 
   record Done<T>(T value) implements OciResult<T> {}
 
-  /** It did not come about. */
+  /** The call failed. */
   sealed interface Failed<T> extends OciResult<T> {
 
-    /** Why, in words. */
+    /** Returns the reason. */
     String detail();
 
-    /** The same failure of a call that would have answered something else. */
+    /** Returns this failure with another response type. */
     <U> Failed<U> retyped();
   }
 
   /**
-   * OCI refused for good.
+   * A permanent error.
    *
-   * @param status of HTTP
-   * @param code OCI's error code; empty if the answer had none
+   * @param status HTTP status
+   * @param code OCI's error code; empty if the response had none
    */
   record Refused<T>(int status, String code, String detail) implements Failed<T> {
 
-    /** Whether what the path of the call names is not there, or hidden from the caller. */
+    /** Whether the resource in the request path is missing or hidden from the caller. */
     public boolean isHidden() {
       return status == 404;
     }
@@ -41,8 +41,8 @@ public sealed interface OciResult<T> {
   }
 
   /**
-   * What was read is not known to be so any more: somebody else has changed it, or the call that
-   * was to change it was left without an answer. To be read again.
+   * The resource must be read again. Either another client changed it, or our update got no
+   * response.
    */
   record Stale<T>(String detail) implements Failed<T> {
     @Override
@@ -51,7 +51,7 @@ public sealed interface OciResult<T> {
     }
   }
 
-  /** Not carried out within the limit, as far as is known. */
+  /** The call timed out with no known effect. */
   record GivenUp<T>(String detail) implements Failed<T> {
     @Override
     public <U> GivenUp<U> retyped() {
@@ -59,7 +59,7 @@ public sealed interface OciResult<T> {
     }
   }
 
-  /** Not tried, or not tried again: a newer evaluation has taken over. */
+  /** The call or retry was skipped because a newer evaluation took over. */
   record NotCurrent<T>() implements Failed<T> {
     @Override
     public String detail() {
@@ -72,7 +72,7 @@ public sealed interface OciResult<T> {
     }
   }
 
-  /** Goes on with the answer, if there is one. */
+  /** Applies {@code next} to a successful result. */
   default <U> OciResult<U> then(Function<? super T, OciResult<U>> next) {
     return switch (this) {
       case Done<T>(T value) -> next.apply(value);

@@ -6,7 +6,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** Begins pieces of work, each with a deadline of its own. */
+/** Creates retry scopes, each with its own deadline. */
 public final class RetryPolicy {
 
   private final OciTimeouts limits;
@@ -18,31 +18,31 @@ public final class RetryPolicy {
   }
 
   /**
-   * Work that changes something.
+   * Starts a mutating operation.
    *
-   * @param current asked before each attempt of a change; false ends the work
+   * @param current checked before each mutating attempt; false ends the operation
    */
   public RetryScope changing(BooleanSupplier current) {
     return new RetryScope(time, limits.change(), current, random());
   }
 
-  /** Work that is done for what it reads. */
+  /** Starts a read-only operation. */
   public RetryScope reading() {
     return new RetryScope(time, limits.read(), RetryPolicy::mayNotChange, random());
   }
 
-  /** Reads with one attempt each, for a caller that can do without the answer. */
-  public RetryScope glancing() {
+  /** Starts a best-effort read without retries. */
+  public RetryScope readingOnce() {
     return new RetryScope(time, Duration.ZERO, RetryPolicy::mayNotChange, random());
   }
 
-  /** How long to pause between two looks at a change that goes on by itself. */
-  public Duration look() {
+  /** Returns the poll interval for asynchronous changes. */
+  public Duration pollInterval() {
     return limits.look();
   }
 
   private static boolean mayNotChange() {
-    throw new IllegalStateException("this work was to read only");
+    throw new IllegalStateException("this retry scope is read-only");
   }
 
   private static RandomGenerator random() {

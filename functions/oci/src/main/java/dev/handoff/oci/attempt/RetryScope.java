@@ -10,21 +10,20 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * One piece of work on OCI: some calls that follow from each other, under one deadline. What was
- * turned away for the moment is repeated, with backoff and jitter. Remembers whether a change was
- * left without an answer. Not for several threads.
+ * A sequence of OCI calls with a shared deadline. Retries transient errors with backoff and jitter.
+ * Tracks whether a mutating call got no response. Not thread-safe.
  */
 public final class RetryScope {
 
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(2);
 
   private final Time time;
-  private final long begun;
+  private final long startNanos;
   private final Duration limit;
   private final BooleanSupplier current;
   private final RandomGenerator random;
-  private boolean doubtful;
+  private boolean indeterminate;
   private boolean changed;
 
   RetryScope(Time time, Duration limit, BooleanSupplier current, RandomGenerator random) {
@@ -32,47 +31,46 @@ public final class RetryScope {
   }
 
   private RetryScope(
-      Time time, long begun, Duration limit, BooleanSupplier current, RandomGenerator random) {
+      Time time, long startNanos, Duration limit, BooleanSupplier current, RandomGenerator random) {
     this.time = time;
-    this.begun = begun;
+    this.startNanos = startNanos;
     this.limit = limit;
     this.current = current;
     this.random = random;
   }
 
-  /** A part of the same work, under the same deadline, with doubts of its own. */
+  /** Returns a scope with the same deadline that tracks its changes separately. */
   public RetryScope part() {
-    return new RetryScope(time, begun, limit, current, ThreadLocalRandom.current());
+    return new RetryScope(time, startNanos, limit, current, ThreadLocalRandom.current());
   }
 
   /**
-   * Changes something that was read before, if it is still so. Who is current is asked before each
-   * attempt. After an attempt without an answer the outcome is {@link OciResult.Stale}: whoever
-   * reads again knows more than a repetition would tell.
+   * Makes a conditional update. Checks before each attempt that the evaluation is current. Returns
+   * {@link OciResult.Stale} if there is no response, because a new read reveals more than a retry.
    *
-   * @param action OCI's name of the call
+   * @param action the OCI operation name
    */
   public <T> OciResult<T> update(String action, Supplier<T> call) {
-    return repeat(action, call, Kind.UPDATE);
+    return withRetries(action, call, Kind.UPDATE);
   }
 
   /**
-   * Changes something whatever it is now; repeated until it is answered. Who is current is asked
-   * before each attempt.
+   * Makes an unconditional change and retries until there is a response. Checks before each attempt
+   * that the evaluation is current.
    *
-   * @param action OCI's name of the call
+   * @param action the OCI operation name
    */
   public <T> OciResult<T> change(String action, Supplier<T> call) {
-    return repeat(action, call, Kind.CHANGE);
+    return withRetries(action, call, Kind.CHANGE);
   }
 
   /**
-   * Reads something.
+   * Makes a read-only call.
    *
-   * @param action OCI's name of the call
+   * @param action the OCI operation name
    */
   public <T> OciResult<T> read(String action, Supplier<T> call) {
-    return repeat(action, call, Kind.READ);
+    return withRetries(action, call, Kind.READ);
   }
 
   private enum Kind {
@@ -81,31 +79,31 @@ public final class RetryScope {
     CHANGE
   }
 
-  private <T> OciResult<T> repeat(String action, Supplier<T> call, Kind kind) {
+  private <T> OciResult<T> withRetries(String action, Supplier<T> call, Kind kind) {
     boolean changes = kind != Kind.READ;
     for (int attempt = 1; ; attempt++) {
       if (changes && !current.getAsBoolean()) {
         return new OciResult.NotCurrent<>();
       }
-      FailedAttempt miss;
+      FailedAttempt failure;
       try {
         T answer = call.get();
         changed |= changes;
         return new OciResult.Done<>(answer);
       } catch (BmcException e) {
-        miss = FailedAttempt.of(e);
+        failure = FailedAttempt.of(e);
       } catch (UncheckedIOException e) {
-        miss = FailedAttempt.of(e);
+        failure = FailedAttempt.of(e);
       }
-      String detail = miss.describe(action);
-      if (miss.isStale()) {
+      String detail = failure.describe(action);
+      if (failure.isStale()) {
         return new OciResult.Stale<>(detail);
       }
-      if (!miss.isTemporary()) {
-        return new OciResult.Refused<>(miss.status(), miss.code(), detail);
+      if (!failure.isTemporary()) {
+        return new OciResult.Refused<>(failure.status(), failure.code(), detail);
       }
-      boolean open = changes && !miss.isDefinite();
-      doubtful |= open;
+      boolean open = changes && !failure.isDefinite();
+      indeterminate |= open;
       if (open && kind == Kind.UPDATE) {
         return new OciResult.Stale<>(detail);
       }
@@ -116,10 +114,10 @@ public final class RetryScope {
   }
 
   /**
-   * Waits before the same is tried again, longer each time.
+   * Backs off before a retry.
    *
-   * @param attempt how often it was tried
-   * @return false, at once, if the deadline would be over then
+   * @param attempt the number of attempts so far
+   * @return false, without waiting, if the wait would pass the deadline
    */
   public boolean pauseAfter(int attempt) {
     return pause(backoff(attempt));
@@ -128,33 +126,31 @@ public final class RetryScope {
   /**
    * Waits.
    *
-   * @return false, at once, if the deadline would be over then
+   * @return false, without waiting, if the wait would pass the deadline
    */
   public boolean pause(Duration duration) {
-    if (time.nanos() - begun + duration.toNanos() >= limit.toNanos()) {
+    if (time.nanos() - startNanos + duration.toNanos() >= limit.toNanos()) {
       return false;
     }
     time.pause(duration);
     return true;
   }
 
-  /** Half of it is jitter, so that those who were turned away together do not return together. */
+  /** Half of the delay is jitter, so throttled callers do not retry together. */
   private Duration backoff(int attempt) {
     long full =
         Math.min(
-            LONGEST_PAUSE.toNanos(), FIRST_PAUSE.toNanos() << Math.min(attempt - 1, Byte.SIZE));
+            MAX_BACKOFF.toNanos(), INITIAL_BACKOFF.toNanos() << Math.min(attempt - 1, Byte.SIZE));
     return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
   }
 
-  /**
-   * Whether a change was left without an answer, and may have been carried out, or may still be.
-   */
-  public boolean isDoubtful() {
-    return doubtful;
+  /** Whether a change got no response. It may have been applied, or may be applied later. */
+  public boolean isIndeterminate() {
+    return indeterminate;
   }
 
-  /** Whether nothing was changed for certain. */
+  /** Whether it is certain that nothing changed. */
   public boolean isUntouched() {
-    return !doubtful && !changed;
+    return !indeterminate && !changed;
   }
 }

@@ -1,4 +1,4 @@
-/** How a call to OCI is repeated, how long, and what it came to. */
+/** Retries, timeouts and results of OCI calls. */
 @NullMarked
 package dev.handoff.oci.attempt;
 

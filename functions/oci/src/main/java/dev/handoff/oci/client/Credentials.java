@@ -6,7 +6,7 @@ import com.oracle.bmc.auth.SimpleAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.SimplePrivateKeySupplier;
 import java.util.Map;
 
-/** By whom the function signs its calls. */
+/** Credentials that sign the function's calls. */
 public final class Credentials {
 
   private static final String AUTH = "HANDOFF_AUTH";
@@ -19,7 +19,7 @@ public final class Credentials {
    * HANDOFF_USER}, {@code HANDOFF_FINGERPRINT} and {@code HANDOFF_KEY_FILE}, for a function that
    * runs elsewhere.
    *
-   * @throws IllegalArgumentException if a variable is missing or makes no sense
+   * @throws IllegalArgumentException if a variable is missing or invalid
    */
   public static BasicAuthenticationDetailsProvider of(Map<String, String> environment) {
     String auth = environment.getOrDefault(AUTH, "resource-principal");

@@ -28,28 +28,27 @@ import java.util.function.Supplier;
 import org.apache.http.impl.client.DefaultHttpRequestRetryHandler;
 
 /**
- * The SDK's clients as this controller wants them: made when first asked for, with limits on every
- * call, and without any retry below the adapters. A call that the SDK or its HTTP client repeated
- * by themselves could land after its reason is gone.
+ * Lazily created SDK clients, with timeouts on every call and retries disabled. Only the adapters
+ * retry. A retry by the SDK or its HTTP client could apply an outdated change.
  */
 public final class OciClients implements AutoCloseable {
 
-  private static final Duration CONNECT = Duration.ofSeconds(1);
-  private static final Duration SILENCE = Duration.ofSeconds(2);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A function that does not answer at once may be starting, which takes several seconds. */
-  private static final Duration FUNCTION_SILENCE = Duration.ofSeconds(60);
+  /** Allows for a cold start, which takes several seconds. */
+  private static final Duration FUNCTION_READ_TIMEOUT = Duration.ofSeconds(60);
 
   private final OciSettings settings;
   private final AbstractAuthenticationDetailsProvider credentials;
-  private final Map<String, AutoCloseable> made = new LinkedHashMap<>();
+  private final Map<String, AutoCloseable> created = new LinkedHashMap<>();
 
   public OciClients(OciSettings settings, AbstractAuthenticationDetailsProvider credentials) {
     this.settings = settings;
     this.credentials = credentials;
   }
 
-  /** Where this cloud is. */
+  /** Returns the connection settings. */
   public OciSettings settings() {
     return settings;
   }
@@ -59,23 +58,25 @@ public final class OciClients implements AutoCloseable {
         ObjectStorage.class, "", () -> regional(ObjectStorageClient.builder()).build(credentials));
   }
 
-  /** Finds streams; what is in them is read by {@link #stream}. */
+  /** Returns the client that finds streams. See {@link #stream} for their messages. */
   public StreamAdmin streamAdmin() {
     return once(
         StreamAdmin.class, "", () -> regional(StreamAdminClient.builder()).build(credentials));
   }
 
   /**
-   * Writes and reads messages.
+   * Returns the client for messages.
    *
-   * @param messagesEndpoint where the stream itself says that its messages are
+   * @param messagesEndpoint the endpoint that the stream reports
    */
   public Stream stream(String messagesEndpoint) {
     return once(
         Stream.class,
         messagesEndpoint,
         () ->
-            limited(StreamClient.builder(), SILENCE).endpoint(messagesEndpoint).build(credentials));
+            withTimeouts(StreamClient.builder(), READ_TIMEOUT)
+                .endpoint(messagesEndpoint)
+                .build(credentials));
   }
 
   public VirtualNetwork virtualNetwork() {
@@ -97,38 +98,39 @@ public final class OciClients implements AutoCloseable {
   }
 
   /**
-   * Invokes functions.
+   * Returns the client that invokes functions.
    *
-   * @param invokeEndpoint where the function itself says that it is invoked
+   * @param invokeEndpoint the endpoint that the function reports
    */
   public FunctionsInvoke functions(String invokeEndpoint) {
     return once(
         FunctionsInvoke.class,
         invokeEndpoint,
         () ->
-            limited(FunctionsInvokeClient.builder(), FUNCTION_SILENCE)
+            withTimeouts(FunctionsInvokeClient.builder(), FUNCTION_READ_TIMEOUT)
                 .endpoint(invokeEndpoint)
                 .build(credentials));
   }
 
   private synchronized <C extends AutoCloseable> C once(
       Class<C> type, String endpoint, Supplier<? extends C> client) {
-    return type.cast(made.computeIfAbsent(type.getName() + endpoint, key -> client.get()));
+    return type.cast(created.computeIfAbsent(type.getName() + endpoint, key -> client.get()));
   }
 
   private <B extends RegionalClientBuilder<B, ?>> B regional(B builder) {
-    limited(builder, SILENCE);
+    withTimeouts(builder, READ_TIMEOUT);
     return settings.endpoint() == null
         ? builder.region(settings.region())
         : builder.endpoint(settings.endpoint().toString());
   }
 
-  private static <B extends ClientBuilderBase<B, ?>> B limited(B builder, Duration silence) {
+  private static <B extends ClientBuilderBase<B, ?>> B withTimeouts(
+      B builder, Duration readTimeout) {
     return builder
         .configuration(
             ClientConfiguration.builder()
-                .connectionTimeoutMillis((int) CONNECT.toMillis())
-                .readTimeoutMillis((int) silence.toMillis())
+                .connectionTimeoutMillis((int) CONNECT_TIMEOUT.toMillis())
+                .readTimeoutMillis((int) readTimeout.toMillis())
                 .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
                 // An open breaker would refuse calls for half a minute after the cloud is back.
                 .circuitBreakerConfiguration(CircuitBreakerUtils.getNoCircuitBreakerConfiguration())
@@ -139,16 +141,16 @@ public final class OciClients implements AutoCloseable {
                 new DefaultHttpRequestRetryHandler(0, false)));
   }
 
-  /** Closes those that were made. */
+  /** Closes all clients created so far. */
   @Override
   public synchronized void close() {
-    for (AutoCloseable client : made.values()) {
+    for (AutoCloseable client : created.values()) {
       try {
         client.close();
       } catch (Exception e) {
-        throw new IllegalStateException("an OCI client does not close", e);
+        throw new IllegalStateException("cannot close an OCI client", e);
       }
     }
-    made.clear();
+    created.clear();
   }
 }

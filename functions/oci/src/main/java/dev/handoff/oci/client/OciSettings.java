@@ -5,15 +5,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the Oracle Cloud of this controller is.
+ * The controller's Oracle Cloud settings.
  *
- * @param name of the installation: of the bucket, the stream pool and the function; and the first
- *     part of the names of streams and topics
+ * @param name the installation name. It names the bucket, stream pool and function, and prefixes
+ *     streams and topics
  * @param compartment OCID of the compartment that holds them all
  * @param region its identifier, such as {@code eu-frankfurt-1}
- * @param namespace the tenancy's name in Object Storage
- * @param messages where streams are written and read; null: each stream is asked for its own
- * @param endpoint the base URL of every service, if they are not found at Oracle
+ * @param namespace the tenancy's Object Storage namespace
+ * @param messages the messages endpoint; null to use each stream's own
+ * @param endpoint overrides the base URL of all services
  */
 public record OciSettings(
     String name,
@@ -35,7 +35,7 @@ public record OciSettings(
    * HANDOFF_COMPARTMENT}, {@code HANDOFF_REGION}, {@code HANDOFF_NAMESPACE}, {@code
    * HANDOFF_STREAM_ENDPOINT} and, for another server than Oracle's, {@code HANDOFF_OCI_ENDPOINT}.
    *
-   * @throws IllegalArgumentException if one is missing or makes no sense
+   * @throws IllegalArgumentException if one is missing or invalid
    */
   public static OciSettings of(Map<String, String> environment) {
     String compartment = required(environment, COMPARTMENT);

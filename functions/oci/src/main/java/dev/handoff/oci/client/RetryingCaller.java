@@ -13,17 +13,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How calls that may be repeated are repeated: reads, and writes that name the state they replace.
- * Source of what is worth it: API Errors
- * (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm), column "Retry".
+ * Retries calls that are safe to repeat: reads and conditional writes. For retryable errors, see
+ * API Errors (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm), column "Retry".
  */
 public final class RetryingCaller {
 
-  private static final int MOST_TRIES = 5;
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(80);
+  private static final int MAX_ATTEMPTS = 5;
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(80);
 
-  /** After so long no further try begins: an evaluation that hangs does not fail over. */
-  private static final Duration LONGEST = Duration.ofSeconds(4);
+  /** No retry starts after this time, because a blocked evaluation cannot fail over. */
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
 
   private final Time time;
 
@@ -32,11 +31,11 @@ public final class RetryingCaller {
   }
 
   /**
-   * Makes a call, several times if it must be.
+   * Makes a call with retries.
    *
-   * @param what it does and where, for the message: "reading the object x"
-   * @throws CloudUnavailable if it was refused, or never answered; then nobody knows whether it was
-   *     applied
+   * @param what describes the call in error messages: "reading the object x"
+   * @throws CloudUnavailable if the call was refused or got no response; in the latter case it may
+   *     have been applied
    */
   public <T> T make(String what, Supplier<T> call) {
     return unless(refusal -> false, what, call)
@@ -44,9 +43,9 @@ public final class RetryingCaller {
   }
 
   /**
-   * The same where one kind of refusal is an answer.
+   * Like {@link #make}, but allows an expected error.
    *
-   * @return empty: it was refused like this
+   * @return empty on that error
    */
   public <T> Optional<T> unless(Predicate<BmcException> expected, String what, Supplier<T> call) {
     long start = time.nanos();
@@ -62,8 +61,8 @@ public final class RetryingCaller {
       } catch (UncheckedIOException e) {
         failure = e;
       }
-      boolean late = time.nanos() - start > LONGEST.toNanos();
-      if (!passes(failure) || attempt == MOST_TRIES || late) {
+      boolean late = time.nanos() - start > RETRY_TIMEOUT.toNanos();
+      if (!isTransient(failure) || attempt == MAX_ATTEMPTS || late) {
         throw new CloudUnavailable(what + ": " + reason(failure), failure);
       }
       time.pause(pause(attempt));
@@ -71,8 +70,8 @@ public final class RetryingCaller {
   }
 
   /**
-   * A member that every answer of the service has. An answer without it came from somebody else,
-   * such as a proxy, and counts as none.
+   * Returns a required response field. A response without it came from another server, such as a
+   * proxy, and counts as no response.
    *
    * @throws UncheckedIOException if it is missing
    */
@@ -83,14 +82,14 @@ public final class RetryingCaller {
     return member;
   }
 
-  /** Doubling, with up to half as much again, so that many who were throttled do not meet again. */
+  /** Returns an exponential backoff with up to 50% jitter, to spread out throttled callers. */
   private static Duration pause(int attempt) {
-    long millis = FIRST_PAUSE.toMillis() << (attempt - 1);
+    long millis = INITIAL_BACKOFF.toMillis() << (attempt - 1);
     return Duration.ofMillis(millis + ThreadLocalRandom.current().nextLong(millis / 2));
   }
 
-  /** Whether it may be otherwise in a moment. */
-  private static boolean passes(RuntimeException failure) {
+  /** Whether the failure is transient. */
+  private static boolean isTransient(RuntimeException failure) {
     return !(failure instanceof BmcException refusal)
         || refusal.isTimeout()
         || refusal.isClientSide()
@@ -98,12 +97,12 @@ public final class RetryingCaller {
           case 409 -> refusal.getServiceCode().startsWith("Concurrent");
           case 429 -> true;
           case 501 -> false;
-          // Zero or less: no answer came.
+          // Zero or less means no response.
           default -> refusal.getStatusCode() >= 500 || refusal.getStatusCode() <= 0;
         };
   }
 
-  /** What people need of an error; the SDK's own message has a dozen lines. */
+  /** Summarizes an error. The SDK's own message has a dozen lines. */
   private static String reason(RuntimeException failure) {
     if (!(failure instanceof BmcException refusal)) {
       return String.valueOf(failure.getMessage());

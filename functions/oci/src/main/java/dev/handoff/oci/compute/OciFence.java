@@ -15,8 +15,8 @@ import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
 
 /**
- * Powers instances off by {@code STOP}, which does not ask the guest: {@code SOFTSTOP} gives a
- * silent machine 15 minutes to say goodbye.
+ * Powers instances off with {@code STOP}, which bypasses the guest. {@code SOFTSTOP} would wait 15
+ * minutes for an unresponsive machine.
  */
 public final class OciFence implements Fence {
 
@@ -50,21 +50,21 @@ public final class OciFence implements Fence {
       case OciResult.Stale<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.GivenUp<Instance>(String detail) -> new Fenced.NotYet(detail);
       case OciResult.NotCurrent<Instance> _ ->
-          throw new IllegalStateException("fencing does not ask who is current");
+          throw new IllegalStateException("fencing cannot be superseded");
     };
   }
 
-  /** The instance as OCI answers to STOP; as it was, if it is off or on its way. */
+  /** Sends STOP and returns the instance. Skips one that is off or terminating. */
   private OciResult<Instance> stop(Instance instance, RetryScope scope) {
     return switch (instance.getLifecycleState()) {
       case Stopped, Terminating, Terminated -> new OciResult.Done<>(instance);
-      // Perhaps by somebody's SOFTSTOP, so that too is cut short.
+      // Stopping may mean a SOFTSTOP, so force that off too.
       case Stopping, Running, Starting, Moving, Provisioning, CreatingImage, UnknownEnumValue ->
           scope.change("InstanceAction STOP", () -> stopped(instance));
     };
   }
 
-  /** A conflict says that it is in between two states, which is news but no failure. */
+  /** A conflict means that the instance is changing state. That is not an error. */
   private Instance stopped(Instance instance) {
     try {
       return compute

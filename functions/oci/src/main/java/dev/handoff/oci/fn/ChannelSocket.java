@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
-/** A connection by a Unix socket, for a library that knows only {@link Socket}s. */
+/** Adapts a Unix socket connection for a library that needs a {@link Socket}. */
 final class ChannelSocket extends Socket {
 
   private final SocketChannel channel;
@@ -49,7 +49,7 @@ final class ChannelSocket extends Socket {
     channel.shutdownOutput();
   }
 
-  /** There is none: who is at the other end is the platform, and it sets the limits. */
+  /** Returns 0 (no timeout). The peer is the platform, which enforces its own. */
   @Override
   public int getSoTimeout() {
     return 0;

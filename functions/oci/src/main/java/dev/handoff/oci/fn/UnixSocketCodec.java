@@ -90,24 +90,24 @@ public final class UnixSocketCodec implements EventCodec {
     } catch (java.nio.channels.ClosedByInterruptException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      throw new IllegalStateException("the function cannot be called by " + socket, e);
+      throw new IllegalStateException("cannot serve calls on " + socket, e);
     }
   }
 
   /**
-   * The platform takes the appearance of the socket for "ready", and has another user: so it is
-   * made under another name first, opened to everybody in its directory, and then linked.
+   * The platform runs as another user and treats the function as ready once the socket exists. So
+   * bind under another name, open the permissions, and then create the link.
    */
   private void listen(ServerSocketChannel server) throws IOException {
-    Path made = socket.resolveSibling("made-" + socket.getFileName());
-    Files.deleteIfExists(made);
+    Path bound = socket.resolveSibling("made-" + socket.getFileName());
+    Files.deleteIfExists(bound);
     Files.deleteIfExists(socket);
-    server.bind(UnixDomainSocketAddress.of(made));
-    Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-rw-rw-"));
-    Files.createSymbolicLink(socket, made.getFileName());
+    server.bind(UnixDomainSocketAddress.of(bound));
+    Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-rw-rw-"));
+    Files.createSymbolicLink(socket, bound.getFileName());
   }
 
-  /** A connection that breaks ends, and the next one is taken. */
+  /** Serves one connection until it closes or breaks. */
   private static void serve(HttpService service, SocketChannel channel) throws IOException {
     HttpContext context = new BasicHttpContext();
     try (DefaultBHttpServerConnection connection = new DefaultBHttpServerConnection(BUFFER)) {
@@ -116,15 +116,15 @@ public final class UnixSocketCodec implements EventCodec {
         service.handleRequest(connection, context);
       }
     } catch (ConnectionClosedException e) {
-      // The platform has hung up between two calls, as it may.
+      // The platform may close the connection between calls.
     } catch (HttpException | IOException e) {
-      logged("connection ended", e);
+      log("connection ended", e);
     }
   }
 
-  /** What is printed here goes where the platform keeps the function's log. */
+  /** Writes to the function's log. */
   @SuppressWarnings("SystemOut")
-  private static void logged(String what, Exception e) {
+  private static void log(String what, Exception e) {
     System.err.println(what + ": " + e);
   }
 
@@ -134,8 +134,8 @@ public final class UnixSocketCodec implements EventCodec {
     try {
       output = handler.handle(input(request));
     } catch (RuntimeException e) {
-      // Of this call alone: a body that broke off, for example.
-      logged("call failed", e);
+      // Only this call fails, for example on a truncated body.
+      log("call failed", e);
       response.setStatusCode(HttpStatus.SC_INTERNAL_SERVER_ERROR);
       return;
     }
@@ -178,7 +178,7 @@ public final class UnixSocketCodec implements EventCodec {
     return found == null ? "" : found.getValue();
   }
 
-  /** Without one that can be read there is none. */
+  /** A missing or invalid value means no deadline. */
   private static Instant deadline(String text) {
     try {
       return Instant.parse(text.toUpperCase(Locale.ROOT));

@@ -1,6 +1,6 @@
 /**
- * The Fn project's contract for containers: HTTP by a Unix socket. The Java FDK's own codec for it
- * needs a native library that its jar does not bring, so the JDK's sockets do it here.
+ * Fn's container contract: HTTP over a Unix socket. Uses JDK sockets, because the Java FDK's codec
+ * needs a native library that is not in its jar.
  */
 @NullMarked
 package dev.handoff.oci.fn;

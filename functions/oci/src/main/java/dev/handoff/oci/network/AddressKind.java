@@ -11,41 +11,41 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One kind of address: where OCI shows it, and the calls that lead it to a VNIC. */
+/** Locates, moves and releases one kind of address. */
 interface AddressKind<A extends Address> {
 
   /** Finds one address. */
   Place locate(ClusterSpec spec, A address, RetryScope scope);
 
   /**
-   * Leads one address to a VNIC.
+   * Moves an address to a VNIC.
    *
-   * @param current asked before each changing call
+   * @param current checked before each mutating call
    */
   Moved move(ClusterSpec spec, A address, Destination to, BooleanSupplier current);
 
   /**
-   * Takes one address off the cluster's VNICs; what leads elsewhere is left as it is.
+   * Removes an address from the cluster's VNICs. Does nothing if it points elsewhere.
    *
-   * @param current asked before each changing call
+   * @param current checked before each mutating call
    */
   Moved release(ClusterSpec spec, A address, BooleanSupplier current);
 
-  /** Where an address is to lead. */
+  /** The target of a move. */
   record Destination(NodeSpec node, String vnic) {}
 
   /**
-   * Puts what a move came to into the caller's terms.
+   * Converts the result of a move for the caller.
    *
-   * @param scope what it was done with
-   * @param happened asks the cloud whether a change without an answer was carried out
+   * @param scope the scope that the move ran in
+   * @param happened checks whether an unanswered change was applied
    */
   static Moved conclude(
       Address address, OciResult<?> outcome, RetryScope scope, BooleanSupplier happened) {
     return switch (outcome) {
       case OciResult.Done<?> _ -> new Moved.Accepted(address);
       case OciResult.Refused<?> refused ->
-          scope.isDoubtful() && happened.getAsBoolean()
+          scope.isIndeterminate() && happened.getAsBoolean()
               ? new Moved.Accepted(address)
               : new Moved.Refused(address, refused.detail());
       case OciResult.Stale<?>(String detail) -> unknown(address, detail, scope, happened);
@@ -59,17 +59,17 @@ interface AddressKind<A extends Address> {
 
   private static Moved unknown(
       Address address, String detail, RetryScope scope, BooleanSupplier happened) {
-    return scope.isDoubtful() && happened.getAsBoolean()
+    return scope.isIndeterminate() && happened.getAsBoolean()
         ? new Moved.Accepted(address)
         : new Moved.Unknown(address, detail);
   }
 
-  /** The place that a failed reading leaves. */
+  /** Converts a failed read to a place. */
   static Place unreadable(OciResult.Failed<?> failed) {
     return new Place.Unreadable(failed.detail());
   }
 
-  /** The place of what is at a VNIC. */
+  /** Returns the place for a VNIC. */
   static Place at(ClusterSpec spec, @Nullable String vnic) {
     if (vnic == null) {
       return new Place.Nowhere();
@@ -80,7 +80,7 @@ interface AddressKind<A extends Address> {
         : new Place.Elsewhere("at " + vnic);
   }
 
-  /** The node of a cluster that a VNIC belongs to, if it is one of its nodes'. */
+  /** Returns the cluster node that has this VNIC, if any. */
   static Optional<NodeSpec> nodeAt(ClusterSpec spec, String vnic) {
     return spec.nodes().stream().filter(node -> vnic.equals(node.networkInterface())).findFirst();
   }

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Could the addresses of a spec be led to each of its nodes? Only reads. */
+/** Checks that a spec's addresses can move to each of its nodes. Read-only. */
 public final class Inspection {
 
   private final VirtualNetwork network;
@@ -39,7 +39,7 @@ public final class Inspection {
     tables = new RouteTables(network);
   }
 
-  /** What there is to say about a spec's network; empty if nothing. */
+  /** Returns the problems in a spec's network, if any. */
   public List<NetworkFinding> of(ClusterSpec spec) {
     List<Address> addresses = spec.addresses().toList();
     if (addresses.isEmpty()) {
@@ -53,22 +53,22 @@ public final class Inspection {
         switch (vnics.get(vnic, retries.reading())) {
           case OciResult.Done<Vnic>(Vnic shown) -> seen.put(node.name(), shown);
           case OciResult.Failed<Vnic> failed ->
-              findings.add(unseen("the interface of " + node.name(), failed));
+              findings.add(unreadable("the interface of " + node.name(), failed));
         }
       }
     }
     if (addresses.stream().anyMatch(Address.Route.class::isInstance)) {
-      seen.forEach((node, vnic) -> checked(node, vnic).ifPresent(findings::add));
+      seen.forEach((node, vnic) -> sourceDestCheck(node, vnic).ifPresent(findings::add));
     }
     Parallel.map(addresses, address -> address(address, seen)).forEach(findings::addAll);
     return findings;
   }
 
-  private static Optional<NetworkFinding> checked(String node, Vnic vnic) {
+  private static Optional<NetworkFinding> sourceDestCheck(String node, Vnic vnic) {
     return Boolean.FALSE.equals(vnic.getSkipSourceDestCheck())
         ? Optional.of(
             NetworkFinding.fail(
-                "%s of %s drops what a route leads to it: its source/destination check is on"
+                "%s of %s drops routed traffic: its source/destination check is on"
                     .formatted(vnic.getId(), node),
                 "oci network vnic update --vnic-id %s --skip-source-dest-check true"
                     .formatted(vnic.getId())))
@@ -106,7 +106,7 @@ public final class Inspection {
                         "Get" + objects.kind(), () -> Optional.of(objects.get(ids.getFirst()))));
     switch (found) {
       case OciResult.Failed<Optional<IpObject>> failed ->
-          findings.add(unseen(address.displayName(), failed));
+          findings.add(unreadable(address.displayName(), failed));
       case OciResult.Done<Optional<IpObject>>(Optional<IpObject> ip) ->
           object(address.displayName(), ip).ifPresent(findings::add);
     }
@@ -117,8 +117,8 @@ public final class Inspection {
     if (ip.isEmpty()) {
       return Optional.of(
           NetworkFinding.warn(
-              shown + " is not there yet; it is made when it is first moved",
-              "is it spelt as you want it?"));
+              shown + " does not exist yet; the first move creates it",
+              "check that the address is correct"));
     }
     if (ip.get().primary()) {
       return Optional.of(
@@ -135,7 +135,7 @@ public final class Inspection {
                     .formatted(ip.get().id())));
   }
 
-  /** A private IP belongs to a subnet, and a subnet that is regional spans all domains. */
+  /** A private IP belongs to one subnet. A regional subnet spans all availability domains. */
   private static List<NetworkFinding> oneSubnet(String shown, Map<String, Vnic> seen) {
     Map<String, TreeSet<String>> nodes = new TreeMap<>();
     seen.forEach((node, vnic) ->
@@ -162,7 +162,8 @@ public final class Inspection {
                         .getPublicIp(GetPublicIpRequest.builder().publicIpId(address.id()).build())
                         .getPublicIp());
     switch (got) {
-      case OciResult.Failed<PublicIp> failed -> findings.add(unseen(address.displayName(), failed));
+      case OciResult.Failed<PublicIp> failed ->
+          findings.add(unreadable(address.displayName(), failed));
       case OciResult.Done<PublicIp>(PublicIp ip) -> {
         if (PublicIpStep.toward(address.privateIp(), ip)
             instanceof PublicIpStep.Never(String why)) {
@@ -173,14 +174,16 @@ public final class Inspection {
     findings.addAll(
         address.privateIp() == null
             ? seen.entrySet().stream()
-                .flatMap(each -> taken(address, each.getKey(), each.getValue().getId()))
+                .flatMap(
+                    each -> conflictingPublicIp(address, each.getKey(), each.getValue().getId()))
                 .toList()
             : carrier(address.privateIp(), address.name(), seen));
     return findings;
   }
 
   /** A private IP holds one public IP, and OCI gives new instances an ephemeral one. */
-  private Stream<NetworkFinding> taken(Address.PublicIp address, String node, String vnic) {
+  private Stream<NetworkFinding> conflictingPublicIp(
+      Address.PublicIp address, String node, String vnic) {
     RetryScope scope = retries.reading();
     OciResult<PublicIp> there =
         vnics
@@ -192,7 +195,7 @@ public final class Inspection {
             NetworkFinding.fail(
                 "%s cannot go to %s, whose primary private IP has the public IP %s"
                     .formatted(address.name(), node, other.getIpAddress()),
-                "take %s away from it".formatted(other.getId())))
+                "unassign %s".formatted(other.getId())))
         : Stream.of();
   }
 
@@ -212,7 +215,7 @@ public final class Inspection {
         retries.reading().read("GetPrivateIp", () -> new Ipv4Objects(network).get(privateIp));
     switch (got) {
       case OciResult.Failed<IpObject> failed ->
-          findings.add(unseen("the private IP of " + name, failed));
+          findings.add(unreadable("the private IP of " + name, failed));
       case OciResult.Done<IpObject>(IpObject ip) ->
           object(ip.address(), Optional.of(ip)).ifPresent(findings::add);
     }
@@ -221,7 +224,7 @@ public final class Inspection {
 
   private Stream<NetworkFinding> table(String id) {
     return switch (tables.rules(id, retries.reading())) {
-      case OciResult.Failed<List<RouteRule>> failed -> Stream.of(unseen(id, failed));
+      case OciResult.Failed<List<RouteRule>> failed -> Stream.of(unreadable(id, failed));
       case OciResult.Done<List<RouteRule>>(List<RouteRule> rules) ->
           RouteRules.unknown(rules).stream()
               .map(rule ->
@@ -233,9 +236,10 @@ public final class Inspection {
     };
   }
 
-  private static NetworkFinding unseen(String what, OciResult.Failed<?> failed) {
+  private static NetworkFinding unreadable(String what, OciResult.Failed<?> failed) {
     return NetworkFinding.fail(
-        what + " cannot be seen: " + failed.detail(),
-        "is it in this region and compartment, and spelt as in the spec?");
+        what + " cannot be read: " + failed.detail(),
+        "check that it is in this region and compartment, and that the spec names it "
+            + "correctly");
   }
 }

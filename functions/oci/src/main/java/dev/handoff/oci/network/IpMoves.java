@@ -5,8 +5,8 @@ import dev.handoff.oci.attempt.RetryScope;
 import java.util.function.Predicate;
 
 /**
- * Leads IP objects to VNICs and away from them. Each change names what was read by its ETag; where
- * somebody else was faster, it is read again and thought over again.
+ * Assigns IP objects to VNICs and detaches them. Each change is conditional on the ETag. On a
+ * conflict, it reads the object and decides again.
  */
 final class IpMoves {
 
@@ -16,8 +16,8 @@ final class IpMoves {
     this.objects = objects;
   }
 
-  /** Assigns an IP to a VNIC; no call if it is there. A public IP on it travels along. */
-  OciResult<IpObject> bring(String id, String vnic, RetryScope scope) {
+  /** Assigns an IP to a VNIC, unless it is already there. Its public IP moves with it. */
+  OciResult<IpObject> moveTo(String id, String vnic, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
       OciResult<IpObject> assigned =
           get(id, scope)
@@ -36,12 +36,12 @@ final class IpMoves {
   }
 
   /**
-   * Takes an IP from its VNIC; no call if it has none. An ephemeral one would cease to exist
-   * without a VNIC, so it is made a reserved one first.
+   * Detaches an IP from its VNIC, if any. Reserves an ephemeral IP first, because detaching would
+   * delete it.
    *
-   * @param ours the VNICs that it may be taken from; elsewhere it is left as it is
+   * @param ours the VNICs to detach from; an IP on any other is left alone
    */
-  OciResult<IpObject> takeOff(String id, Predicate<String> ours, RetryScope scope) {
+  OciResult<IpObject> release(String id, Predicate<String> ours, RetryScope scope) {
     for (int attempt = 1; ; attempt++) {
       OciResult<IpObject> off =
           get(id, scope)

@@ -3,13 +3,13 @@ package dev.handoff.oci.network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An IP address as an object of its own in a subnet, IPv4 or IPv6.
+ * An IPv4 or IPv6 address resource in a subnet.
  *
  * @param id its OCID
- * @param vnic the VNIC that holds it; null: none, it is only reserved
- * @param etag of what was read
- * @param primary it was made with its VNIC and cannot leave it
- * @param reserved it outlives its VNIC, and may be without one
+ * @param vnic the VNIC that holds it; null if it is only reserved
+ * @param etag its ETag when it was read
+ * @param primary it was created with its VNIC and cannot move
+ * @param reserved it outlives its VNIC and can be unassigned
  */
 record IpObject(
     String id,

@@ -3,32 +3,32 @@ package dev.handoff.oci.network;
 import java.util.List;
 
 /**
- * What OCI can do with one kind of IP object. Each change is one call, and all but {@link #create}
- * take effect only on what the {@link IpObject} shows, by If-Match.
+ * OCI operations on one kind of IP object. Each change is one call. All except {@link #create} send
+ * the ETag of the {@link IpObject} in If-Match.
  */
 interface IpObjects {
 
-  /** OCI's name of the objects in the names of its calls: {@code PrivateIp} or {@code Ipv6}. */
+  /** Returns the type as used in operation names: {@code PrivateIp} or {@code Ipv6}. */
   String kind();
 
-  /** The OCIDs of an address in a subnet: one, or none. */
+  /** Returns the OCIDs of an address in a subnet (at most one). */
   List<String> find(String subnet, String address);
 
   IpObject get(String id);
 
-  /** Assigns it to a VNIC of its subnet, whoever holds it. */
+  /** Assigns the IP to a VNIC in its subnet, even if another holds it. */
   IpObject assign(IpObject ip, String vnic);
 
-  /** Lets it outlive its VNIC. */
+  /** Makes the IP outlive its VNIC. */
   IpObject reserve(IpObject ip);
 
-  /** Takes it from its VNIC. */
+  /** Detaches the IP from its VNIC. */
   IpObject detach(IpObject ip);
 
   /**
-   * Makes a reserved one.
+   * Creates a reserved IP.
    *
-   * @param token the same token makes only one
+   * @param token idempotency token
    */
   IpObject create(String vnic, String address, String token);
 }

@@ -1,26 +1,26 @@
 package dev.handoff.oci.network;
 
 /**
- * Something about the network of a cluster that a person should know before an address must move.
+ * A network problem that an operator should know about before an address must move.
  *
- * @param what is wrong, where
- * @param remedy what to do about it, a command where there is one
+ * @param what the problem and its location
+ * @param remedy the fix, as a command if possible
  */
-public record NetworkFinding(Weight weight, String what, String remedy) {
+public record NetworkFinding(Severity weight, String what, String remedy) {
 
-  /** How bad it is. */
-  public enum Weight {
-    /** An address cannot be led to one of its nodes. */
+  /** Severity. */
+  public enum Severity {
+    /** An address cannot move to one of its nodes. */
     FAIL,
-    /** It can, but something else may surprise. */
+    /** The address can move, but there is a caveat. */
     WARN
   }
 
   static NetworkFinding fail(String what, String remedy) {
-    return new NetworkFinding(Weight.FAIL, what, remedy);
+    return new NetworkFinding(Severity.FAIL, what, remedy);
   }
 
   static NetworkFinding warn(String what, String remedy) {
-    return new NetworkFinding(Weight.WARN, what, remedy);
+    return new NetworkFinding(Severity.WARN, what, remedy);
   }
 }

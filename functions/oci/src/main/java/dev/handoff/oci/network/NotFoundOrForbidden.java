@@ -1,6 +1,6 @@
 package dev.handoff.oci.network;
 
-/** OCI says the same of what is not there and of what the caller may not see. */
+/** OCI returns the same error for missing and forbidden resources. */
 final class NotFoundOrForbidden {
 
   static final String HINT = " not found or not permitted";

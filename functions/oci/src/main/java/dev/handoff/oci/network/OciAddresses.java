@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Private IPs, reserved public IPs and routes of a VCN. All are attempted at the same time. Each
- * change is preceded by the question whether this evaluation is still the newest, names the ETag of
- * what it was decided on, is bounded in time, and is read back by the caller.
+ * Moves a VCN's private IPs, reserved public IPs and routes in parallel. Each change first checks
+ * that this evaluation is still the newest. It is conditional on an ETag, has a timeout, and is
+ * read back by the caller.
  */
 public final class OciAddresses implements Addresses {
 
@@ -46,7 +46,7 @@ public final class OciAddresses implements Addresses {
           try {
             return new Located(address, place(spec, address, retries.reading()));
           } catch (RuntimeException e) {
-            // An answer that makes no sense says nothing of the other addresses.
+            // A malformed response must not affect the other addresses.
             return new Located(address, new Place.Unreadable(address.displayName() + ": " + e));
           }
         });
@@ -102,7 +102,7 @@ public final class OciAddresses implements Addresses {
     };
   }
 
-  /** One result each: where nobody could say who is current, the others go their own way. */
+  /** Returns one result per address. An exception, as from the current check, affects only one. */
   private static List<Moved> each(List<Address> addresses, Function<Address, Moved> work) {
     return Parallel.map(
         addresses,

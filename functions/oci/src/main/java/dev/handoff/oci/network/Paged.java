@@ -5,29 +5,29 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lists that come in pages, any of which may be empty. */
+/** Reads paginated lists. Any page may be empty. */
 final class Paged {
 
-  private static final int MOST_PAGES = 100;
+  private static final int MAX_PAGES = 100;
 
   private Paged() {}
 
   /**
-   * A part of a list.
+   * One page.
    *
-   * @param next what to ask for the next part with; null: this is the last
+   * @param next token for the next page; null on the last page
    */
   record Page<T>(List<T> items, @Nullable String next) {}
 
   /**
-   * All of it.
+   * Reads all pages.
    *
-   * @throws IllegalStateException if it does not end
+   * @throws IllegalStateException if there are too many
    */
   static <T> List<T> all(Function<@Nullable String, Page<T>> read) {
     List<T> all = new ArrayList<>();
     String next = null;
-    for (int i = 0; i < MOST_PAGES; i++) {
+    for (int i = 0; i < MAX_PAGES; i++) {
       Page<T> page = read.apply(next);
       all.addAll(page.items());
       next = page.next();
@@ -35,6 +35,6 @@ final class Paged {
         return all;
       }
     }
-    throw new IllegalStateException("a list of OCI has more than " + MOST_PAGES + " pages");
+    throw new IllegalStateException("an OCI list has more than " + MAX_PAGES + " pages");
   }
 }

@@ -21,9 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Secondary private IPs and IPv6 addresses, across the availability domains of a regional subnet.
- * An ephemeral one goes with the instance that holds it when that is terminated: one that is not
- * there any more is made anew, and reserved.
+ * Moves secondary private IPs and IPv6 addresses across the availability domains of a regional
+ * subnet. Terminating an instance deletes its ephemeral IPs, so a missing IP is recreated as
+ * reserved.
  */
 final class PrivateIps implements AddressKind<PrivateIp> {
 
@@ -39,7 +39,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     v6 = new Family(new Ipv6Objects(network));
   }
 
-  /** IPv4 or IPv6, with the OCIDs that are known by address and subnet. */
+  /** IPv4 or IPv6, with OCIDs cached by subnet and address. */
   private record Family(IpObjects objects, IpMoves moves, Map<String, String> ids) {
     Family(IpObjects objects) {
       this(objects, new IpMoves(objects), new ConcurrentHashMap<>());
@@ -60,8 +60,8 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   }
 
   /**
-   * Looks in the subnets of all nodes; they should be one. A VNIC that cannot be seen, because its
-   * instance is gone, hides nothing as long as another shows the subnet.
+   * Searches the subnets of all nodes, normally just one. Skips the VNIC of a terminated instance
+   * if another VNIC gives the subnet.
    */
   private OciResult<Optional<IpObject>> find(
       ClusterSpec spec, PrivateIp address, RetryScope scope) {
@@ -98,8 +98,8 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   }
 
   /**
-   * Does something with the object of an address, if there is one. Its OCID stays the same until it
-   * is deleted, so it is looked up again only when nothing is found by it.
+   * Runs an action on the address's IP object, if it exists. The OCID is stable until deletion, so
+   * it is cached until a call returns not found.
    */
   private static OciResult<Optional<IpObject>> withId(
       Family family,
@@ -133,18 +133,22 @@ final class PrivateIps implements AddressKind<PrivateIp> {
   public Moved move(ClusterSpec spec, PrivateIp address, Destination to, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     OciResult<IpObject> moved =
-        vnics.subnet(to.vnic(), scope).then(subnet -> bring(subnet, address, to.vnic(), scope));
+        vnics
+            .subnet(to.vnic(), scope)
+            .then(subnet -> assignOrCreate(subnet, address, to.vnic(), scope));
     return AddressKind.conclude(
         address,
         moved,
         scope,
-        () -> locate(spec, address, retries.glancing()).equals(new Place.AtNode(to.node().name())));
+        () ->
+            locate(spec, address, retries.readingOnce())
+                .equals(new Place.AtNode(to.node().name())));
   }
 
-  private OciResult<IpObject> bring(
+  private OciResult<IpObject> assignOrCreate(
       String subnet, PrivateIp address, String vnic, RetryScope scope) {
     Family family = family(address);
-    Function<String, OciResult<IpObject>> assign = id -> family.moves().bring(id, vnic, scope);
+    Function<String, OciResult<IpObject>> assign = id -> family.moves().moveTo(id, vnic, scope);
     return withId(family, subnet, address, scope, assign)
         .then(ip ->
             ip.<OciResult<IpObject>>map(OciResult.Done::new)
@@ -161,10 +165,10 @@ final class PrivateIps implements AddressKind<PrivateIp> {
     if (!(created instanceof OciResult.Refused)) {
       return created;
     }
-    // Somebody may have made it since: another evaluation, or a person.
-    OciResult<Optional<IpObject>> brought =
-        withId(family, subnet, address, scope, id -> family.moves().bring(id, vnic, scope));
-    return brought.then(ip -> ip.<OciResult<IpObject>>map(OciResult.Done::new).orElse(created));
+    // Another evaluation or an operator may have just created it.
+    OciResult<Optional<IpObject>> assigned =
+        withId(family, subnet, address, scope, id -> family.moves().moveTo(id, vnic, scope));
+    return assigned.then(ip -> ip.<OciResult<IpObject>>map(OciResult.Done::new).orElse(created));
   }
 
   @Override
@@ -178,7 +182,7 @@ final class PrivateIps implements AddressKind<PrivateIp> {
                     ? new OciResult.Done<>(NONE)
                     : family
                         .moves()
-                        .takeOff(
+                        .release(
                             ip.get().id(),
                             vnic -> AddressKind.nodeAt(spec, vnic).isPresent(),
                             scope));
@@ -186,9 +190,9 @@ final class PrivateIps implements AddressKind<PrivateIp> {
         address,
         off,
         scope,
-        () -> locate(spec, address, retries.glancing()) instanceof Place.Nowhere);
+        () -> locate(spec, address, retries.readingOnce()) instanceof Place.Nowhere);
   }
 
-  /** What is not there is taken off already. */
+  /** Stands for a missing IP, which counts as released. */
   private static final IpObject NONE = new IpObject("", "", null, "", false, false);
 }

@@ -7,7 +7,7 @@ import com.oracle.bmc.core.model.PublicIp.Lifetime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reserved public IP needs next so that it ends where it is wanted.
+ * The next step in moving a reserved public IP to its target.
  *
  * <pre>
  *   AVAILABLE, UNASSIGNED ── Assign ──► ASSIGNING ──► ASSIGNED     (There)
@@ -18,26 +18,26 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface PublicIpStep {
 
-  /** It is where it is wanted. */
+  /** The IP is at the target. */
   record There() implements PublicIpStep {}
 
   /**
-   * It is on its way, here or elsewhere, and takes no call before it has arrived.
+   * The IP is moving and accepts no calls until it is done.
    *
-   * @param here it is on its way to where it is wanted
+   * @param here whether it is moving to the target
    */
   record Wait(boolean here, String detail) implements PublicIpStep {}
 
-  /** It can be told where to go. */
+  /** The IP can be assigned now. */
   record Assign() implements PublicIpStep {}
 
-  /** It can never go there. */
+  /** The IP cannot be moved. */
   record Never(String detail) implements PublicIpStep {}
 
   /**
-   * The next step.
+   * Returns the next step.
    *
-   * @param target OCID of the private IP that it is wanted at; null: at none
+   * @param target OCID of the target private IP; null to unassign
    */
   static PublicIpStep toward(@Nullable String target, PublicIp ip) {
     if (ip.getLifetime() == Lifetime.Ephemeral) {
@@ -45,22 +45,22 @@ sealed interface PublicIpStep {
           ip.getId() + " is an ephemeral public IP, which cannot move; use a reserved one");
     }
     if (ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Never(ip.getId() + " is the NAT gateway's: " + ip.getAssignedEntityId());
+      return new Never(ip.getId() + " belongs to a NAT gateway: " + ip.getAssignedEntityId());
     }
     LifecycleState state = ip.getLifecycleState();
     String at = ip.getAssignedEntityId();
     return switch (state) {
       case Assigned -> at != null && at.equals(target) ? new There() : new Assign();
       case Available, Unassigned -> target == null ? new There() : new Assign();
-      case Assigning -> new Wait(at != null && at.equals(target), words(ip));
-      case Unassigning -> new Wait(target == null, words(ip));
-      case Provisioning, UnknownEnumValue -> new Wait(false, words(ip));
-      case Terminating, Terminated -> new Never(words(ip) + ": somebody has deleted it");
+      case Assigning -> new Wait(at != null && at.equals(target), describe(ip));
+      case Unassigning -> new Wait(target == null, describe(ip));
+      case Provisioning, UnknownEnumValue -> new Wait(false, describe(ip));
+      case Terminating, Terminated -> new Never(describe(ip) + ": it was deleted");
     };
   }
 
-  /** What OCI shows of it. */
-  static String words(PublicIp ip) {
+  /** Describes the IP's state. */
+  static String describe(PublicIp ip) {
     String at = ip.getAssignedEntityId();
     return ip.getId()
         + " is "

@@ -21,14 +21,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reserved public IPs. A call only begins their move, and an assignment may fail without a word: so
- * they are watched until they have arrived, and sent again when they have not. One that is bound to
- * a secondary private IP moves with it, which is faster: that is one call, and takes effect at
- * once.
+ * Moves reserved public IPs. Assignment is asynchronous and can fail silently, so this class polls
+ * and retries. A public IP that is bound to a secondary private IP moves with it. That is faster:
+ * one call with immediate effect.
  */
 final class PublicIps implements AddressKind<Address.PublicIp> {
 
-  /** What UpdatePublicIp takes for "no private IP". */
+  /** The UpdatePublicIp value for "no private IP". */
   private static final String NONE = "";
 
   private final VirtualNetwork network;
@@ -45,7 +44,7 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
     moves = new IpMoves(privateIps);
   }
 
-  /** What was read, and its ETag. */
+  /** A public IP and its ETag. */
   private record Read(PublicIp ip, String etag) {}
 
   @Override
@@ -61,15 +60,15 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
       case Available, Unassigned -> new Place.Nowhere();
       case Assigned -> arrived(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
-          new Place.Elsewhere(PublicIpStep.words(ip));
-      case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.words(ip));
+          new Place.Elsewhere(PublicIpStep.describe(ip));
+      case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describe(ip));
     };
   }
 
   private Place arrived(ClusterSpec spec, Address.PublicIp address, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     if (at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway) {
-      return new Place.Elsewhere(PublicIpStep.words(ip));
+      return new Place.Elsewhere(PublicIpStep.describe(ip));
     }
     return switch (holder(at, scope)) {
       case OciResult.Done<IpObject>(IpObject holder) -> bound(spec, address, holder);
@@ -84,9 +83,9 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
       return new Place.Elsewhere("at " + holder.address() + ", which is at no VNIC");
     }
     Place place = AddressKind.at(spec, holder.vnic());
-    boolean asWished =
+    boolean matchesSpec =
         address.privateIp() == null ? holder.primary() : address.privateIp().equals(holder.id());
-    return asWished || !(place instanceof Place.AtNode(String node))
+    return matchesSpec || !(place instanceof Place.AtNode(String node))
         ? place
         : new Place.Elsewhere("at %s, but bound to %s".formatted(node, holder.address()));
   }
@@ -110,20 +109,23 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
       ClusterSpec spec, Address.PublicIp address, Destination to, BooleanSupplier current) {
     RetryScope scope = retries.changing(current);
     OciResult<Read> moved =
-        carrier(address, to, scope).then(privateIp -> drive(address.id(), privateIp, scope));
+        carrier(address, to, scope)
+            .then(privateIp -> assignAndWait(address.id(), privateIp, scope));
     return AddressKind.conclude(
         address,
         moved,
         scope,
-        () -> locate(spec, address, retries.glancing()).equals(new Place.AtNode(to.node().name())));
+        () ->
+            locate(spec, address, retries.readingOnce())
+                .equals(new Place.AtNode(to.node().name())));
   }
 
-  /** OCID of the private IP at the target's VNIC that the public IP is to be at. */
+  /** Returns the OCID of the private IP on the target VNIC that gets the public IP. */
   private OciResult<String> carrier(Address.PublicIp address, Destination to, RetryScope scope) {
     String privateIp = address.privateIp();
     return privateIp == null
         ? vnics.primaryIp(to.vnic(), scope)
-        : moves.bring(privateIp, to.vnic(), scope).then(ip -> new OciResult.Done<>(ip.id()));
+        : moves.moveTo(privateIp, to.vnic(), scope).then(ip -> new OciResult.Done<>(ip.id()));
   }
 
   @Override
@@ -131,17 +133,18 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
     RetryScope scope = retries.changing(current);
     OciResult<Read> released =
         get(address.id(), scope)
-            .then(read -> leadsToUs(spec, read.ip(), scope))
-            .then(ours -> ours ? drive(address.id(), null, scope) : get(address.id(), scope));
+            .then(read -> pointsToCluster(spec, read.ip(), scope))
+            .then(
+                ours -> ours ? assignAndWait(address.id(), null, scope) : get(address.id(), scope));
     return AddressKind.conclude(
         address,
         released,
         scope,
-        () -> locate(spec, address, retries.glancing()) instanceof Place.Nowhere);
+        () -> locate(spec, address, retries.readingOnce()) instanceof Place.Nowhere);
   }
 
-  /** Whether it is at a node of the cluster, or on its way to one. */
-  private OciResult<Boolean> leadsToUs(ClusterSpec spec, PublicIp ip, RetryScope scope) {
+  /** Whether the IP points to a cluster node, or is moving to one. */
+  private OciResult<Boolean> pointsToCluster(ClusterSpec spec, PublicIp ip, RetryScope scope) {
     String at = ip.getAssignedEntityId();
     return at == null || ip.getAssignedEntityType() == AssignedEntityType.NatGateway
         ? new OciResult.Done<>(false)
@@ -152,18 +155,18 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
   }
 
   /**
-   * Sends a public IP where it is wanted, and follows it until it is there or time is over.
+   * Assigns a public IP and polls until it is assigned or the deadline passes.
    *
-   * @param target OCID of a private IP; null: it is to be unassigned
+   * @param target OCID of a private IP; null to unassign
    */
-  private OciResult<Read> drive(String id, @Nullable String target, RetryScope scope) {
+  private OciResult<Read> assignAndWait(String id, @Nullable String target, RetryScope scope) {
     for (int sent = 0; ; ) {
       OciResult<Read> got = get(id, scope);
       if (!(got instanceof OciResult.Done<Read>(Read read))) {
         return got;
       }
       String detail;
-      boolean taken = false;
+      boolean accepted = false;
       switch (PublicIpStep.toward(target, read.ip())) {
         case PublicIpStep.There _ -> {
           return got;
@@ -172,25 +175,25 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
           return new OciResult.Refused<>(0, "Never", why);
         }
         case PublicIpStep.Wait(boolean here, String why) -> {
-          // Sent twice means that it has failed silently once, and may do so again.
-          taken = here && sent <= 1;
+          // A second request means that the first failed silently. That can happen again.
+          accepted = here && sent <= 1;
           detail = "%s, sent %d times".formatted(why, sent);
         }
         case PublicIpStep.Assign _ -> {
-          OciResult<Read> asked = send(read, target, scope);
-          if (asked instanceof OciResult.Refused<Read> refused && target != null) {
-            return explained(id, target, refused, scope);
+          OciResult<Read> response = send(read, target, scope);
+          if (response instanceof OciResult.Refused<Read> refused && target != null) {
+            return explainRefusal(id, target, refused, scope);
           }
-          if (!(asked instanceof OciResult.Done || asked instanceof OciResult.Stale)) {
-            return asked;
+          if (!(response instanceof OciResult.Done || response instanceof OciResult.Stale)) {
+            return response;
           }
           sent++;
           detail = "%s has not arrived, sent %d times".formatted(id, sent);
         }
       }
-      if (!scope.pause(retries.look())) {
-        // On its way to where it is wanted: the cloud has taken the call.
-        return taken ? got : new OciResult.GivenUp<>(detail);
+      if (!scope.pause(retries.pollInterval())) {
+        // If the IP is moving to the target, OCI has accepted the call.
+        return accepted ? got : new OciResult.GivenUp<>(detail);
       }
     }
   }
@@ -213,8 +216,8 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
         });
   }
 
-  /** A private IP holds one public IP, and what somebody else has put there is not ours to take. */
-  private OciResult<Read> explained(
+  /** A private IP holds one public IP. Reports a conflicting one, but never removes it. */
+  private OciResult<Read> explainRefusal(
       String id, String target, OciResult.Refused<Read> refused, RetryScope scope) {
     OciResult<PublicIp> there =
         scope.read(
@@ -233,8 +236,9 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
         ? new OciResult.Refused<>(
             refused.status(),
             refused.code(),
-            "%s cannot go to %s, which has the public IP %s (%s) already: take that away first; %s"
-                .formatted(id, target, other.getIpAddress(), other.getId(), refused.detail()))
+            "%s cannot go to %s, which has the public IP %s (%s) already: unassign that "
+                + "first; %s"
+                    .formatted(id, target, other.getIpAddress(), other.getId(), refused.detail()))
         : refused;
   }
 }

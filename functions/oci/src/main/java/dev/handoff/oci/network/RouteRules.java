@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Edits the rules of a route table, which can only be put back all together: every rule but one
- * stays as it was. Source: RouteRule and UpdateRouteTable,
+ * Edits one rule of a route table and preserves the others. OCI only replaces the whole list.
+ * Source: RouteRule and UpdateRouteTable,
  * docs.oracle.com/en-us/iaas/api/#/en/iaas/20160918/RouteTable/UpdateRouteTable.
  */
 final class RouteRules {
 
   private RouteRules() {}
 
-  /** The rule for exactly this destination; what OCI itself has added is none. */
+  /** Returns the rule for exactly this destination. Ignores rules added by OCI. */
   static Optional<RouteRule> rule(List<RouteRule> rules, String destination) {
     return rules.stream().filter(rule -> isFor(rule, destination)).findFirst();
   }
@@ -28,15 +28,15 @@ final class RouteRules {
         && rule.getRouteType() != RouteType.Local;
   }
 
-  /** The same rules with this destination led to a target, by a new rule if there is none. */
-  static List<RouteRule> leading(List<RouteRule> rules, String destination, String target) {
+  /** Returns the rules with the destination pointing to the target. Adds a rule if needed. */
+  static List<RouteRule> withTarget(List<RouteRule> rules, String destination, String target) {
     List<RouteRule> edited = new ArrayList<>();
     boolean found = false;
     for (RouteRule rule : rules) {
-      boolean theOne = !found && isFor(rule, destination);
-      found |= theOne;
-      RouteRule kept = accepted(rule);
-      edited.add(theOne ? kept.toBuilder().networkEntityId(target).build() : kept);
+      boolean matches = !found && isFor(rule, destination);
+      found |= matches;
+      RouteRule kept = forUpdate(rule);
+      edited.add(matches ? kept.toBuilder().networkEntityId(target).build() : kept);
     }
     if (!found) {
       edited.add(
@@ -49,19 +49,19 @@ final class RouteRules {
     return edited;
   }
 
-  /** The same rules without that for a destination. */
+  /** Returns the rules without the one for this destination. */
   static List<RouteRule> without(List<RouteRule> rules, String destination) {
     return rules.stream()
         .filter(rule -> !isFor(rule, destination))
-        .map(RouteRules::accepted)
+        .map(RouteRules::forUpdate)
         .toList();
   }
 
   /**
-   * A rule as OCI takes it back: of the deprecated name of the destination and the new one, it
-   * answers with both and accepts only one.
+   * Prepares a rule for an update. OCI returns both the deprecated and the new destination field,
+   * but accepts only one.
    */
-  private static RouteRule accepted(RouteRule rule) {
+  private static RouteRule forUpdate(RouteRule rule) {
     if (rule.getCidrBlock() == null || rule.getDestination() == null) {
       return rule;
     }
@@ -78,7 +78,7 @@ final class RouteRules {
     return kept.networkEntityId(rule.getNetworkEntityId()).build();
   }
 
-  /** A rule of a kind that is newer than this program, and that it could not put back. */
+  /** Finds a rule of an unknown type, which this version could not write back. */
   static Optional<RouteRule> unknown(List<RouteRule> rules) {
     return rules.stream()
         .filter(rule ->

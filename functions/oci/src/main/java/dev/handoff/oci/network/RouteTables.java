@@ -18,24 +18,24 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
- * Route tables, edited as a whole: read, changed, put back under the ETag of what was read. Where
- * somebody else was faster, the edit is made again on what is there now.
+ * Updates whole route tables by read-modify-write, conditional on the ETag. On a conflict, it
+ * reapplies the edit to the current rules.
  */
 final class RouteTables {
 
   private final VirtualNetwork network;
 
-  /** Two edits of one table at the same time would only send each other round again. */
+  /** Serializes edits per table. Concurrent edits would only cause retries. */
   private final Map<String, ReentrantLock> locks = new ConcurrentHashMap<>();
 
   RouteTables(VirtualNetwork network) {
     this.network = network;
   }
 
-  /** The rules of a table, and the ETag under which they can be put back. */
+  /** A table's rules and ETag. */
   private record Read(List<RouteRule> rules, String etag) {}
 
-  /** The rules of a table. */
+  /** Reads a table's rules. */
   OciResult<List<RouteRule>> rules(String table, RetryScope scope) {
     return read(table, scope).then(read -> new OciResult.Done<>(read.rules()));
   }
@@ -54,7 +54,7 @@ final class RouteTables {
   /**
    * Edits a table.
    *
-   * @param edit the rules as they are to be; empty, and no call, if they are right already
+   * @param edit returns the new rules, or empty to skip the update
    */
   OciResult<List<RouteRule>> edit(
       String table, Function<List<RouteRule>, Optional<List<RouteRule>>> edit, RetryScope scope) {

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Routes to the primary private IP of a VNIC, each in one or several tables. All tables are
- * attempted at the same time, each with its own result.
+ * Points routes to the primary private IP of a VNIC. Updates all tables of a route in parallel,
+ * with one result per table.
  */
 final class Routes implements AddressKind<Route> {
 
@@ -39,14 +39,14 @@ final class Routes implements AddressKind<Route> {
   }
 
   /**
-   * Where one table leads a route.
+   * A route's target in one table.
    *
-   * @param node empty: to none of the cluster's
-   * @param shown as a person names it
+   * @param node empty if it is not a cluster node
+   * @param shown the display name
    */
-  private record Lead(String node, String shown) {
+  private record NextHop(String node, String shown) {
 
-    static final Lead NOTHING = new Lead("", "nothing");
+    static final NextHop NOTHING = new NextHop("", "nothing");
   }
 
   @Override
@@ -55,14 +55,14 @@ final class Routes implements AddressKind<Route> {
     TreeSet<String> nodes = new TreeSet<>();
     int missing = 0;
     for (String table : route.tables()) {
-      OciResult<Lead> lead =
+      OciResult<NextHop> nextHop =
           tables
               .rules(table, scope)
-              .then(rules -> lead(spec, RouteRules.rule(rules, route.destination()), scope));
-      if (!(lead instanceof OciResult.Done<Lead>(Lead at))) {
-        return AddressKind.unreadable((OciResult.Failed<Lead>) lead);
+              .then(rules -> nextHop(spec, RouteRules.rule(rules, route.destination()), scope));
+      if (!(nextHop instanceof OciResult.Done<NextHop>(NextHop at))) {
+        return AddressKind.unreadable((OciResult.Failed<NextHop>) nextHop);
       }
-      missing += at.equals(Lead.NOTHING) ? 1 : 0;
+      missing += at.equals(NextHop.NOTHING) ? 1 : 0;
       nodes.add(at.node());
       shown.add(table + " to " + at.shown());
     }
@@ -74,24 +74,24 @@ final class Routes implements AddressKind<Route> {
         : new Place.Elsewhere(String.join(", ", shown));
   }
 
-  private OciResult<Lead> lead(ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
+  private OciResult<NextHop> nextHop(ClusterSpec spec, Optional<RouteRule> rule, RetryScope scope) {
     if (rule.isEmpty()) {
-      return new OciResult.Done<>(Lead.NOTHING);
+      return new OciResult.Done<>(NextHop.NOTHING);
     }
     String target = rule.get().getNetworkEntityId();
     if (!target.startsWith(PRIVATE_IP)) {
-      return new OciResult.Done<>(new Lead("", target));
+      return new OciResult.Done<>(new NextHop("", target));
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
     if (ip instanceof OciResult.Refused<IpObject> refused && refused.isHidden()) {
-      // A rule outlives its target, and leads into a black hole then.
-      return new OciResult.Done<>(new Lead("", target + NotFoundOrForbidden.HINT));
+      // A rule outlives its target and becomes a blackhole route.
+      return new OciResult.Done<>(new NextHop("", target + NotFoundOrForbidden.HINT));
     }
     return ip.then(at -> {
       String vnic = at.vnic();
       String node =
           vnic == null ? "" : AddressKind.nodeAt(spec, vnic).map(NodeSpec::name).orElse("");
-      return new OciResult.Done<>(new Lead(node, node.isEmpty() ? target : node));
+      return new OciResult.Done<>(new NextHop(node, node.isEmpty() ? target : node));
     });
   }
 
@@ -101,8 +101,8 @@ final class Routes implements AddressKind<Route> {
       return new Moved.Refused(
           route,
           route.displayName()
-              + ": OCI leads only IPv4 blocks to a node; IPv6 leads to gateways, and there are no"
-              + " prefix lists");
+              + ": OCI routes only IPv4 blocks to a node; IPv6 routes must point to gateways,"
+              + " and there are no prefix lists");
     }
     RetryScope scope = retries.changing(current);
     OciResult<String> target = forwarding(to).then(_ -> vnics.primaryIp(to.vnic(), scope));
@@ -114,33 +114,33 @@ final class Routes implements AddressKind<Route> {
             route.tables(),
             table -> {
               RetryScope own = scope.part();
-              return result(table, lead(table, route, privateIp, own), own);
+              return result(table, pointTo(table, route, privateIp, own), own);
             });
-    return TableResult.together(route, results)
+    return TableResult.combine(route, results)
         .orElseGet(() ->
-            locate(spec, route, retries.glancing()).equals(new Place.AtNode(to.node().name()))
+            locate(spec, route, retries.readingOnce()).equals(new Place.AtNode(to.node().name()))
                 ? new Moved.Accepted(route)
                 : new Moved.Unknown(route, TableResult.describe(results)));
   }
 
   /**
-   * Whether the VNIC would let in what a route leads to it: with its source/destination check on,
-   * it drops all of it. A check that cannot be seen does not stand in the way.
+   * Checks that the VNIC accepts routed traffic. It drops all of it if its source/destination check
+   * is on. An unreadable setting does not block the move.
    */
   private OciResult<String> forwarding(Destination to) {
-    OciResult<Vnic> vnic = vnics.get(to.vnic(), retries.glancing());
+    OciResult<Vnic> vnic = vnics.get(to.vnic(), retries.readingOnce());
     return vnic instanceof OciResult.Done<Vnic>(Vnic shown)
             && Boolean.FALSE.equals(shown.getSkipSourceDestCheck())
         ? new OciResult.Refused<>(
             0,
             "SourceDestCheck",
-            ("%s of %s drops what a route leads to it: its source/destination check is on; oci"
-                    + " network vnic update --vnic-id %s --skip-source-dest-check true")
+            ("%s of %s drops routed traffic: its source/destination check is on; oci "
+                    + "network vnic update --vnic-id %s --skip-source-dest-check true")
                 .formatted(to.vnic(), to.node().name(), to.vnic()))
         : new OciResult.Done<>(to.vnic());
   }
 
-  private OciResult<List<RouteRule>> lead(
+  private OciResult<List<RouteRule>> pointTo(
       String table, Route route, String privateIp, RetryScope scope) {
     return tables.edit(
         table,
@@ -149,12 +149,12 @@ final class Routes implements AddressKind<Route> {
                     .filter(rule -> privateIp.equals(rule.getNetworkEntityId()))
                     .isPresent()
                 ? Optional.empty()
-                : Optional.of(RouteRules.leading(rules, route.destination(), privateIp)),
+                : Optional.of(RouteRules.withTarget(rules, route.destination(), privateIp)),
         scope);
   }
 
   private static TableResult result(String table, OciResult<?> outcome, RetryScope scope) {
-    return new TableResult(table, outcome, scope.isDoubtful());
+    return new TableResult(table, outcome, scope.isIndeterminate());
   }
 
   @Override
@@ -166,23 +166,23 @@ final class Routes implements AddressKind<Route> {
               RetryScope scope = retries.changing(current);
               return result(table, remove(spec, table, route, scope), scope);
             });
-    return TableResult.together(route, results)
+    return TableResult.combine(route, results)
         .orElseGet(() ->
-            locate(spec, route, retries.glancing()) instanceof Place.Nowhere
+            locate(spec, route, retries.readingOnce()) instanceof Place.Nowhere
                 ? new Moved.Accepted(route)
                 : new Moved.Unknown(route, TableResult.describe(results)));
   }
 
-  /** Whose a rule is was read before its table is edited; the edit is of that rule only. */
+  /** Removes the rule if it points to a cluster node and is unchanged since that check. */
   private OciResult<List<RouteRule>> remove(
       ClusterSpec spec, String table, Route route, RetryScope scope) {
     return tables
         .rules(table, scope)
         .then(rules -> {
           Optional<RouteRule> rule = RouteRules.rule(rules, route.destination());
-          return lead(spec, rule, scope)
-              .then(lead -> {
-                if (lead.node().isEmpty()) {
+          return nextHop(spec, rule, scope)
+              .then(nextHop -> {
+                if (nextHop.node().isEmpty()) {
                   return new OciResult.Done<>(rules);
                 }
                 return tables.edit(

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What switching a route in one table came to.
+ * Result of changing a route in one table.
  *
- * @param doubtful a change was left without an answer
+ * @param doubtful a change got no response
  */
 record TableResult(String table, OciResult<?> outcome, boolean doubtful) {
 
   /**
-   * Sums the tables up: one refusal is a refusal, whatever became of the others.
+   * Combines the results. If one table refuses, the move is refused.
    *
-   * @return empty if the tables themselves must be asked
+   * @return empty if the tables must be read back
    */
-  static Optional<Moved> together(Route route, List<TableResult> results) {
+  static Optional<Moved> combine(Route route, List<TableResult> results) {
     if (results.stream().allMatch(TableResult::isDone)) {
       return Optional.of(new Moved.Accepted(route));
     }
@@ -40,7 +40,7 @@ record TableResult(String table, OciResult<?> outcome, boolean doubtful) {
     return outcome instanceof OciResult.Done;
   }
 
-  /** Each table with what became of it. */
+  /** Lists each table with its result. */
   static String describe(List<TableResult> results) {
     return results.stream()
         .map(result -> result.table + ": " + result.describe())

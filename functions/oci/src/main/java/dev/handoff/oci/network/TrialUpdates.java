@@ -31,11 +31,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether the calls that a spec may lead to are permitted to whoever runs this. OCI has
- * no dry run. But a change under an ETag that nothing has is refused for that ETag where it is
- * permitted, and as not found where it is not; and it asks for what is so already, so that nothing
- * is changed even by a service that overlooks the ETag. A power action has nothing of that kind: it
- * is not tried, only the instance is read.
+ * Checks that the caller may make the calls that a spec needs. OCI has no dry run, so this sends
+ * updates with a bogus ETag. A permitted update fails on the ETag, and a forbidden one returns not
+ * found. Each update sets the current value, so it is harmless even if the ETag is ignored. Power
+ * actions cannot be tested this way, so the instance is only read.
  */
 public final class TrialUpdates {
 
@@ -56,7 +55,7 @@ public final class TrialUpdates {
     vnics = new Vnics(network);
   }
 
-  /** Tries every call that a spec may lead to, one attempt each. */
+  /** Tries each call that the spec may need, without retries. */
   public List<Permission> of(ClusterSpec spec) {
     Stream<Supplier<List<Permission>>> ofNodes =
         spec.nodes().stream().map(node -> () -> node(spec, node));
@@ -106,7 +105,7 @@ public final class TrialUpdates {
       case Address.PrivateIp ip -> privateIp(spec, ip);
       case Address.PublicIp ip -> publicIp(ip);
       case Address.Route route -> route.tables().stream().flatMap(this::table).toList();
-      // AWS's; a spec with one says so itself when it is to be moved.
+      // AWS only. A move reports the error.
       case Address.ElasticIp _ -> List.of();
     };
   }
@@ -122,14 +121,15 @@ public final class TrialUpdates {
     if (vnic.isEmpty()) {
       return List.of();
     }
-    RetryScope scope = effort();
+    RetryScope scope = newScope();
     OciResult<List<String>> found =
         vnics
             .subnet(vnic.get(), scope)
             .then(subnet ->
                 scope.read(
                     "List" + objects.kind() + "s", () -> objects.find(subnet, address.address())));
-    Permission listing = ruled("List" + objects.kind() + "s", address.displayName(), found, scope);
+    Permission listing =
+        toPermission("List" + objects.kind() + "s", address.displayName(), found, scope);
     return found instanceof OciResult.Done<List<String>>(List<String> ids) && !ids.isEmpty()
         ? Stream.concat(Stream.of(listing), object(objects, ids.getFirst(), address.displayName()))
             .toList()
@@ -195,34 +195,35 @@ public final class TrialUpdates {
                     .build()));
   }
 
-  /** What cannot be read is not tried to be changed: the answer would be the same. */
+  /** Skips the update if the read fails, because it would fail the same way. */
   private <T> Stream<Permission> readAndUpdate(
       String kind, String on, Supplier<T> get, Function<T, ?> update) {
-    RetryScope reading = effort();
+    RetryScope reading = newScope();
     OciResult<T> got = reading.read("Get" + kind, get);
-    Permission read = ruled("Get" + kind, on, got, reading);
-    if (!(got instanceof OciResult.Done<T>(T thing))) {
+    Permission read = toPermission("Get" + kind, on, got, reading);
+    if (!(got instanceof OciResult.Done<T>(T resource))) {
       return Stream.of(read);
     }
-    RetryScope changing = effort();
-    OciResult<?> tried = changing.update("Update" + kind, () -> update.apply(thing));
-    return Stream.of(read, ruled("Update" + kind, on, tried, changing));
+    RetryScope changing = newScope();
+    OciResult<?> tried = changing.update("Update" + kind, () -> update.apply(resource));
+    return Stream.of(read, toPermission("Update" + kind, on, tried, changing));
   }
 
   private Permission read(String call, String on, Supplier<?> get) {
-    RetryScope scope = effort();
-    return ruled(call, on, scope.read(call, get), scope);
+    RetryScope scope = newScope();
+    return toPermission(call, on, scope.read(call, get), scope);
   }
 
-  private RetryScope effort() {
+  private RetryScope newScope() {
     return retries.changing(() -> true);
   }
 
-  private static Permission ruled(String call, String on, OciResult<?> outcome, RetryScope scope) {
+  private static Permission toPermission(
+      String call, String on, OciResult<?> outcome, RetryScope scope) {
     return switch (outcome) {
       case OciResult.Done<?> _ -> new Permission(call, on, Ruling.PERMITTED, "");
       case OciResult.Stale<?>(String detail) ->
-          scope.isDoubtful()
+          scope.isIndeterminate()
               ? new Permission(call, on, Ruling.UNCLEAR, detail)
               : new Permission(call, on, Ruling.PERMITTED, "");
       case OciResult.Refused<?> refused ->
@@ -233,7 +234,7 @@ public final class TrialUpdates {
               refused.detail());
       case OciResult.GivenUp<?>(String detail) -> new Permission(call, on, Ruling.UNCLEAR, detail);
       case OciResult.NotCurrent<?> _ ->
-          throw new IllegalStateException("a trial does not ask who is current");
+          throw new IllegalStateException("a trial update cannot be superseded");
     };
   }
 }

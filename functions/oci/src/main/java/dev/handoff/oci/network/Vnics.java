@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The nodes' interfaces. What never changes while a VNIC exists is asked once. */
+/** Reads the nodes' VNICs and caches their immutable attributes. */
 final class Vnics {
 
   private final VirtualNetwork network;
@@ -23,7 +23,7 @@ final class Vnics {
     this.network = network;
   }
 
-  /** A VNIC as it is now. */
+  /** Reads a VNIC, uncached. */
   OciResult<Vnic> get(String id, RetryScope scope) {
     return scope.read(
         "GetVnic",
@@ -34,7 +34,7 @@ final class Vnics {
         });
   }
 
-  /** OCID of the subnet that a VNIC is in. */
+  /** Returns the OCID of a VNIC's subnet. */
   OciResult<String> subnet(String id, RetryScope scope) {
     String known = subnets.get(id);
     return known != null
@@ -42,7 +42,7 @@ final class Vnics {
         : get(id, scope).then(vnic -> new OciResult.Done<>(vnic.getSubnetId()));
   }
 
-  /** OCID of the private IP that a VNIC was made with. */
+  /** Returns the OCID of a VNIC's primary private IP. */
   OciResult<String> primaryIp(String id, RetryScope scope) {
     String known = primaries.get(id);
     if (known != null) {

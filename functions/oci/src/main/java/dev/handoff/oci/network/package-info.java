@@ -1,4 +1,4 @@
-/** Addresses by OCI's Virtual Cloud Network. */
+/** Addresses in an OCI Virtual Cloud Network. */
 @NullMarked
 package dev.handoff.oci.network;
 

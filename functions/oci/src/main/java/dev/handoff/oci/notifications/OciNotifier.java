@@ -15,18 +15,19 @@ import dev.handoff.events.Alert;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Publishes an alert once for all subscribers. Notifications carries one body for all of them, and
- * no attributes: so the text for people comes first, and its last line is the alert for machines,
- * one JSON object with {@code id}, {@code attributes} and {@code entry}.
+ * Publishes an alert once for all subscribers. Notifications supports one body and no attributes.
+ * So the body starts with the readable text, and its last line is a JSON object with {@code id},
+ * {@code attributes} and {@code entry}.
  */
 public final class OciNotifier implements Notifier {
 
-  /** Bytes of one request, body and title; somewhat less than the 64 KB that the service takes. */
-  static final int MOST_BYTES = 60_000;
+  /** Size limit for body and title, a little below the service's 64 KB. */
+  static final int MAX_BYTES = 60_000;
 
   private static final int NOT_AUTHENTICATED = 401;
   private static final int THROTTLED = 429;
-  private static final String CUT = "\n[…] cut: the whole alert is in 'handoff history'";
+  private static final String TRUNCATION_NOTE =
+      "\n[…] cut: the whole alert is in 'handoff history'";
 
   private final NotificationDataPlane client;
 
@@ -47,7 +48,7 @@ public final class OciNotifier implements Notifier {
       client.publishMessage(publish);
       return new Delivery.Delivered();
     } catch (BmcException e) {
-      String sentence =
+      String detail =
           "alert %s to %s: %s %s [status %d, request %s]"
               .formatted(
                   alert.id(),
@@ -56,12 +57,12 @@ public final class OciNotifier implements Notifier {
                   e.getUnmodifiedMessage(),
                   e.getStatusCode(),
                   e.getOpcRequestId());
-      return isForGood(e) ? new Delivery.Refused(sentence) : new Delivery.Failed(sentence);
+      return isPermanent(e) ? new Delivery.Refused(detail) : new Delivery.Failed(detail);
     }
   }
 
-  /** A clock that is wrong and a full minute pass; a topic that is gone does not come back. */
-  private static boolean isForGood(BmcException e) {
+  /** Clock skew and rate limits are transient. A missing topic is permanent. */
+  private static boolean isPermanent(BmcException e) {
     int status = e.getStatusCode();
     return !e.isClientSide()
         && status >= 400
@@ -70,15 +71,17 @@ public final class OciNotifier implements Notifier {
         && status != THROTTLED;
   }
 
-  /** The text for people, a blank line, and one line for machines. */
+  /** Returns the readable text, a blank line and a JSON line. */
   static String body(Alert alert) {
-    String machines = machines(alert);
-    int left = MOST_BYTES - bytes(machines) - Alert.LONGEST_SUBJECT - bytes(CUT);
+    String jsonLine = jsonLine(alert);
+    int left = MAX_BYTES - bytes(jsonLine) - Alert.MAX_SUBJECT_LENGTH - bytes(TRUNCATION_NOTE);
     String text = alert.text().strip();
-    return (bytes(text) <= left ? text : cut(text, Math.max(0, left)) + CUT) + "\n\n" + machines;
+    return (bytes(text) <= left ? text : truncate(text, Math.max(0, left)) + TRUNCATION_NOTE)
+        + "\n\n"
+        + jsonLine;
   }
 
-  private static String machines(Alert alert) {
+  private static String jsonLine(Alert alert) {
     JsonObject attributes = new JsonObject();
     alert.attributes().forEach(attributes::addProperty);
     JsonObject line = new JsonObject();
@@ -88,7 +91,7 @@ public final class OciNotifier implements Notifier {
     return new Gson().toJson(line);
   }
 
-  /** What is no JSON of its own goes as a text. */
+  /** Sends invalid JSON as a string. */
   private static JsonElement entry(String json) {
     try {
       return JsonParser.parseString(json);
@@ -101,10 +104,10 @@ public final class OciNotifier implements Notifier {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  /** The longest beginning of whole characters that fits. */
-  private static String cut(String text, int most) {
-    int end = Math.min(text.length(), most);
-    while (bytes(text.substring(0, end)) > most) {
+  /** Truncates text at a character boundary. */
+  private static String truncate(String text, int maxBytes) {
+    int end = Math.min(text.length(), maxBytes);
+    while (bytes(text.substring(0, end)) > maxBytes) {
       end = text.offsetByCodePoints(end, -1);
     }
     return text.substring(0, end);

@@ -1,4 +1,4 @@
-/** Alerts by OCI Notifications. */
+/** Alerts through OCI Notifications. */
 @NullMarked
 package dev.handoff.oci.notifications;
 

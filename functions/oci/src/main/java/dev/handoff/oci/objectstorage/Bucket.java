@@ -24,25 +24,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The installation's bucket, as small texts under names. Object Storage is strongly consistent: a
- * read after a write that was answered sees it, and so does a listing.
+ * Stores small text objects in the installation's bucket. Object Storage is strongly consistent: a
+ * read after an acknowledged write sees it, and so does a listing.
  *
  * <pre>
  * clusters/{cluster}/record           version, writer, record
  * journal/{cluster}/{newest first}    an entry; the bucket's lifecycle rule removes old ones
- * fleet/losses/{cluster}              its time of modification is that of the newest loss
- * nodes/{cluster}/{node}/orders|plan  what the controller tells a node
- * nodes/{cluster}/{node}/heard        what is known of a node whose beats lie far back
+ * fleet/losses/{cluster}              modified at each node loss
+ * nodes/{cluster}/{node}/orders|plan  written by the controller for a node
+ * nodes/{cluster}/{node}/heard        last beat of a node with no recent beats
  * </pre>
  *
  * Every method throws {@link CloudUnavailable} when the bucket refuses or does not answer.
  */
 public final class Bucket {
 
-  /** The most names that one listing answers with. */
-  static final int PER_LISTING = 1_000;
+  /** Maximum number of names per page. */
+  static final int PAGE_SIZE = 1_000;
 
-  /** Without it the next write would replace whatever is there. */
+  /** Required: without it, the next write would be unconditional. */
   private static final String ETAG = "ETag";
 
   private final ObjectStorage client;
@@ -60,7 +60,7 @@ public final class Bucket {
   /**
    * An object.
    *
-   * @param etag names this content: another ETag, another write
+   * @param etag changes with each write
    */
   public record Stored(String text, String etag) {}
 
@@ -72,15 +72,15 @@ public final class Bucket {
     return bucket;
   }
 
-  /** Reads an object; empty: there is none of this name. */
+  /** Reads an object. Returns empty if it does not exist. */
   public Optional<Stored> get(String name) {
     return get(name, null);
   }
 
   /**
-   * Reads an object, if it is not the one that is known already.
+   * Reads an object unless it is unchanged.
    *
-   * @param known what it was when last seen, which is returned when it still is
+   * @param known the cached copy, returned if it is still current
    */
   public Optional<Stored> get(String name, @Nullable Stored known) {
     GetObjectRequest.Builder request =
@@ -107,7 +107,7 @@ public final class Bucket {
     }
   }
 
-  /** Writes an object, whatever is there. */
+  /** Writes an object unconditionally. */
   public void put(String name, String text) {
     calls.make("writing " + where(name), () -> write(request(name, text)));
   }
@@ -115,7 +115,7 @@ public final class Bucket {
   /**
    * Creates an object.
    *
-   * @return its ETag; empty: there is one already. After a reply that was lost it may be this one
+   * @return its ETag; empty if it exists, possibly from our own attempt whose reply was lost
    */
   public Optional<String> create(String name, String text) {
     return calls.unless(
@@ -127,9 +127,9 @@ public final class Bucket {
   /**
    * Replaces an object.
    *
-   * @param etag of what it must be now
-   * @return its new ETag; empty: it is another by now, or gone. After a reply that was lost it may
-   *     be this one
+   * @param etag the expected ETag
+   * @return the new ETag; empty if the object is gone or was changed, possibly by our own attempt
+   *     whose reply was lost
    */
   public Optional<String> replace(String name, String etag, String text) {
     return calls.unless(
@@ -156,8 +156,8 @@ public final class Bucket {
   /**
    * Deletes an object.
    *
-   * @param etag of what it must be now; null: whatever it is
-   * @return whether it is gone by this call; false: it is another, or was gone before
+   * @param etag the expected ETag; null to delete unconditionally
+   * @return false if the object has changed or was already gone
    */
   public boolean delete(String name, @Nullable String etag) {
     return calls
@@ -175,15 +175,15 @@ public final class Bucket {
         .isPresent();
   }
 
-  /** The first objects under a prefix, in the order of their names. */
-  List<Listed> list(String prefix, int most) {
+  /** Lists the first objects under a prefix, sorted by name. */
+  List<Listed> list(String prefix, int maxObjects) {
     List<Listed> listed = new ArrayList<>();
     String start = null;
     do {
-      ListObjects page = page(prefix, start, Math.min(PER_LISTING, most - listed.size()));
+      ListObjects page = page(prefix, start, Math.min(PAGE_SIZE, maxObjects - listed.size()));
       page.getObjects().forEach(each -> listed.add(listed(each)));
       start = page.getNextStartWith();
-    } while (start != null && listed.size() < most);
+    } while (start != null && listed.size() < maxObjects);
     return listed;
   }
 
@@ -211,7 +211,9 @@ public final class Bucket {
     return name + " in the bucket " + bucket;
   }
 
-  /** Not any 404: a bucket that is not there, or may not be read, says nothing of its objects. */
+  /**
+   * A missing or forbidden bucket also returns 404, but that does not mean the object is absent.
+   */
   private static boolean isAbsent(BmcException refusal) {
     return refusal.getStatusCode() == 404 && "ObjectNotFound".equals(refusal.getServiceCode());
   }

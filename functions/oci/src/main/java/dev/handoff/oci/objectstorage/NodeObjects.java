@@ -7,25 +7,25 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The objects of nodes. What was seen once is not fetched again as long as its ETag stays, which is
- * also how the node itself reads its orders and its plan. Only the controller may write them.
+ * Per-node objects, cached by ETag. Nodes read their orders and plans the same way. Only the
+ * controller may write these objects.
  */
 public final class NodeObjects {
 
   private final Bucket bucket;
-  private final Map<String, Stored> seen = new ConcurrentHashMap<>();
+  private final Map<String, Stored> cache = new ConcurrentHashMap<>();
 
   public NodeObjects(Bucket bucket) {
     this.bucket = bucket;
   }
 
-  /** Which of a node's objects. */
+  /** The type of object. */
   public enum Kind {
-    /** What the node is to do now. */
+    /** The node's current orders. */
     ORDERS,
-    /** What it runs and watches. */
+    /** The node's plan: what it runs and monitors. */
     PLAN,
-    /** Its newest beat, once that lies far back. */
+    /** The node's last beat, stored once it is old. */
     HEARD
   }
 
@@ -42,28 +42,29 @@ public final class NodeObjects {
     }
   }
 
-  /** Reads an object as it is now; empty: there is none. */
+  /** Reads the current object, or empty if there is none. */
   public Optional<Stored> get(ObjectKey key) {
-    Optional<Stored> there = bucket.get(key.name(), seen.get(key.name()));
-    there.ifPresentOrElse(stored -> seen.put(key.name(), stored), () -> seen.remove(key.name()));
-    return there;
+    Optional<Stored> current = bucket.get(key.name(), cache.get(key.name()));
+    current.ifPresentOrElse(
+        stored -> cache.put(key.name(), stored), () -> cache.remove(key.name()));
+    return current;
   }
 
-  /** What an object was when last seen; it may be another by now. */
+  /** Returns the cached object, which may be stale. */
   public Optional<Stored> lastSeen(ObjectKey key) {
-    return Optional.ofNullable(seen.get(key.name()));
+    return Optional.ofNullable(cache.get(key.name()));
   }
 
-  /** Writes an object, whatever is there. */
+  /** Writes an object unconditionally. */
   public void put(ObjectKey key, String text) {
     bucket.put(key.name(), text);
   }
 
   /**
-   * Replaces what was seen, or creates what was not there.
+   * Replaces or creates an object by compare-and-swap.
    *
-   * @param expected what it must be now; empty: nothing
-   * @return false: it is something else by now, which after a lost reply may be this very text
+   * @param expected the expected object; empty to create
+   * @return false on a conflict, possibly with our own attempt whose reply was lost
    */
   public boolean replace(ObjectKey key, Optional<Stored> expected, String text) {
     Optional<String> etag =
@@ -71,13 +72,14 @@ public final class NodeObjects {
             ? bucket.replace(key.name(), expected.get().etag(), text)
             : bucket.create(key.name(), text);
     etag.ifPresentOrElse(
-        written -> seen.put(key.name(), new Stored(text, written)), () -> seen.remove(key.name()));
+        written -> cache.put(key.name(), new Stored(text, written)),
+        () -> cache.remove(key.name()));
     return etag.isPresent();
   }
 
   /** Deletes an object, if there is one. */
   public void delete(ObjectKey key) {
     bucket.delete(key.name(), null);
-    seen.remove(key.name());
+    cache.remove(key.name());
   }
 }

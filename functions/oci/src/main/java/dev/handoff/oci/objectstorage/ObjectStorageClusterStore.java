@@ -15,27 +15,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One object for each cluster, replaced on condition of its ETag. Which ETag a version has, a read
- * has told before, so that a commit costs one call. Every commit carries an id of its own: when its
- * reply was lost, the next try is refused, and what lies there tells an earlier self from somebody
- * else.
+ * Stores one object per cluster, with writes conditional on the ETag. Reads cache the ETag, so a
+ * commit takes one call. Each commit has a unique id. If its reply is lost, the retry conflicts,
+ * and the stored id shows whether the write was ours.
  */
 public final class ObjectStorageClusterStore implements ClusterStore {
 
   private static final String PREFIX = "clusters/";
   private static final String SUFFIX = "/record";
 
-  /** What is stored. */
+  /** The stored format. */
   private record Versioned(long version, String writer, ClusterRecord record) {}
 
-  /** Which content a version is. */
+  /** The ETag of a version. */
   private record Known(long version, String etag) {}
 
   private final Bucket bucket;
   private final Time time;
   private final Map<String, Known> newest = new ConcurrentHashMap<>();
 
-  /** Makes a store; {@code time} gives versions. */
+  /** Creates a store. Versions derive from {@code time}. */
   public ObjectStorageClusterStore(Bucket bucket, Time time) {
     this.bucket = bucket;
     this.time = time;
@@ -46,7 +45,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     try {
       return reading(cluster, bucket.get(key(cluster)));
     } catch (CloudUnavailable e) {
-      return new Reading.Unreadable(sentence(e));
+      return new Reading.Unreadable(message(e));
     }
   }
 
@@ -97,11 +96,11 @@ public final class ObjectStorageClusterStore implements ClusterStore {
       return new Commit.Committed(version);
     } catch (CloudUnavailable e) {
       newest.remove(cluster);
-      return new Commit.Unknown(sentence(e));
+      return new Commit.Unknown(message(e));
     }
   }
 
-  /** Returns the new ETag; empty: what was expected is not there. */
+  /** Returns the new ETag, or empty on a conflict. */
   private Optional<String> write(String cluster, long expected, String json) {
     if (expected == 0) {
       return bucket.create(key(cluster), json);
@@ -110,7 +109,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     return etag == null ? Optional.empty() : bucket.replace(key(cluster), etag, json);
   }
 
-  /** The ETag of a version; null: this version is not there. */
+  /** Returns a version's ETag, or null if that version is not stored. */
   private @Nullable String etag(String cluster, long version) {
     Known known = newest.get(cluster);
     if (known == null || known.version() != version) {
@@ -121,9 +120,9 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   }
 
   private boolean isOurs(String cluster, String writer) {
-    Optional<Stored> there = bucket.get(key(cluster));
+    Optional<Stored> current = bucket.get(key(cluster));
     try {
-      return there.isPresent() && parse(there.get()).writer().equals(writer);
+      return current.isPresent() && parse(current.get()).writer().equals(writer);
     } catch (MalformedEvent e) {
       return false;
     }
@@ -132,8 +131,8 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>A removal whose reply was lost and that was repeated looks like a conflict: what is gone
-   * cannot say who removed it. The caller finds the cluster absent.
+   * <p>A retry after a lost reply reports a conflict, because a deleted object has no writer id.
+   * The caller then finds the cluster absent.
    */
   @Override
   public Commit remove(String cluster, long expected) {
@@ -142,7 +141,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
       boolean removed = etag != null && bucket.delete(key(cluster), etag);
       return removed ? new Commit.Committed(expected + 1) : new Commit.Conflict();
     } catch (CloudUnavailable e) {
-      return new Commit.Unknown(sentence(e));
+      return new Commit.Unknown(message(e));
     } finally {
       newest.remove(cluster);
     }
@@ -151,7 +150,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   /**
    * {@inheritDoc}
    *
-   * <p>A thousand a call. This is why journals lie elsewhere: a listing cannot leave them out.
+   * <p>Lists 1,000 per call. Journals use another prefix, because a listing cannot skip them.
    */
   @Override
   public List<String> clusters() {
@@ -166,7 +165,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     return PREFIX + cluster + SUFFIX;
   }
 
-  private static String sentence(CloudUnavailable e) {
+  private static String message(CloudUnavailable e) {
     return String.valueOf(e.getMessage());
   }
 }

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * One object for each cluster that ever lost a node, written at each loss. Their times are the
- * server's, so that functions with different clocks count alike. Written only when a node is lost.
+ * Stores one object per cluster, written only when the cluster loses a node. Uses the server's
+ * timestamps, so clock skew between functions does not affect the count.
  */
 public final class ObjectStorageFleet implements Fleet {
 
@@ -19,9 +19,9 @@ public final class ObjectStorageFleet implements Fleet {
   private final ClusterStore clusters;
 
   /**
-   * Builds a fleet.
+   * Creates a fleet.
    *
-   * @param clusters tells how many there are
+   * @param clusters provides the cluster count
    */
   public ObjectStorageFleet(Bucket bucket, ClusterStore clusters) {
     this.bucket = bucket;
@@ -31,7 +31,7 @@ public final class ObjectStorageFleet implements Fleet {
   /**
    * {@inheritDoc}
    *
-   * @param now only for people who look into the bucket: what counts is when the server wrote it
+   * @param now stored for information only; the count uses the server's timestamp
    */
   @Override
   public Losses noteLoss(String cluster, Instant now, Duration window) {

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One object for each entry, created and never replaced. Names run backwards in time, because a
- * listing begins with the smallest, and people ask for the newest.
+ * Stores each entry as an immutable object. Names sort newest first, because listings are ascending
+ * and users want recent entries.
  */
 public final class ObjectStorageJournal implements Journal {
 
   private static final String PREFIX = "journal/";
 
-  /** The largest of 13 digits: milliseconds until the year 2286. */
+  /** The largest 13-digit number. In milliseconds, it lasts until 2286. */
   private static final long LAST_MILLI = 9_999_999_999_999L;
 
   private static final long LAST_NUMBER = 9_999_999_999L;
@@ -38,7 +38,9 @@ public final class ObjectStorageJournal implements Journal {
     return Parallel.map(entries, this::append).stream().flatMap(Optional::stream).toList();
   }
 
-  /** Empty: it is there already, from an earlier evaluation or this call's lost first try. */
+  /**
+   * Returns empty if an earlier evaluation, or an attempt whose reply was lost, wrote the entry.
+   */
   private Optional<JournalEntry> append(JournalEntry entry) {
     return bucket.create(key(entry), Json.write(entry)).map(tag -> entry);
   }
@@ -62,7 +64,7 @@ public final class ObjectStorageJournal implements Journal {
         .toList();
   }
 
-  /** Empty: the lifecycle rule has removed it since it was listed. */
+  /** Returns empty if the lifecycle rule deleted the entry after the listing. */
   private Optional<JournalEntry> read(String name) {
     Optional<Stored> stored = bucket.get(name);
     return stored.map(there -> parse(name, there.text()));

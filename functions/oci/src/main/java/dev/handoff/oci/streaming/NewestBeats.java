@@ -10,7 +10,7 @@ import dev.handoff.oci.objectstorage.Bucket.Stored;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.NodeObjects.Kind;
 import dev.handoff.oci.objectstorage.NodeObjects.ObjectKey;
-import dev.handoff.oci.streaming.Tail.Look;
+import dev.handoff.oci.streaming.Tail.Scan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -19,15 +19,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest message of each node: out of its stream, or out of what is kept of it. A function that
- * stays warm goes on from where it stopped, which is one read for each node.
+ * Reads each node's newest message from its stream or from the stored copy. A warm function resumes
+ * from its cursor, which takes one read per node.
  */
 final class NewestBeats {
 
   private final Streams streams;
   private final NodeObjects objects;
   private final Time time;
-  private final Map<String, Look> looks = new ConcurrentHashMap<>();
+  private final Map<String, Scan> scans = new ConcurrentHashMap<>();
 
   NewestBeats(Streams streams, NodeObjects objects, Time time) {
     this.streams = streams;
@@ -38,8 +38,8 @@ final class NewestBeats {
   /**
    * Reads a node's newest message.
    *
-   * @return empty: it never said anything, or was forgotten since
-   * @throws CloudUnavailable if that cannot be told, also because it has no stream
+   * @return empty if the node never sent one, or was forgotten since
+   * @throws CloudUnavailable if the read fails or the node has no stream
    */
   Optional<Message> read(String cluster, String node) {
     String name = streams.name(cluster, node);
@@ -53,46 +53,49 @@ final class NewestBeats {
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);
     Instant now = time.now();
     try {
-      Both<Optional<Stored>, Look> both =
-          Parallel.both(() -> objects.get(key), () -> glance(partition, name, now));
-      Optional<StoredBeat> heard = StoredBeat.read(both.first());
-      Look look = whole(partition, name, both.second(), heard, now);
-      return newest(key, partition, look, both.first(), heard, now);
+      Both<Optional<Stored>, Scan> both =
+          Parallel.both(() -> objects.get(key), () -> recentScan(partition, name, now));
+      Optional<StoredBeat> storedBeat = StoredBeat.read(both.first());
+      Scan scan = completeScan(partition, name, both.second(), storedBeat, now);
+      return newest(key, partition, scan, both.first(), storedBeat, now);
     } catch (CloudUnavailable e) {
-      if (e.getCause() instanceof BmcException refusal && isOver(refusal.getStatusCode())) {
-        // The stream was deleted and perhaps made anew, or the cursor is none: begin from the
-        // start.
+      if (e.getCause() instanceof BmcException refusal && isPermanent(refusal.getStatusCode())) {
+        // The stream was deleted and perhaps recreated, or the cursor is invalid. Start over.
         streams.forget(name);
-        looks.remove(name);
+        scans.remove(name);
       }
       throw e;
     }
   }
 
-  private static boolean isOver(int status) {
+  private static boolean isPermanent(int status) {
     return status >= 400 && status < 500 && status != 429;
   }
 
-  private Look glance(Partition partition, String name, Instant now) {
-    return new Tail(partition).glance(looks.get(name), now, time.nanos());
+  private Scan recentScan(Partition partition, String name, Instant now) {
+    return new Tail(partition).scanRecent(scans.get(name), now, time.nanos());
   }
 
-  private Look whole(
-      Partition partition, String name, Look glance, Optional<StoredBeat> heard, Instant now) {
-    Look look =
-        glance.whole()
-            ? glance
+  private Scan completeScan(
+      Partition partition,
+      String name,
+      Scan recentScan,
+      Optional<StoredBeat> storedBeat,
+      Instant now) {
+    Scan scan =
+        recentScan.whole()
+            ? recentScan
             : new Tail(partition)
-                .search(base(partition, glance.newest(), heard), now, time.nanos());
-    looks.put(name, look);
-    return look;
+                .search(base(partition, recentScan.newest(), storedBeat), now, time.nanos());
+    scans.put(name, scan);
+    return scan;
   }
 
-  /** The newest message that is known to have been in this stream. */
+  /** Returns the newest known message of this stream. */
   private static @Nullable Message base(
-      Partition partition, @Nullable Message seen, Optional<StoredBeat> heard) {
+      Partition partition, @Nullable Message seen, Optional<StoredBeat> storedBeat) {
     Message kept =
-        heard
+        storedBeat
             .filter(known -> known.stream().equals(partition.stream()))
             .map(StoredBeat::message)
             .orElse(null);
@@ -102,42 +105,42 @@ final class NewestBeats {
   private Optional<Message> newest(
       ObjectKey key,
       Partition partition,
-      Look look,
+      Scan scan,
       Optional<Stored> stored,
-      Optional<StoredBeat> heard,
+      Optional<StoredBeat> storedBeat,
       Instant now) {
-    Message newest = look.newest();
+    Message newest = scan.newest();
     if (newest == null) {
-      // A stream that was made anew is empty; what its node said in the former one still holds.
-      return heard.filter(known -> known.text() != null).map(StoredBeat::message);
+      // A recreated stream is empty. The last beat from the old stream still applies.
+      return storedBeat.filter(known -> known.text() != null).map(StoredBeat::message);
     }
-    if (heard.isPresent() && heard.get().forgets(partition.stream(), newest)) {
+    if (storedBeat.isPresent() && storedBeat.get().forgets(partition.stream(), newest)) {
       return Optional.empty();
     }
-    boolean far = Duration.between(newest.at(), now).compareTo(Tail.RECENT) > 0;
-    if (far && (heard.isEmpty() || !heard.get().keeps(partition.stream(), newest))) {
-      keep(key, stored, StoredBeat.of(partition.stream(), newest));
+    boolean old = Duration.between(newest.at(), now).compareTo(Tail.RECENT) > 0;
+    if (old && (storedBeat.isEmpty() || !storedBeat.get().keeps(partition.stream(), newest))) {
+      store(key, stored, StoredBeat.of(partition.stream(), newest));
     }
     return Optional.of(newest);
   }
 
-  /** Somebody else may keep it, or forget the node, at the same time: that is as good. */
-  private void keep(ObjectKey key, Optional<Stored> stored, StoredBeat heard) {
-    String json = Json.write(heard);
+  /** Stores the beat. Losing a race against another store or a forget is harmless. */
+  private void store(ObjectKey key, Optional<Stored> stored, StoredBeat storedBeat) {
+    String json = Json.write(storedBeat);
     if (json.length() > Json.MAX_CHARS) {
-      return; // It could not be read back.
+      return; // Too large to read back.
     }
     try {
       objects.replace(key, stored, json);
     } catch (CloudUnavailable e) {
-      // What was read is as true without it, and the next look finds the same and tries again.
+      // The result is still valid. The next read retries the write.
     }
   }
 
   /**
-   * Forgets whatever a node has said up to now.
+   * Forgets all messages that a node has sent so far.
    *
-   * @throws CloudUnavailable if it may not be forgotten
+   * @throws CloudUnavailable if that may have failed
    */
   void forget(String cluster, String node) {
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);
@@ -145,10 +148,12 @@ final class NewestBeats {
     Optional<Partition> partition = streams.find(name);
     if (partition.isPresent()) {
       Instant now = time.now();
-      Optional<StoredBeat> heard = StoredBeat.read(objects.get(key));
-      Look look = whole(partition.get(), name, glance(partition.get(), name, now), heard, now);
-      if (look.newest() != null) {
-        objects.put(key, Json.write(StoredBeat.forgotten(partition.get().stream(), look.newest())));
+      Optional<StoredBeat> storedBeat = StoredBeat.read(objects.get(key));
+      Scan scan =
+          completeScan(
+              partition.get(), name, recentScan(partition.get(), name, now), storedBeat, now);
+      if (scan.newest() != null) {
+        objects.put(key, Json.write(StoredBeat.forgotten(partition.get().stream(), scan.newest())));
         return;
       }
     }

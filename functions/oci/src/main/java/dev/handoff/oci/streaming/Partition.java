@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stream's only partition. It may be read five times a second, by all who read it together, and a
- * cursor ends five minutes after it was given out.
+ * A stream's only partition. All readers share a limit of five reads per second. Cursors expire
+ * after five minutes.
  *
- * <p>Methods throw {@link dev.handoff.controller.port.CloudUnavailable} when the service refuses or
- * does not answer; what was throttled has been tried again by then.
+ * <p>Methods retry throttled calls. They throw {@link dev.handoff.controller.port.CloudUnavailable}
+ * if the service refuses or does not respond.
  */
 final class Partition {
 
-  private static final String ONLY = "0";
+  private static final String PARTITION_ID = "0";
 
-  /** What one read returns at most. */
-  private static final int MOST_CHARS = 1_000_000;
+  /** Size limit of one read. */
+  private static final int MAX_CHARS = 1_000_000;
 
   private final Stream client;
   private final String name;
@@ -40,10 +40,10 @@ final class Partition {
   }
 
   /**
-   * What was read in one go.
+   * Result of one read.
    *
-   * @param messages in the order in which they arrived; none: there were no more
-   * @param next where to read on
+   * @param messages in arrival order; empty at the end of the stream
+   * @param next cursor for the next read
    */
   record Batch(List<Message> messages, String next) {
 
@@ -51,16 +51,13 @@ final class Partition {
       return messages.isEmpty();
     }
 
-    /**
-     * Whether the service had no reason to keep anything back: it returns up to a megabyte, and no
-     * more messages than were asked for.
-     */
-    boolean isWhole(int most) {
-      return messages.size() < most
-          && messages.stream().mapToLong(m -> m.text().length()).sum() < MOST_CHARS / 2;
+    /** Whether the batch is below both limits of a read: one megabyte and the requested count. */
+    boolean isComplete(int maxMessages) {
+      return messages.size() < maxMessages
+          && messages.stream().mapToLong(m -> m.text().length()).sum() < MAX_CHARS / 2;
     }
 
-    /** The newest of them; there must be one. */
+    /** Returns the newest message. The batch must not be empty. */
     Message last() {
       return messages.getLast();
     }
@@ -71,31 +68,32 @@ final class Partition {
     return stream;
   }
 
-  /** A cursor to what arrived at this time or later. */
+  /** Creates a cursor for messages at or after this time. */
   String at(Instant time) {
-    return made(cursor(CreateCursorDetails.Type.AtTime).time(Date.from(time)));
+    return createOrThrow(cursor(CreateCursorDetails.Type.AtTime).time(Date.from(time)));
   }
 
-  /** A cursor to the oldest message that is kept. */
+  /** Creates a cursor at the oldest retained message. */
   String horizon() {
-    return made(cursor(CreateCursorDetails.Type.TrimHorizon));
+    return createOrThrow(cursor(CreateCursorDetails.Type.TrimHorizon));
   }
 
-  /** A cursor behind a message; empty: that lies too far back. */
+  /** Creates a cursor after an offset. Returns empty if the offset is too old. */
   Optional<String> after(long offset) {
     return create(cursor(CreateCursorDetails.Type.AfterOffset).offset(offset));
   }
 
   private static CreateCursorDetails.Builder cursor(CreateCursorDetails.Type type) {
-    return CreateCursorDetails.builder().partition(ONLY).type(type);
+    return CreateCursorDetails.builder().partition(PARTITION_ID).type(type);
   }
 
-  private String made(CreateCursorDetails.Builder details) {
-    return calls.make("making a cursor of " + this, () -> value(details));
+  private String createOrThrow(CreateCursorDetails.Builder details) {
+    return calls.make("creating a cursor for " + this, () -> value(details));
   }
 
   private Optional<String> create(CreateCursorDetails.Builder details) {
-    return calls.unless(Partition::isInvalid, "making a cursor of " + this, () -> value(details));
+    return calls.unless(
+        Partition::isInvalid, "creating a cursor for " + this, () -> value(details));
   }
 
   private String value(CreateCursorDetails.Builder details) {
@@ -112,21 +110,25 @@ final class Partition {
   /**
    * Reads from a cursor.
    *
-   * @param most messages, 1 to 10,000
+   * @param maxMessages messages, 1 to 10,000
    */
-  Batch read(String cursor, int most) {
-    return calls.make("reading " + this, () -> get(cursor, most));
+  Batch read(String cursor, int maxMessages) {
+    return calls.make("reading " + this, () -> get(cursor, maxMessages));
   }
 
-  /** Reads from a cursor that may have ended, or point to what is no longer kept: then empty. */
-  Optional<Batch> resume(String cursor, int most) {
-    return calls.unless(Partition::isInvalid, "reading " + this, () -> get(cursor, most));
+  /** Reads from a cursor. Returns empty if it has expired or its messages were trimmed. */
+  Optional<Batch> resume(String cursor, int maxMessages) {
+    return calls.unless(Partition::isInvalid, "reading " + this, () -> get(cursor, maxMessages));
   }
 
-  private Batch get(String cursor, int most) {
+  private Batch get(String cursor, int maxMessages) {
     GetMessagesResponse response =
         client.getMessages(
-            GetMessagesRequest.builder().streamId(stream).cursor(cursor).limit(most).build());
+            GetMessagesRequest.builder()
+                .streamId(stream)
+                .cursor(cursor)
+                .limit(maxMessages)
+                .build());
     return new Batch(
         response.getItems().stream().map(Partition::message).toList(),
         RetryingCaller.required(response.getOpcNextCursor(), "opc-next-cursor"));

@@ -8,28 +8,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is kept of a node's newest message, outside of its stream: so that "never heard" and "not
- * heard for days" stay apart when the stream has forgotten, and so that no function searches for it
- * twice. Streams cannot be emptied; a node is forgotten by a mark that nothing up to it counts.
+ * A copy of a node's newest message, stored outside its stream. It distinguishes "never seen" from
+ * "not seen for days" after retention ends, and avoids repeated searches. Streams cannot be
+ * emptied, so a node is forgotten with a tombstone that hides all earlier messages.
  *
- * @param stream OCID of the stream that said it
- * @param offset of the message there
- * @param at when it arrived, by the service's clock
- * @param text of the message; null: the node was forgotten after it
+ * @param stream OCID of the source stream
+ * @param offset the message's offset
+ * @param at arrival time, by the service's clock
+ * @param text the message; null for a tombstone
  */
 record StoredBeat(String stream, long offset, Instant at, @Nullable String text) {
 
-  /** Keeps a message. */
+  /** Copies a message. */
   static StoredBeat of(String stream, Message message) {
     return new StoredBeat(stream, message.offset(), message.at(), message.text());
   }
 
-  /** Forgets a message and all before it. */
+  /** Creates a tombstone for a message and all earlier ones. */
   static StoredBeat forgotten(String stream, Message message) {
     return new StoredBeat(stream, message.offset(), message.at(), null);
   }
 
-  /** What lies there; empty: nothing, or nothing of use, which is then written anew. */
+  /** Parses the object. Returns empty if it is missing or malformed; it is then rewritten. */
   static Optional<StoredBeat> read(Optional<Stored> stored) {
     try {
       return stored.isEmpty()
@@ -40,17 +40,17 @@ record StoredBeat(String stream, long offset, Instant at, @Nullable String text)
     }
   }
 
-  /** The message as the stream had it. */
+  /** Returns the original message. */
   Message message() {
     return new Message(offset, at, text == null ? "" : text);
   }
 
-  /** Whether this message of this stream does not count any more. */
+  /** Whether this is a tombstone that hides the message. */
   boolean forgets(String stream, Message message) {
     return text == null && stream.equals(this.stream) && message.offset() <= offset;
   }
 
-  /** Whether this is just that message. */
+  /** Whether this is a copy of the message. */
   boolean keeps(String stream, Message message) {
     return text != null && stream.equals(this.stream) && message.offset() == offset;
   }

@@ -23,19 +23,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Beats by a stream for each node, orders and plans by objects. A policy lets a node write to its
- * own stream and read its own objects, and nothing else: see docs/decisions/0013.
+ * Uses one stream per node for beats, and objects for orders and plans. A policy lets a node write
+ * only its own stream and read only its own objects. See docs/decisions/0013.
  */
 public final class StreamingNodeChannel implements NodeChannel {
 
-  /** So often may others write the same orders at the same time; each of them raises them. */
-  private static final int MOST_RACES = 32;
+  /** Limit on write conflicts for a node's orders. Each competing write raises the revision. */
+  private static final int MAX_CONFLICTS = 32;
 
   private final Streams streams;
   private final NewestBeats beats;
   private final NodeObjects objects;
 
-  /** Makes a channel; {@code time} tells how far back "a minute ago" is, and when cursors end. */
+  /** Creates a channel. Uses {@code time} for the one-minute window and cursor expiry. */
   public StreamingNodeChannel(
       OciClients clients, RetryingCaller calls, NodeObjects objects, Time time) {
     this.streams = new Streams(clients, calls);
@@ -72,37 +72,37 @@ public final class StreamingNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>A compare-and-swap on what was last seen there. A refusal shows what lies there by now:
-   * these very orders after a reply that was lost, newer ones, or older ones that lost their race.
+   * <p>Does a compare-and-swap against the cached object, and reads it again on a conflict. It then
+   * holds these orders (after a lost reply), newer ones, or older ones from a concurrent write.
    */
   @Override
   public Sent send(ClusterSpec spec, NodeSpec node, Orders wanted) {
     ObjectKey key = key(spec, node, Kind.ORDERS);
     String json = Json.write(wanted);
     try {
-      Optional<Stored> there =
+      Optional<Stored> current =
           objects
               .lastSeen(key)
               .filter(seen -> revision(seen) < wanted.revision())
               .or(() -> objects.get(key));
-      for (int race = 0; race < MOST_RACES; race++) {
-        if (there.isPresent() && revision(there.get()) >= wanted.revision()) {
-          return json.equals(there.get().text()) ? new Sent.Done() : new Sent.Superseded();
+      for (int race = 0; race < MAX_CONFLICTS; race++) {
+        if (current.isPresent() && revision(current.get()) >= wanted.revision()) {
+          return json.equals(current.get().text()) ? new Sent.Done() : new Sent.Superseded();
         }
-        if (objects.replace(key, there, json)) {
+        if (objects.replace(key, current, json)) {
           return new Sent.Done();
         }
-        there = objects.get(key);
+        current = objects.get(key);
       }
       return new Sent.Failed(
-          "orders for node %s: others wrote theirs %d times meanwhile"
-              .formatted(node.name(), MOST_RACES));
+          "orders for node %s: gave up after %d write conflicts"
+              .formatted(node.name(), MAX_CONFLICTS));
     } catch (CloudUnavailable e) {
       return new Sent.Failed("orders for node " + node.name() + ": " + e.getMessage());
     }
   }
 
-  /** What is no orders is older than all that are. */
+  /** Malformed orders count as older than any valid ones. */
   private static long revision(Stored stored) {
     try {
       return Json.read(stored.text(), Orders.class).revision();
@@ -130,9 +130,9 @@ public final class StreamingNodeChannel implements NodeChannel {
   /**
    * {@inheritDoc}
    *
-   * <p>The OCID of the node's stream. While that cannot be found it is the stream's name, under
-   * which nobody hears the node: its watchers say that they cannot read it, and get another plan
-   * when it can be found.
+   * <p>Returns the OCID of the node's stream, or its name if the stream cannot be found. Peers
+   * cannot read by name, so they report the node as unreadable. They get a new plan once the stream
+   * is found.
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The streams of an installation, found by their names, which is asked once each. A node has one of
- * its own, so that a policy can hold it to that one: what is read there was said by this node.
+ * Finds streams by name and caches them. A policy restricts each node to its own stream, so the
+ * stream identifies the sender.
  */
 final class Streams {
 
@@ -24,32 +24,32 @@ final class Streams {
     this.calls = calls;
   }
 
-  /** The name of a node's stream; a cluster's name has no dot. */
+  /** Returns the name of a node's stream. Cluster names contain no dots. */
   String name(String cluster, String node) {
     return clients.settings().name() + "." + cluster + "." + node;
   }
 
   /**
-   * The only partition of the stream of this name; empty: there is none, or it may not be seen.
+   * Returns the stream's only partition, or empty if the stream is missing or forbidden.
    *
-   * @throws dev.handoff.controller.port.CloudUnavailable if that cannot be told
+   * @throws dev.handoff.controller.port.CloudUnavailable if the lookup fails
    */
   Optional<Partition> find(String name) {
     Partition known = found.get(name);
     if (known != null) {
       return Optional.of(known);
     }
-    Optional<Partition> asked = ask(name);
-    asked.ifPresent(partition -> found.put(name, partition));
-    return asked;
+    Optional<Partition> result = lookUp(name);
+    result.ifPresent(partition -> found.put(name, partition));
+    return result;
   }
 
-  /** Lets the next search ask again: the stream that was known is gone. */
+  /** Removes a deleted stream from the cache. */
   void forget(String name) {
     found.remove(name);
   }
 
-  private Optional<Partition> ask(String name) {
+  private Optional<Partition> lookUp(String name) {
     ListStreamsRequest request =
         ListStreamsRequest.builder()
             .compartmentId(clients.settings().compartment())

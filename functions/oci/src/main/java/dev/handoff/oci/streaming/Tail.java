@@ -8,25 +8,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a partition. The service has no call for the newest message: one reads from some place
- * to the end. That place is where the last look stopped, as long as its cursor lives; else a minute
- * ago; else, for a node that was not heard for so long, a search that halves the time in between.
+ * Finds the newest message of a partition. The service has no call for that, so this class reads to
+ * the end. It starts at the last cursor if that is still valid, or else one minute ago. If that
+ * minute is empty, it does a binary search by time.
  */
 final class Tail {
 
-  /** A node that is alive has said something within this time, at whatever interval it beats. */
+  /** A live node sends a beat within this time, whatever its interval. */
   static final Duration RECENT = Duration.ofMinutes(1);
 
-  /** Cursors live for five minutes. */
-  private static final Duration CURSOR_LIFE = Duration.ofMinutes(4);
+  /** Cursors expire after five minutes. */
+  private static final Duration CURSOR_TTL = Duration.ofMinutes(4);
 
-  /** A stretch of time that is read through rather than halved again. */
-  private static final Duration STRETCH = Duration.ofMinutes(2);
+  /** The binary search reads a range of this length sequentially. */
+  private static final Duration LINEAR_SCAN_RANGE = Duration.ofMinutes(2);
 
-  private static final int PER_READ = 500;
+  private static final int BATCH_SIZE = 500;
 
-  /** A minute's messages of a megabyte a second, the most that a stream takes, are 60 reads. */
-  private static final int MOST_READS = 24;
+  /** At a stream's maximum of 1 MB/s, one minute of messages would take 60 reads. */
+  private static final int MAX_READS = 24;
 
   private final Partition partition;
 
@@ -35,68 +35,70 @@ final class Tail {
   }
 
   /**
-   * What a look at the end has shown.
+   * Result of a scan.
    *
    * @param stream its OCID
-   * @param newest the newest message; null: none in the stretch that was looked at
-   * @param whole whether the stretch reaches back to the last look, or to the oldest message
-   * @param cursor where to read on; null: nowhere known
-   * @param nanos when it was given out, on the monotonic clock
+   * @param newest the newest message; null if the scanned range has none
+   * @param whole whether the range reaches back to the last scan or the oldest message
+   * @param cursor where to resume; null if unknown
+   * @param nanos when the cursor was issued, on the monotonic clock
    */
-  record Look(
+  record Scan(
       String stream, @Nullable Message newest, boolean whole, @Nullable String cursor, long nanos) {
 
     private boolean isAlive(long nanos) {
-      return cursor != null && nanos - this.nanos < CURSOR_LIFE.toNanos();
+      return cursor != null && nanos - this.nanos < CURSOR_TTL.toNanos();
     }
   }
 
   /**
-   * Looks at what came since the last look, or within the last minute.
+   * Reads the messages since the last scan, or from the last minute.
    *
-   * @param last what the last look showed; null: this is the first
+   * @param last the last scan, or null
    */
-  Look glance(@Nullable Look last, Instant now, long nanos) {
-    Look known = last != null && last.stream().equals(partition.stream()) ? last : null;
+  Scan scanRecent(@Nullable Scan last, Instant now, long nanos) {
+    Scan known = last != null && last.stream().equals(partition.stream()) ? last : null;
     if (known != null && known.cursor() != null && known.isAlive(nanos)) {
-      Optional<Batch> since = partition.resume(known.cursor(), PER_READ);
+      Optional<Batch> since = partition.resume(known.cursor(), BATCH_SIZE);
       if (since.isPresent()) {
         return recent(since.get(), known, nanos);
       }
     }
-    Look recent = recent(begin(partition.at(now.minus(RECENT))), null, nanos);
+    Scan recent = recent(readBatch(partition.at(now.minus(RECENT))), null, nanos);
     return recent.newest() != null || known == null
         ? recent
-        : new Look(recent.stream(), known.newest(), false, recent.cursor(), nanos);
+        : new Scan(recent.stream(), known.newest(), false, recent.cursor(), nanos);
   }
 
   /**
-   * Looks further back for a glance that was not whole.
+   * Searches further back after an incomplete scan.
    *
-   * @param base a message that is known to have been there; null: none is
+   * @param base a known earlier message, or null
    */
-  Look search(@Nullable Message base, Instant now, long nanos) {
+  Scan search(@Nullable Message base, Instant now, long nanos) {
     Optional<Batch> behind =
         base == null
             ? Optional.empty()
-            : partition.after(base.offset()).flatMap(cursor -> partition.resume(cursor, PER_READ));
-    Batch first = behind.orElseGet(() -> begin(partition.horizon()));
-    Look floor = new Look(partition.stream(), base, true, null, nanos);
+            : partition
+                .after(base.offset())
+                .flatMap(cursor -> partition.resume(cursor, BATCH_SIZE));
+    Batch first = behind.orElseGet(() -> readBatch(partition.horizon()));
+    Scan floor = new Scan(partition.stream(), base, true, null, nanos);
     if (first.isEmpty()) {
-      return look(first, floor, nanos);
+      return readToEnd(first, floor, nanos);
     }
     Batch nearest = first;
     Instant quietSince = now.minus(RECENT);
-    while (Duration.between(nearest.last().at(), quietSince).compareTo(STRETCH) > 0) {
+    while (Duration.between(nearest.last().at(), quietSince).compareTo(LINEAR_SCAN_RANGE) > 0) {
       Instant middle = middle(nearest.last().at(), quietSince);
-      Batch later = begin(partition.at(middle));
+      Batch later = readBatch(partition.at(middle));
       if (later.isEmpty()) {
         quietSince = middle;
       } else {
         nearest = later;
       }
     }
-    return look(nearest, floor, nanos);
+    return readToEnd(nearest, floor, nanos);
   }
 
   private static Instant middle(Instant from, Instant to) {
@@ -104,33 +106,32 @@ final class Tail {
   }
 
   /**
-   * Reads on to the end, unless one read has brought everything. Another one would only count
-   * against the five reads a second that all readers of a stream share. Should there be more after
-   * all, the next look goes on from the cursor.
+   * Reads to the end, unless the first batch is complete. That saves one of the five reads per
+   * second that all readers share. The next scan picks up any remaining messages.
    */
-  private Look recent(Batch from, @Nullable Look last, long nanos) {
-    return !from.isEmpty() && from.isWhole(PER_READ)
-        ? new Look(partition.stream(), from.last(), true, from.next(), nanos)
-        : look(from, last, nanos);
+  private Scan recent(Batch from, @Nullable Scan last, long nanos) {
+    return !from.isEmpty() && from.isComplete(BATCH_SIZE)
+        ? new Scan(partition.stream(), from.last(), true, from.next(), nanos)
+        : readToEnd(from, last, nanos);
   }
 
-  /** Reads on to the end. */
-  private Look look(Batch from, @Nullable Look last, long nanos) {
+  /** Reads to the end. */
+  private Scan readToEnd(Batch from, @Nullable Scan last, long nanos) {
     Message newest = last == null ? null : last.newest();
     Batch batch = from;
     for (int reads = 1; !batch.isEmpty(); reads++) {
       newest = batch.last();
-      if (reads == MOST_READS) {
+      if (reads == MAX_READS) {
         throw new CloudUnavailable(
-            partition + " has more to say than " + MOST_READS + " reads can take in");
+            partition + " has more messages than " + MAX_READS + " reads can fetch");
       }
-      batch = begin(batch.next());
+      batch = readBatch(batch.next());
     }
     boolean whole = last != null || newest != null;
-    return new Look(partition.stream(), newest, whole, batch.next(), nanos);
+    return new Scan(partition.stream(), newest, whole, batch.next(), nanos);
   }
 
-  private Batch begin(String cursor) {
-    return partition.read(cursor, PER_READ);
+  private Batch readBatch(String cursor) {
+    return partition.read(cursor, BATCH_SIZE);
   }
 }

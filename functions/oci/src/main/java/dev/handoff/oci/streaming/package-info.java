@@ -1,4 +1,4 @@
-/** What goes between the controller and the beacons: beats by streams, the rest by objects. */
+/** The channel between controller and beacons: streams for beats, objects for the rest. */
 @NullMarked
 package dev.handoff.oci.streaming;
 

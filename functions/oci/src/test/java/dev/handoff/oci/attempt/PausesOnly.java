@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A time in which nothing takes any but pauses, and these end at once; each thread has its own. So
- * a deadline is a number of tries, however slow the machine is.
+ * A per-thread fake clock that advances only on pauses, which return at once. A deadline thus
+ * allows the same number of attempts on any machine.
  */
 public final class PausesOnly implements Time {
 

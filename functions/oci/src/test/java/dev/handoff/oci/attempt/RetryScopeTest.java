@@ -33,7 +33,7 @@ class RetryScopeTest {
     return BmcException.createClientSide("timed out", null, "req-1", null);
   }
 
-  /** Fails so one after the other, and then answers. */
+  /** Throws these errors in order, then succeeds. */
   private Supplier<String> after(BmcException... failures) {
     Deque<BmcException> left = new ArrayDeque<>(List.of(failures));
     return () -> {
@@ -53,7 +53,7 @@ class RetryScopeTest {
     };
   }
 
-  /** What API Errors of the reference says of each, in its column "Retry". */
+  /** Expected values are from API Errors, column "Retry". */
   @ParameterizedTest
   @CsvSource({
     "400, InvalidParameter, false",
@@ -87,7 +87,7 @@ class RetryScopeTest {
   }
 
   @Test
-  void anotherEtagIsStaleAtOnce() {
+  void etagMismatchIsStaleAtOnce() {
     assertInstanceOf(
         OciResult.Stale.class,
         retries.changing(() -> true).update("Call", always(answer(412, "NoEtagMatch"))));
@@ -95,48 +95,48 @@ class RetryScopeTest {
   }
 
   @Test
-  void anUpdateWithoutAnAnswerIsStaleAndDoubtful() {
+  void unansweredUpdateIsStaleAndIndeterminate() {
     for (BmcException failure : List.of(silence(), answer(500, "InternalServerError"))) {
       RetryScope scope = retries.changing(() -> true);
 
       assertInstanceOf(OciResult.Stale.class, scope.update("Call", always(failure)));
-      assertTrue(scope.isDoubtful());
+      assertTrue(scope.isIndeterminate());
     }
     assertEquals(2, attempts.get());
   }
 
   @Test
-  void anAnswerThatLacksWhatEveryAnswerHasIsNone() {
+  void incompleteResponseCountsAsNoResponse() {
     RetryScope scope = retries.changing(() -> true);
 
     OciResult<String> outcome = scope.update("Call", () -> RetryingCaller.required(null, "ETag"));
 
     assertInstanceOf(OciResult.Stale.class, outcome);
-    assertTrue(scope.isDoubtful());
+    assertTrue(scope.isIndeterminate());
   }
 
   @Test
-  void aThrottledUpdateIsRepeatedAndNotDoubtful() {
+  void throttledUpdateIsRetriedAndNotIndeterminate() {
     RetryScope scope = retries.changing(() -> true);
 
     assertEquals(
         new OciResult.Done<>("answer"),
         scope.update("Call", after(answer(429, "TooManyRequests"))));
-    assertFalse(scope.isDoubtful());
+    assertFalse(scope.isIndeterminate());
     assertFalse(scope.isUntouched());
   }
 
   @Test
-  void aReadingWithoutAnAnswerLeavesNoDoubt() {
+  void unansweredReadIsNotIndeterminate() {
     RetryScope scope = retries.reading();
 
     assertEquals(new OciResult.Done<>("answer"), scope.read("Call", after(silence())));
-    assertFalse(scope.isDoubtful());
+    assertFalse(scope.isIndeterminate());
     assertTrue(scope.isUntouched());
   }
 
   @Test
-  void allCallsOfAnEffortShareOneDeadline() {
+  void callsShareOneDeadline() {
     RetryScope scope = retries.changing(() -> true);
     scope.read("Call", always(answer(429, "TooManyRequests")));
     int first = attempts.getAndSet(0);
@@ -149,25 +149,26 @@ class RetryScopeTest {
   }
 
   @Test
-  void aPartHasTheDeadlineOfTheWholeAndDoubtsOfItsOwn() {
+  void partSharesDeadlineButTracksItsOwnChanges() {
     RetryScope whole = retries.changing(() -> true);
     whole.change("Call", always(silence()));
 
     RetryScope part = whole.part();
 
-    assertTrue(whole.isDoubtful());
-    assertFalse(part.isDoubtful());
+    assertTrue(whole.isIndeterminate());
+    assertFalse(part.isIndeterminate());
     assertFalse(part.pause(OciTimeouts.DEFAULT.change().minusSeconds(2)), "time is nearly over");
   }
 
   @Test
-  void aGlanceIsOneAttempt() {
-    assertInstanceOf(OciResult.GivenUp.class, retries.glancing().read("Call", always(silence())));
+  void readingOnceDoesNotRetry() {
+    assertInstanceOf(
+        OciResult.GivenUp.class, retries.readingOnce().read("Call", always(silence())));
     assertEquals(1, attempts.get());
   }
 
   @Test
-  void whoIsNotCurrentMakesNoCall() {
+  void supersededEvaluationMakesNoCall() {
     RetryScope scope = retries.changing(() -> false);
 
     assertEquals(new OciResult.NotCurrent<>(), scope.update("Call", after()));
@@ -175,7 +176,7 @@ class RetryScopeTest {
   }
 
   @Test
-  void whoIsToReadMayNotChange() {
+  void readOnlyScopeRejectsChanges() {
     assertThrows(IllegalStateException.class, () -> retries.reading().change("Call", after()));
     assertEquals(0, attempts.get());
   }

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the beacon writes the controller reads, and the other way round, by services that check each
- * signature. The services' clock goes on when the test says so; the beacon's is the machine's.
+ * Tests both directions between beacon and controller, through services that verify signatures. The
+ * services use a test clock, and the beacon uses the system clock.
  */
 class BeaconByOciTest {
 
@@ -58,7 +58,7 @@ class BeaconByOciTest {
   }
 
   @Test
-  void theControllerHearsWhatABeaconSays() {
+  void controllerReadsBeats() {
     Beat beat = beat("n1", 1);
 
     assertEquals(new Reply.Acknowledged(null), beacon.publish(beat));
@@ -68,7 +68,7 @@ class BeaconByOciTest {
   }
 
   @Test
-  void aBeaconHearsWhatTheControllerSays() {
+  void beaconReadsOrders() {
     Orders first = Samples.orders(4);
     Orders second = Samples.orders(5);
     channel.send(test.spec, test.node("n1"), first);
@@ -93,15 +93,15 @@ class BeaconByOciTest {
   }
 
   @Test
-  void aBeaconSeesAPeerMoveAndStandStill() throws Exception {
+  void beaconSeesPeerBeatsAdvanceAndStop() throws Exception {
     Transport other = test.beacon("n2");
 
-    assertEquals(List.of(), look());
+    assertEquals(List.of(), readPeer());
     other.publish(beat("n2", 1));
-    assertEquals(seen(1), look());
-    assertEquals(seen(1), look());
+    assertEquals(seen(1), readPeer());
+    assertEquals(seen(1), readPeer());
     other.publish(beat("n2", 2));
-    assertEquals(seen(2), look());
+    assertEquals(seen(2), readPeer());
   }
 
   @Test
@@ -110,9 +110,9 @@ class BeaconByOciTest {
     test.beacon("n2").publish(beat("n2", 1));
     ahead = Duration.ZERO;
 
-    List<PeerBeat> found = look();
+    List<PeerBeat> found = readPeer();
     for (int i = 0; i < 3 && found.isEmpty(); i++) {
-      found = look();
+      found = readPeer();
     }
 
     assertEquals(seen(1), found);
@@ -122,11 +122,11 @@ class BeaconByOciTest {
   void aForgottenCursorIsReplacedAndNothingIsMissed() throws Exception {
     Transport other = test.beacon("n2");
     other.publish(beat("n2", 1));
-    look();
+    readPeer();
     ahead = Duration.ofMinutes(6);
     other.publish(beat("n2", 2));
 
-    assertEquals(seen(2), look());
+    assertEquals(seen(2), readPeer());
 
     List<OciRequest> cursors =
         test.oci
@@ -136,7 +136,7 @@ class BeaconByOciTest {
   }
 
   @Test
-  void aPeerIsReadOnceForEachTimeThatItIsLookedAt() throws Exception {
+  void eachPeerCheckIsOneRead() throws Exception {
     test.beacon("n2").publish(beat("n2", 1));
     beacon.peers(peers());
     ahead = Duration.ofSeconds(2);
@@ -150,7 +150,7 @@ class BeaconByOciTest {
   }
 
   @Test
-  void readingTooOftenSaysNothingOfThePeer() throws Exception {
+  void throttledReadIsNotEvidenceAboutPeer() throws Exception {
     test.beacon("n2").publish(beat("n2", 1));
 
     StoreUnavailable thrown =
@@ -168,14 +168,14 @@ class BeaconByOciTest {
   }
 
   @Test
-  void newsCallTheFunctionForTheCluster() throws Exception {
+  void urgentBeatInvokesTheFunction() throws Exception {
     beacon.publish(urgent(beat("n1", 1)));
 
     assertEquals("{\"beat\":{\"cluster\":\"web\"}}", invocation().text());
   }
 
   @Test
-  void whoeverSpeaksWithAnotherKeyIsRefused() {
+  void wrongKeyIsRefused() {
     test.oci.revoke(TestNodes.user("n1").keyId());
 
     Reply.Failed reply = assertInstanceOf(Reply.Failed.class, beacon.publish(beat("n1", 1)));
@@ -184,7 +184,7 @@ class BeaconByOciTest {
   }
 
   @Test
-  void aNodeMayNotSpeakForAnother() throws Exception {
+  void nodeCannotImpersonateAnother() throws Exception {
     String own = test.stream("n1");
     test.oci.policy(call -> !call.is("POST", "20180418", "streams") || call.path().contains(own));
 
@@ -196,21 +196,21 @@ class BeaconByOciTest {
   }
 
   @Test
-  void whatFailsOnceWorksTheNextTime() {
+  void recoversAfterOneFailure() {
     for (Fault fault :
         List.of(Fault.THROTTLE, Fault.SERVER_ERROR, Fault.UNAVAILABLE, Fault.CUT, Fault.GARBAGE)) {
       test.oci.faults().next(call -> call.is("POST", "20180418", "streams"), fault);
 
       Reply failed = beacon.publish(beat("n1", 1));
 
-      // A connection that is cut before an answer is one that Java itself tries once more.
+      // Java retries once if the connection closes before a response.
       assertTrue(failed instanceof Reply.Failed || fault.equals(Fault.CUT), fault::toString);
       assertEquals(new Reply.Acknowledged(null), beacon.publish(beat("n1", 2)), fault::toString);
     }
   }
 
   @Test
-  void aReplyThatIsLostIsABeatTwice() {
+  void lostReplyDuplicatesTheBeat() {
     test.oci.faults().next(call -> call.is("POST", "20180418", "streams"), Fault.LOSE_REPLY);
     beacon.publish(beat("n1", 1));
 
@@ -221,11 +221,13 @@ class BeaconByOciTest {
   }
 
   @Test
-  void theSdkWouldSignTheSameCallAlike() throws Exception {
+  void signatureMatchesTheSdk() throws Exception {
     beacon.publish(beat("n1", 1));
 
     for (OciRequest call : test.oci.faults().calls(call -> !TestNodes.isInvocation(call))) {
-      assertEquals(Sdk.signature(test.oci.endpoint(), call, TestNodes.user("n1")), Sdk.told(call));
+      assertEquals(
+          Sdk.signature(test.oci.endpoint(), call, TestNodes.user("n1")),
+          Sdk.actualSignature(call));
     }
     assertEquals(2, test.oci.faults().calls(call -> true).size());
   }
@@ -240,8 +242,8 @@ class BeaconByOciTest {
     return calls.getFirst();
   }
 
-  /** Looks at the peer, some seconds after whoever did before. */
-  private List<PeerBeat> look() throws StoreUnavailable {
+  /** Reads the peer a few seconds after the previous read. */
+  private List<PeerBeat> readPeer() throws StoreUnavailable {
     ahead = ahead.plusSeconds(2);
     return beacon.peers(peers());
   }

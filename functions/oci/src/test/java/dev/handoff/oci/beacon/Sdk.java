@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What Oracle's own signer makes of a call. RSA signs the same text with the same key alike. */
+/** Signs calls with Oracle's signer. RSA signatures are deterministic. */
 final class Sdk {
 
   private static final Pattern MEMBER = Pattern.compile("([A-Za-z]+)=\"([^\"]*)\"");
@@ -38,7 +38,7 @@ final class Sdk {
   }
 
   /** The members of the header that the call came with. */
-  static Map<String, String> told(OciRequest call) {
+  static Map<String, String> actualSignature(OciRequest call) {
     return members(call.header("authorization").orElse(""));
   }
 

@@ -44,14 +44,14 @@ final class TestNodes implements AutoCloseable {
   static final String CLUSTER = "web";
   private static final String FUNCTION = "ocid1.fnfunc.oc1..local";
 
-  /** Everybody of every test, because to make a key takes a second. */
-  private static final Map<String, Principal> EVERYBODY =
+  /** Shared by all tests, because generating a key takes a second. */
+  private static final Map<String, Principal> PRINCIPALS =
       Map.of(
           "controller", Principal.named("controller"),
           "n1", Principal.named("n1"),
           "n2", Principal.named("n2"));
 
-  /** What beacons have to tell beside their answers. */
+  /** The beacons' log output. */
   final BlockingQueue<String> log = new LinkedBlockingQueue<>();
 
   final LocalStreaming streaming;
@@ -71,7 +71,7 @@ final class TestNodes implements AutoCloseable {
     this.folder = folder;
     streaming = new LocalStreaming(clock);
     oci = LocalOci.start(streaming, new LocalObjectStorage(clock).bucket(NAME), TestNodes::invoke);
-    EVERYBODY.values().forEach(each -> oci.key(each.keyId(), each.publicKey(), each.ocid()));
+    PRINCIPALS.values().forEach(each -> oci.key(each.keyId(), each.publicKey(), each.ocid()));
     clients = oci.clients(NAME, user("controller"));
     List<NodeSpec> nodes =
         IntStream.rangeClosed(1, 2)
@@ -141,7 +141,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   static Principal user(String name) {
-    return Objects.requireNonNull(EVERYBODY.get(name), name);
+    return Objects.requireNonNull(PRINCIPALS.get(name), name);
   }
 
   NodeSpec node(String name) {

@@ -1,4 +1,4 @@
-/** The beacon's side of what controller and beacon say to each other by this cloud. */
+/** Tests of the beacon's OCI transport against the controller. */
 @NullMarked
 package dev.handoff.oci.beacon;
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Not a test, and run by no build unless it is named: cold and warm time of the function's
- * container, called by Fn's protocol, and its memory. {@code functions/oci/benchmarks/start} makes
- * what it needs. Prints figures and judges nothing: they depend on the machine.
+ * Measures the container's cold and warm latency and memory over Fn's protocol. Runs only when
+ * named. {@code functions/oci/benchmarks/start} prepares it. Prints machine-dependent results and
+ * asserts nothing.
  */
 class FunctionBenchmark {
 

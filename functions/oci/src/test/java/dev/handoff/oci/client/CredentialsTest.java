@@ -46,7 +46,7 @@ class CredentialsTest {
   }
 
   @Test
-  void eachVariableThatAnApiKeyNeedsIsNamedWhereItIsMissing() {
+  void reportsEachMissingApiKeyVariable() {
     for (String name :
         List.of("HANDOFF_TENANCY", "HANDOFF_USER", "HANDOFF_FINGERPRINT", "HANDOFF_KEY_FILE")) {
       assertEquals(
@@ -56,7 +56,7 @@ class CredentialsTest {
   }
 
   @Test
-  void anotherWayToSignIsRefusedWithThoseThatThereAre() {
+  void unknownAuthMethodListsAllowedOnes() {
     assertEquals(
         "HANDOFF_AUTH is 'instance'; allowed: resource-principal, api-key",
         refusal(with("HANDOFF_AUTH", "instance")));
@@ -64,7 +64,7 @@ class CredentialsTest {
 
   /** The SDK looks for the platform's token at once, and there is none on this machine. */
   @Test
-  void withoutAWordThePlatformsTokenIsWanted() {
+  void defaultsToResourcePrincipal() {
     assertTrue(refusal(Map.of()).contains("OCI_RESOURCE_PRINCIPAL_VERSION"), refusal(Map.of()));
   }
 

@@ -20,7 +20,7 @@ class OciSettingsTest {
           "HANDOFF_NAMESPACE", "ns");
 
   @Test
-  void theNameIsHandoffAndTheEndpointsAreOraclesUnlessOthersAreNamed() {
+  void defaultsNameAndEndpoints() {
     OciSettings settings = OciSettings.of(ENVIRONMENT);
 
     assertEquals("handoff", settings.name());
@@ -48,14 +48,14 @@ class OciSettingsTest {
   }
 
   @Test
-  void whatIsMissingIsNamed() {
+  void reportsMissingVariable() {
     for (String name : List.of("HANDOFF_COMPARTMENT", "HANDOFF_REGION", "HANDOFF_NAMESPACE")) {
       assertRefused(Map.of(name, ""), name);
     }
   }
 
   @Test
-  void whatMakesNoSenseIsNamed() {
+  void reportsInvalidVariable() {
     assertRefused(Map.of("HANDOFF_COMPARTMENT", "prod"), "prod");
     assertRefused(Map.of("HANDOFF_OCI_ENDPOINT", "localhost:80"), "localhost:80");
     assertRefused(Map.of("HANDOFF_STREAM_ENDPOINT", "https://host/path"), "https://host/path");

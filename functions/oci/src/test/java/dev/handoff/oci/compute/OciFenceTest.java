@@ -76,7 +76,7 @@ class OciFenceTest extends FenceContract {
   }
 
   @Test
-  void theGuestIsNotAsked() {
+  void usesHardStop() {
     fence.powerOff(running());
 
     assertEquals(
@@ -101,7 +101,7 @@ class OciFenceTest extends FenceContract {
   }
 
   @Test
-  void aStopThatIsOnItsWayIsWaitedForAndNotTakenForAFailure() {
+  void stopInProgressIsNotAFailure() {
     instances.slow(100);
     NodeSpec node = node(instances.instance("STOPPING"));
 
@@ -110,7 +110,7 @@ class OciFenceTest extends FenceContract {
   }
 
   @Test
-  void aThrottledStopIsRepeated() {
+  void retriesThrottledStop() {
     server.faults().next(OciFenceTest::isStop, Fault.THROTTLE, Fault.UNAVAILABLE);
     NodeSpec node = running();
 
@@ -119,7 +119,7 @@ class OciFenceTest extends FenceContract {
   }
 
   @Test
-  void aStopWhoseReplyIsAlwaysLostHappensAndIsNotYet() {
+  void stopWithLostRepliesIsAppliedButUnconfirmed() {
     server.faults().always(OciFenceTest::isStop, Fault.LOSE_REPLY);
     NodeSpec node = running();
 
@@ -128,14 +128,14 @@ class OciFenceTest extends FenceContract {
   }
 
   @Test
-  void whoseStateCannotBeReadIsNotTakenForOff() {
+  void unreadableInstanceDoesNotCountAsOff() {
     server.faults().always(OciFenceTest::isGet, Fault.SERVER_ERROR);
 
     assertInstanceOf(Fenced.NotYet.class, fence.powerOff(running()));
   }
 
   @Test
-  void whoHasNoPermissionIsRefused() {
+  void refusedWithoutPermission() {
     server.faults().always(OciFenceTest::isStop, Fault.FORBID);
 
     String detail = assertInstanceOf(Fenced.Refused.class, fence.powerOff(running())).detail();

@@ -69,7 +69,7 @@ class UnixSocketCodecTest {
   }
 
   @Test
-  void aCallIsAnsweredWithWhatTheFunctionSays() throws Exception {
+  void returnsFunctionOutput() throws Exception {
     String answer = exchange(call("{}"));
 
     assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
@@ -92,7 +92,7 @@ class UnixSocketCodecTest {
   }
 
   @Test
-  void severalCallsComeByOneConnection() throws Exception {
+  void servesSeveralCallsPerConnection() throws Exception {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       send(channel, "POST /call HTTP/1.1\r\nHost: fn\r\nContent-Length: 1\r\n\r\n1");
       send(channel, call("2"));
@@ -141,7 +141,7 @@ class UnixSocketCodecTest {
     assertTrue(answer.endsWith("abcde"), answer);
   }
 
-  /** The platform runs as somebody else. */
+  /** The platform runs as another user. */
   @Test
   void theSocketIsOpenToThePlatform() throws Exception {
     assertEquals("rw-rw-rw-", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
@@ -149,7 +149,7 @@ class UnixSocketCodecTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "unix:", "/tmp/lsnr.sock", "tcp://127.0.0.1:80"})
-  void aListenerThatIsNoSocketIsRefused(String listener) {
+  void rejectsNonSocketListener(String listener) {
     assertThrows(IllegalArgumentException.class, () -> new UnixSocketCodec(listener));
   }
 

@@ -2,7 +2,7 @@ package dev.handoff.oci.local;
 
 import java.time.Duration;
 
-/** What can be done to a call. */
+/** A fault to inject into a call. */
 public sealed interface Fault {
 
   Fault THROTTLE = new Answer(429, "TooManyRequests");

@@ -15,31 +15,31 @@ public final class Faults {
   private final List<Scripted> always = new ArrayList<>();
   private final List<OciRequest> calls = new ArrayList<>();
 
-  /** Lets the next calls that match go wrong, one fault each. */
+  /** Injects one fault into each of the next matching calls. */
   public synchronized void next(Predicate<OciRequest> calls, Fault... faults) {
     for (Fault fault : faults) {
       next.add(new Scripted(calls, fault));
     }
   }
 
-  /** Lets all calls that match go wrong, until {@link #heal}. */
+  /** Injects a fault into all matching calls until {@link #heal}. */
   public synchronized void always(Predicate<OciRequest> calls, Fault fault) {
     always.add(new Scripted(calls, fault));
   }
 
-  /** No more faults; what was counted is forgotten. */
+  /** Clears all faults and recorded calls. */
   public synchronized void heal() {
     next.clear();
     always.clear();
     calls.clear();
   }
 
-  /** The calls that arrived, whatever became of them, oldest first. */
+  /** Returns the received calls, including failed ones, oldest first. */
   public synchronized List<OciRequest> calls(Predicate<OciRequest> matching) {
     return calls.stream().filter(matching).toList();
   }
 
-  /** Counts a call, and says what goes wrong with it, if anything. */
+  /** Records a call and returns its fault, if any. */
   synchronized @Nullable Fault arrived(OciRequest request) {
     calls.add(request);
     for (Iterator<Scripted> each = next.iterator(); each.hasNext(); ) {

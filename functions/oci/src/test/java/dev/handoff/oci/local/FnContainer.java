@@ -60,7 +60,7 @@ public final class FnContainer implements AutoCloseable {
     return start(command(java, image), folder, configuration);
   }
 
-  /** What starts the function by this {@code java} with the jars of that folder. */
+  /** Returns the command that starts the function with this {@code java} and these jars. */
   public static List<String> command(String java, Path image) throws IOException {
     return Stream.of(
             Stream.of(java),
@@ -70,7 +70,7 @@ public final class FnContainer implements AutoCloseable {
         .toList();
   }
 
-  /** Starts a container by a command of one's own, and waits until it takes calls. */
+  /** Starts a container with a custom command and waits until it is ready. */
   public static FnContainer start(
       List<String> command, Path folder, Map<String, String> configuration) throws IOException {
     Files.createDirectories(folder);
@@ -167,12 +167,12 @@ public final class FnContainer implements AutoCloseable {
     return process.pid();
   }
 
-  /** How long processors have worked for it, in milliseconds; 0 where the system does not tell. */
+  /** Returns its CPU time in milliseconds, or 0 if unavailable. */
   public long processorMillis() {
     return process.info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
   }
 
-  /** What the function has logged so far. */
+  /** Returns the function's log so far. */
   public String output() throws IOException {
     return Files.readString(output);
   }

@@ -29,10 +29,10 @@ public final class FnPlatform implements AutoCloseable {
    * @param image folder with the jars
    * @param folder for the containers' own
    * @param configuration of the function
-   * @param most containers at a time; all share this machine
+   * @param maxContainers containers at a time; all share this machine
    */
-  public FnPlatform(Path image, Path folder, Map<String, String> configuration, int most) {
-    this.places = new Semaphore(most, true);
+  public FnPlatform(Path image, Path folder, Map<String, String> configuration, int maxContainers) {
+    this.places = new Semaphore(maxContainers, true);
     this.image = image;
     this.folder = folder;
     this.configuration = configuration;
@@ -84,7 +84,7 @@ public final class FnPlatform implements AutoCloseable {
     }
   }
 
-  /** What all containers have logged. */
+  /** Returns the logs of all containers. */
   public synchronized String output() throws IOException {
     StringBuilder output = new StringBuilder();
     for (FnContainer container : all) {

@@ -16,7 +16,7 @@ public final class Functions implements OciService {
   private static final String VERSION = "20181201";
 
   /** "Functions service request body limit: 6 MB", in the service's limits. */
-  private static final int MOST_BYTES = 6 * 1024 * 1024;
+  private static final int MAX_BYTES = 6 * 1024 * 1024;
 
   private final Items applications = new Items();
   private final Items functions = new Items();
@@ -37,7 +37,7 @@ public final class Functions implements OciService {
         .id();
   }
 
-  /** Makes a function of an application that answers so. */
+  /** Creates a function with this handler in an application. */
   public synchronized String function(String application, String name, UnaryOperator<byte[]> body) {
     Item function =
         functions.add(
@@ -94,12 +94,12 @@ public final class Functions implements OciService {
    * Functions (docs.oracle.com/en-us/iaas/Content/Functions/Tasks/functionstroubleshooting.htm).
    */
   private OciReply invoke(OciRequest request) {
-    if (request.body().length > MOST_BYTES) {
+    if (request.body().length > MAX_BYTES) {
       throw new OciRefusal(413, "RequestEntityTooLarge", "a call has at most 6 MB");
     }
     UnaryOperator<byte[]> body = body(request.path().get(2));
     if (request.header("fn-invoke-type").filter("detached"::equals).isPresent()) {
-      // Nobody waits for the answer.
+      // The caller does not wait for the result.
       Thread.ofVirtual().start(() -> run(body, request));
       return OciReply.empty(202);
     }

@@ -14,7 +14,7 @@ public final class Instances implements OciService {
   private static final String STATE = "lifecycleState";
 
   private final Items instances = new Items();
-  private final Map<String, Integer> looks = new HashMap<>();
+  private final Map<String, Integer> polls = new HashMap<>();
   private int looksNeeded = 2;
 
   /** Makes an instance in a state, such as RUNNING. */
@@ -22,7 +22,7 @@ public final class Instances implements OciService {
     return instances.add(Item.of("instance").set(STATE, state)).id();
   }
 
-  /** How often a stopping instance is looked at until it is off. */
+  /** Sets the number of polls until a stopping instance is off. */
   public synchronized void slow(int needed) {
     looksNeeded = needed;
   }
@@ -57,8 +57,8 @@ public final class Instances implements OciService {
 
   private void look(Item instance) {
     if (instance.is(STATE, "STOPPING")
-        && looks.merge(instance.id(), 1, Integer::sum) > looksNeeded) {
-      looks.remove(instance.id());
+        && polls.merge(instance.id(), 1, Integer::sum) > looksNeeded) {
+      polls.remove(instance.id());
       instance.set(STATE, "STOPPED");
     }
   }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A resource: what its JSON shows, and an ETag that is another one after each change. */
+/** A resource with JSON fields and an ETag that changes on each update. */
 final class Item {
 
   private static final AtomicLong NUMBERS = new AtomicLong();
@@ -16,7 +16,7 @@ final class Item {
   private String etag = "";
 
   /**
-   * Makes one with an OCID of its own.
+   * Creates a resource with a new OCID.
    *
    * @param type the second part of the OCID
    */
@@ -49,7 +49,7 @@ final class Item {
     return members.get(member) instanceof List<?> list ? list : List.of();
   }
 
-  /** Changes a member; null: it has none from now on. */
+  /** Sets a field. Null removes it. */
   Item set(String member, @Nullable Object value) {
     if (value == null) {
       members.remove(member);

@@ -24,7 +24,7 @@ final class Items {
   }
 
   /**
-   * One that the call's path names.
+   * Returns a resource named in the request path.
    *
    * @throws OciRefusal with status 404 if there is none
    */

@@ -25,7 +25,7 @@ final class LocalFunctions implements AutoCloseable {
   private final String operators;
 
   /**
-   * Makes both, and starts nothing.
+   * Creates both functions without starting them.
    *
    * @param functions the service that they are registered with
    * @param endpoint of all services
@@ -52,7 +52,7 @@ final class LocalFunctions implements AutoCloseable {
             Map.entry("HANDOFF_KEY_FILE", key.toString()));
     Map<String, String> other = new HashMap<>(configuration);
     other.put("HANDOFF_ACCEPTS", "commands");
-    // One may move an address while another hears of a beat.
+    // One container can move an address while another handles a beat.
     events = new FnPlatform(image, directory.resolve("events"), configuration, 2);
     commands = new FnPlatform(image, directory.resolve("commands"), other, 1);
     String application = functions.application(LocalInstallation.NAME, endpoint.toString());
@@ -61,7 +61,7 @@ final class LocalFunctions implements AutoCloseable {
         functions.function(application, LocalInstallation.NAME + "-operators", commands::call);
   }
 
-  /** Of the function for events. */
+  /** Returns the event function's configuration. */
   Map<String, String> configuration() {
     return configuration;
   }
@@ -88,7 +88,7 @@ final class LocalFunctions implements AutoCloseable {
     return new String(reply, StandardCharsets.UTF_8);
   }
 
-  /** What both have logged. */
+  /** Returns the logs of both functions. */
   String output() throws IOException {
     return events.output() + commands.output();
   }

@@ -20,9 +20,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An installation on Oracle Cloud, whole: beacons in processes of their own, and the function's
- * image called by Fn's own protocol. Only Oracle's side is played, by {@link LocalOci}, which lets
- * nodes do no more than their policies say.
+ * A complete OCI installation: beacon processes and the function's image, called over Fn's
+ * protocol. {@link LocalOci} simulates Oracle's side and enforces the node policies.
  */
 public final class LocalInstallation implements AutoCloseable {
 
@@ -31,8 +30,8 @@ public final class LocalInstallation implements AutoCloseable {
   /** The secondary private IP that goes from node to node. */
   public static final String ADDRESS = "10.0.0.200";
 
-  /** Far more than anything takes, but on a busy machine a container alone starts for a minute. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  /** Generous, because a container can take a minute to start on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   public final Vcn vcn = new Vcn();
   public final Topics topics = new Topics();
@@ -55,7 +54,7 @@ public final class LocalInstallation implements AutoCloseable {
   private final String cluster;
   private final Path directory;
 
-  /** A node, and what the cloud has of it. */
+  /** A node and its cloud resources. */
   private static final class Node {
     private final Principal principal;
     private final String stream;
@@ -108,24 +107,26 @@ public final class LocalInstallation implements AutoCloseable {
     oci.record(node.principal, "node", known);
   }
 
-  /** Makes a person who uses the command line. */
+  /** Creates a CLI user. */
   public Principal operator(String name) {
     Principal person = oci.user(name);
     oci.record(person, "operator", Map.of(operators, "${operators}", NAME, "${bucket}"));
     return person;
   }
 
-  /** Of the function for events, with a key in the place of the platform's token. */
+  /**
+   * Returns the event function's configuration, with an API key instead of the platform's token.
+   */
   public Map<String, String> configuration() {
     return functions.configuration();
   }
 
-  /** Writes somebody's private key to a file. */
+  /** Writes a principal's private key to a file. */
   public Path key(Principal principal, String file) throws IOException {
     return Files.writeString(directory.resolve(file), principal.privateKey());
   }
 
-  /** What the policies of infra/policies/oci let a node do; everybody else may do anything here. */
+  /** Restricts nodes as infra/policies/oci does. Other callers are unrestricted. */
   private boolean isAllowed(OciRequest request) {
     for (Map.Entry<String, Node> node : nodes.entrySet()) {
       if (request.caller().equals(node.getValue().principal.ocid())) {
@@ -184,7 +185,7 @@ public final class LocalInstallation implements AutoCloseable {
     return functions.operate(cluster, new OperatorCommand.Apply(valid.spec()));
   }
 
-  /** What Terraform gives as the output {@code deployment}. */
+  /** Returns the equivalent of Terraform's {@code deployment} output. */
   public String deployment() {
     return """
     {"cloud": "oci", "region": "%s", "compartment": "%s", "namespace": "%s", "bucket": "%s",
@@ -208,7 +209,7 @@ public final class LocalInstallation implements AutoCloseable {
     return Objects.requireNonNull(nodes.get(name), name);
   }
 
-  /** The SDK's clients as any process on that node can have them. */
+  /** Returns SDK clients with the node's credentials. */
   public OciClients clientsOf(String node) {
     oci.stopRecording(node(node).principal);
     return oci.clients(NAME, node(node).principal);
@@ -267,7 +268,7 @@ public final class LocalInstallation implements AutoCloseable {
                 .isPresent());
   }
 
-  /** Waits until a node has beaten so many more times. */
+  /** Waits for this many more beats from a node. */
   public void awaitBeats(String name, int more) {
     int before = beats(name);
     await(more + " beats of " + name, () -> beats(name) >= before + more);
@@ -281,12 +282,12 @@ public final class LocalInstallation implements AutoCloseable {
   }
 
   /**
-   * Waits until something has come about.
+   * Waits for a condition.
    *
-   * @throws AssertionError with all logs, if it does not in good time
+   * @throws AssertionError with all logs, on timeout
    */
   public void await(String what, BooleanSupplier there) {
-    Instant end = clock.instant().plus(PATIENCE);
+    Instant end = clock.instant().plus(TIMEOUT);
     while (!there.getAsBoolean()) {
       if (clock.instant().isAfter(end)) {
         throw new AssertionError("no " + what + "\n" + logs());
@@ -300,7 +301,7 @@ public final class LocalInstallation implements AutoCloseable {
     }
   }
 
-  /** What function and beacons have logged. */
+  /** Returns the function and beacon logs. */
   public String logs() {
     try {
       List<String> logs = new ArrayList<>(List.of(functions.output()));

@@ -36,7 +36,7 @@ public final class LocalObjectStorage implements OciService {
   private final Set<String> buckets = new HashSet<>();
   private final NavigableMap<String, Stored> objects = new TreeMap<>();
 
-  /** A service whose objects are modified when this clock says. */
+  /** Creates a service that takes modification times from this clock. */
   public LocalObjectStorage(InstantSource clock) {
     this.clock = clock;
   }
@@ -47,7 +47,7 @@ public final class LocalObjectStorage implements OciService {
     return this;
   }
 
-  /** Puts a text under a name, whatever is there. */
+  /** Writes an object unconditionally. */
   public synchronized void put(String bucket, String name, String text) {
     store(bucket + "/" + name, "text/plain", text);
   }
@@ -73,7 +73,7 @@ public final class LocalObjectStorage implements OciService {
     }
     String bucket = path.get(3);
     if (!path.get(1).equals(LocalOci.NAMESPACE) || !buckets.contains(bucket)) {
-      // Also for whoever may not see it. Source: API Errors, Object Storage, 404 BucketNotFound.
+      // Also for a forbidden bucket. Source: API Errors, Object Storage, 404 BucketNotFound.
       throw new OciRefusal(
           404,
           "BucketNotFound",

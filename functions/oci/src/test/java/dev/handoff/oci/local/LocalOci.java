@@ -26,9 +26,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 
 /**
- * An OCI API server on loopback: who calls is known by the signature, what may be done by a policy,
- * what happens by the {@linkplain OciService services}, and what goes wrong by the test. All
- * services share one base URL; their paths tell them apart.
+ * An OCI API server on loopback. It verifies signatures, applies a policy, injects faults and
+ * dispatches to the {@linkplain OciService services} by path. All services share one base URL.
  */
 public final class LocalOci implements AutoCloseable {
 
@@ -71,7 +70,7 @@ public final class LocalOci implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** Settings that lead here, for an installation of this name. */
+  /** Returns settings that point an installation to this server. */
   public OciSettings settings(String name) {
     return new OciSettings(name, COMPARTMENT, REGION, NAMESPACE, endpoint(), endpoint());
   }
@@ -83,7 +82,7 @@ public final class LocalOci implements AutoCloseable {
     return clients(installation, controller);
   }
 
-  /** The SDK's clients of somebody. */
+  /** Returns SDK clients for a principal. */
   public OciClients clients(String installation, Principal principal) {
     return new OciClients(settings(installation), principal.credentials());
   }
@@ -95,7 +94,7 @@ public final class LocalOci implements AutoCloseable {
     return principal;
   }
 
-  /** Lets a key sign for somebody, such as the session key of an instance's token. */
+  /** Registers a caller's signing key, such as the session key of an instance token. */
   public void key(String keyId, PublicKey key, String ocid) {
     signatures.add(keyId, key, ocid);
   }
@@ -106,24 +105,24 @@ public final class LocalOci implements AutoCloseable {
   }
 
   /**
-   * Records what somebody asks for from now on, see {@link OciRequestRecorder}. Nobody's requests
-   * are recorded unless they are the product's own.
+   * Starts recording a principal's requests, see {@link OciRequestRecorder}. Use only for the
+   * product's own requests.
    */
   public void record(Principal principal, String role, Map<String, String> names) {
     recorders.put(principal.ocid(), new OciRequestRecorder(role, names));
   }
 
-  /** Records no more of what somebody asks for: from now on a test does. */
+  /** Stops recording a principal's requests, so a test can make its own. */
   public void stopRecording(Principal principal) {
     recorders.remove(principal.ocid());
   }
 
-  /** Lets pass only calls that this allows; all others are answered as if nothing were there. */
+  /** Sets the policy. Denied calls return not found. */
   public void policy(Predicate<OciRequest> allowed) {
     policy = allowed;
   }
 
-  /** The clock that signatures are held against; services have their own. */
+  /** Sets the clock for signature checks. Services have their own. */
   public void clock(InstantSource source) {
     clock = source;
   }
@@ -209,7 +208,7 @@ public final class LocalOci implements AutoCloseable {
     } catch (OciRefusal e) {
       return e.reply();
     } catch (RuntimeException e) {
-      // A fault of the server itself: the test shall see it as what it is.
+      // Report a bug in this server as such.
       return OciReply.error(500, "LocalServerBroken", request + ": " + e);
     }
   }

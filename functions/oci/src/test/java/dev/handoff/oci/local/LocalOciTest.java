@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** The server's own part, seen through the SDK's clients; a stream's name tells who called. */
+/** Tests the server core through the SDK's clients. The stream name echoes the caller. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LocalOciTest {
 
@@ -65,7 +65,7 @@ class LocalOciTest {
   }
 
   @Test
-  void theSignatureTellsWhoCalls() {
+  void signatureIdentifiesCaller() {
     assertEquals(user.ocid(), get());
   }
 
@@ -75,14 +75,14 @@ class LocalOciTest {
   }
 
   @Test
-  void aKeyThatNobodyHasIsRefused() {
+  void rejectsUnknownKey() {
     oci.revoke(user.keyId());
 
     assertRefused(401, "NotAuthenticated");
   }
 
   @Test
-  void anothersKeyUnderOnesNameIsRefused() {
+  void rejectsAnotherUsersKey() {
     oci.key(user.keyId(), Principal.named("another").publicKey(), user.ocid());
 
     assertRefused(401, "NotAuthenticated");
@@ -102,7 +102,7 @@ class LocalOciTest {
   }
 
   @Test
-  void whoDoesNotSignIsRefused() throws Exception {
+  void rejectsUnsignedRequest() throws Exception {
     HttpRequest.Builder get =
         HttpRequest.newBuilder(URI.create(oci.endpoint() + "/20180418/streams/ocid1.stream.x"));
 
@@ -128,14 +128,14 @@ class LocalOciTest {
   }
 
   @Test
-  void whatThePolicyForbidsLooksAsIfItWereNotThere() {
+  void forbiddenCallReturnsNotFound() {
     oci.policy(request -> false);
 
     assertRefused(404, "NotAuthorizedOrNotFound");
   }
 
   @Test
-  void aCallThatGoesWrongIsNotRepeatedByTheSdkOrItsTransport() {
+  void sdkAndTransportDoNotRetry() {
     for (Fault fault :
         List.of(
             Fault.THROTTLE, Fault.SERVER_ERROR, Fault.UNAVAILABLE, Fault.LOSE_REPLY, Fault.CUT)) {
@@ -186,7 +186,7 @@ class LocalOciTest {
   }
 
   @Test
-  void aChangeIsHeldAgainstTheEtag() {
+  void updateChecksEtag() {
     OciRequest change =
         new OciRequest("PUT", URI.create("/x"), Map.of("if-match", "e1"), new byte[0], "");
 

@@ -20,17 +20,17 @@ final class LocalStream {
   static final int PER_READ = 10_000;
 
   /** "The maximum size of any single request is 1 MB", keys and values after decoding. */
-  private static final long MOST_BYTES = 1 << 20;
+  private static final long MAX_BYTES = 1 << 20;
 
-  /** "5 GET requests per second per consumer group"; who reads without a group shares these. */
+  /** "5 GET requests per second per consumer group". Readers without a group share the limit. */
   private static final int READS_PER_SECOND = 5;
 
   /** CreateCursor: "Cursors expire five minutes after you receive them from the service." */
-  private static final Duration CURSOR_LIFE = Duration.ofMinutes(5);
+  private static final Duration CURSOR_TTL = Duration.ofMinutes(5);
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  @SuppressWarnings("ArrayRecordComponent") // Messages are bytes, and nobody compares them.
+  @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
   record Message(long offset, Instant at, byte[] key, byte[] value) {}
 
   private record Written(Instant at, long bytes) {}
@@ -74,15 +74,15 @@ final class LocalStream {
     return clock.instant().isBefore(usable) ? "CREATING" : "ACTIVE";
   }
 
-  /** Holds a request against what may be written at once, and in a second. */
+  /** Enforces the write limits per request and per second. */
   void admit(long bytes) {
-    if (bytes > MOST_BYTES) {
+    if (bytes > MAX_BYTES) {
       throw new OciRefusal(400, "InvalidParameter", "a request of " + bytes + " bytes, over 1 MB");
     }
     Instant now = clock.instant();
     writes.removeIf(write -> !write.at().plus(SECOND).isAfter(now));
     long already = writes.stream().mapToLong(Written::bytes).sum();
-    if (already + bytes > MOST_BYTES) {
+    if (already + bytes > MAX_BYTES) {
       throw new OciRefusal(429, "TooManyRequests", "more than 1 MB a second");
     }
     writes.add(new Written(now, bytes));
@@ -95,7 +95,7 @@ final class LocalStream {
     return message;
   }
 
-  /** Holds a read against how many may be made in a second. */
+  /** Enforces the read rate limit. */
   void admitRead() {
     Instant now = clock.instant();
     reads.removeIf(read -> !read.plus(SECOND).isAfter(now));
@@ -105,7 +105,7 @@ final class LocalStream {
     reads.add(now);
   }
 
-  /** The offset of what comes next. */
+  /** Returns the next offset. */
   long end() {
     return messages.size();
   }
@@ -143,7 +143,7 @@ final class LocalStream {
     return offset;
   }
 
-  /** A cursor: its position and when it was given out, in a form that nobody should read. */
+  /** Returns an opaque cursor with its position and issue time. */
   String cursor(long position) {
     String text = ocid + " " + position + " " + clock.instant().toEpochMilli();
     return Base64.getUrlEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
@@ -168,7 +168,7 @@ final class LocalStream {
       throw new OciRefusal(400, "InvalidParameter", "'" + cursor + "' is no cursor of " + name);
     }
     Instant issued = Instant.ofEpochMilli(Long.parseLong(parts[2]));
-    if (!clock.instant().isBefore(issued.plus(CURSOR_LIFE))) {
+    if (!clock.instant().isBefore(issued.plus(CURSOR_TTL))) {
       throw new OciRefusal(400, "InvalidParameter", "The cursor has expired");
     }
     long position = Long.parseLong(parts[1]);
@@ -179,12 +179,12 @@ final class LocalStream {
   }
 
   /** Messages from a position, as many as fit into an answer, and at least one if there is one. */
-  List<Message> from(long position, int most) {
+  List<Message> from(long position, int maxMessages) {
     List<Message> read = new ArrayList<>();
     long bytes = 0;
     for (Message message : messages.subList((int) Math.min(position, end()), messages.size())) {
       bytes += message.key().length + message.value().length;
-      if (read.size() == most || (bytes > MOST_BYTES && !read.isEmpty())) {
+      if (read.size() == maxMessages || (bytes > MAX_BYTES && !read.isEmpty())) {
         break;
       }
       read.add(message);

@@ -38,7 +38,7 @@ public final class LocalStreaming implements OciService {
     this.clock = clock;
   }
 
-  /** From now on it takes so long until a stream that was created can be used. */
+  /** Sets how long new streams take to become usable. */
   public synchronized void creationTakes(Duration time) {
     creation = time;
   }
@@ -65,7 +65,7 @@ public final class LocalStreaming implements OciService {
     streams.remove(ocid);
   }
 
-  /** Puts a message into a stream, as whoever may. */
+  /** Publishes a message directly. */
   public synchronized void publish(String ocid, String key, String text) {
     stream(ocid).append(bytes(key), bytes(text));
   }
@@ -215,7 +215,7 @@ public final class LocalStreaming implements OciService {
     return stream(request.path().get(2));
   }
 
-  /** A stream that is still being made takes and gives nothing. */
+  /** A stream rejects reads and writes while it is being created. */
   private LocalStream active(OciRequest request) {
     LocalStream stream = addressed(request);
     if (!stream.state().equals("ACTIVE")) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A machine of a test: a real beacon in a process of its own, with what it has started. */
+/** A test machine: a real beacon process and its children. */
 public final class NodeProcess implements AutoCloseable {
 
   private final String cluster;
@@ -72,7 +72,7 @@ public final class NodeProcess implements AutoCloseable {
     return config.toString();
   }
 
-  /** Power is lost: nothing that runs there says good-bye. */
+  /** Simulates power loss, with no graceful shutdown. */
   public void losePower() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
@@ -88,7 +88,7 @@ public final class NodeProcess implements AutoCloseable {
     process = booted();
   }
 
-  /** Whether it has died by itself. */
+  /** Whether the beacon is still running. */
   public boolean isOn() {
     return process.isAlive();
   }
@@ -97,7 +97,7 @@ public final class NodeProcess implements AutoCloseable {
     return folder.resolve("beacon.log");
   }
 
-  /** What its beacon has logged. */
+  /** Returns the beacon's log. */
   public String output() throws IOException {
     return Files.readString(log());
   }

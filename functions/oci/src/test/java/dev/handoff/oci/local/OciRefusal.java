@@ -11,7 +11,7 @@ public final class OciRefusal extends RuntimeException {
   }
 
   /**
-   * What is not there, and what the caller may not see, look the same. Source: API Errors
+   * Missing and forbidden resources get the same error. Source: API Errors
    * (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm), 404 NotAuthorizedOrNotFound.
    */
   public static OciRefusal notFound(String what) {

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What is answered. */
-@SuppressWarnings("ArrayRecordComponent") // A body is bytes, and nobody compares them.
+/** An HTTP response. */
+@SuppressWarnings("ArrayRecordComponent") // Bodies are never compared.
 public record OciReply(int status, Map<String, String> headers, byte[] body) {
 
   /** The headers of a body that is JSON. */
@@ -20,20 +20,20 @@ public record OciReply(int status, Map<String, String> headers, byte[] body) {
     return new OciReply(status, Map.of(), new byte[0]);
   }
 
-  /** A value as JSON: records, maps and lists become what they look like, nulls are left out. */
+  /** Returns a JSON response from records, maps and lists. Omits nulls. */
   public static OciReply json(int status, Object value) {
     return new OciReply(status, JSON, GSON.toJson(value).getBytes(StandardCharsets.UTF_8));
   }
 
   /**
-   * A refusal as every service words it. Source: API Errors
+   * Returns an error in the standard format. Source: API Errors
    * (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm).
    */
   public static OciReply error(int status, String code, String message) {
     return json(status, Map.of("code", code, "message", message));
   }
 
-  /** The same with one more header. */
+  /** Returns a copy with another header. */
   public OciReply with(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(headers);
     more.put(name, value);

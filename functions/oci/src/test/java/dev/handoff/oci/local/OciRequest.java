@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param caller OCID of the user, instance or function whose key signed it; empty before that is
  *     known
  */
-@SuppressWarnings("ArrayRecordComponent") // A body is bytes, and nobody compares them.
+@SuppressWarnings("ArrayRecordComponent") // Bodies are never compared.
 public record OciRequest(
     String method, URI target, Map<String, String> headers, byte[] body, String caller) {
 
@@ -92,7 +92,7 @@ public record OciRequest(
     }
   }
 
-  /** The same from somebody who is known. */
+  /** Returns a copy with an authenticated caller. */
   OciRequest from(String caller) {
     return new OciRequest(method, target, headers, body, caller);
   }

@@ -24,26 +24,26 @@ public final class Pages {
   /**
    * The page that the request asks for.
    *
-   * @param most how many a page holds at most, whatever is asked for
+   * @param maxItems how many a page holds at most, whatever is asked for
    */
-  public static OciReply of(OciRequest request, List<?> all, int most) {
+  public static OciReply of(OciRequest request, List<?> all, int maxItems) {
     int from = request.query("page").map(Pages::position).orElse(0);
-    int to = Math.min(all.size(), from + limit(request, most));
+    int to = Math.min(all.size(), from + limit(request, maxItems));
     OciReply reply = OciReply.json(200, all.subList(Math.min(from, to), to));
     return to < all.size() ? reply.with("opc-next-page", token(to)) : reply;
   }
 
   /**
-   * The limit that the request asks for.
+   * Returns the requested limit.
    *
-   * @throws OciRefusal with status 400 if it makes no sense
+   * @throws OciRefusal with status 400 if it is invalid
    */
-  static int limit(OciRequest request, int most) {
-    String text = request.query("limit").orElse(Integer.toString(most));
+  static int limit(OciRequest request, int maxItems) {
+    String text = request.query("limit").orElse(Integer.toString(maxItems));
     if (!text.matches("[1-9][0-9]{0,8}")) {
       throw new OciRefusal(400, "InvalidParameter", "limit is '" + text + "'");
     }
-    return Math.min(most, Integer.parseInt(text));
+    return Math.min(maxItems, Integer.parseInt(text));
   }
 
   private static String token(int position) {

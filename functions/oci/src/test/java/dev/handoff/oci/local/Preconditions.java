@@ -12,10 +12,10 @@ public final class Preconditions {
   private Preconditions() {}
 
   /**
-   * Holds a change against the ETag that the caller last saw.
+   * Checks If-Match.
    *
-   * @param etag of what is there
-   * @throws OciRefusal with status 412 if it is another
+   * @param etag the current ETag
+   * @throws OciRefusal with status 412 on a mismatch
    */
   public static void ifMatch(OciRequest request, String etag) {
     Optional<String> wanted = request.header("if-match");

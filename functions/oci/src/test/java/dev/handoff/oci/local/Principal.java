@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * Somebody who may call: a user with an API key, made for one test.
+ * A test user with an API key.
  *
  * @param ocid what services see as the caller
  * @param keyId what the signature names: tenancy, user and fingerprint
@@ -21,7 +21,7 @@ import java.util.UUID;
  */
 public record Principal(String ocid, String keyId, PublicKey publicKey, String privateKey) {
 
-  /** The tenancy of everybody. */
+  /** The tenancy of all test users. */
   public static final String TENANCY = "ocid1.tenancy.oc1..local";
 
   private static final int KEY_BITS = 2048;
@@ -37,7 +37,7 @@ public record Principal(String ocid, String keyId, PublicKey publicKey, String p
         pem(keys));
   }
 
-  /** What the SDK's clients sign with. */
+  /** Returns credentials for the SDK's clients. */
   public SimpleAuthenticationDetailsProvider credentials() {
     return SimpleAuthenticationDetailsProvider.builder()
         .tenantId(TENANCY)

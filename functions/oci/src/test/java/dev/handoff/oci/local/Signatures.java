@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class Signatures {
 
   /** "If the client's clock is skewed more than 5 minutes, a 401 is returned." */
-  static final Duration MOST_SKEW = Duration.ofMinutes(5);
+  static final Duration MAX_SKEW = Duration.ofMinutes(5);
 
   private static final Pattern MEMBER = Pattern.compile("([A-Za-z]+)=\"([^\"]*)\"");
   private static final List<String> OF_BODY =
@@ -93,7 +93,7 @@ final class Signatures {
       throw refused("the date '" + date + "' is none of HTTP's");
     }
     require(
-        Duration.between(sent, now).abs().compareTo(MOST_SKEW) <= 0,
+        Duration.between(sent, now).abs().compareTo(MAX_SKEW) <= 0,
         "the date " + date + " is more than 5 minutes from " + now);
   }
 

@@ -13,16 +13,16 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Notifications: topics, whose subscribers are told at once. Source: PublishMessage
+ * Notifications: topics with immediate delivery. Source: PublishMessage
  * (docs.oracle.com/en-us/iaas/api/#/en/notification/20181201/NotificationTopic/PublishMessage).
  */
 public final class Topics implements OciService {
 
   /** "Message size limit per request: 64KB." */
-  private static final int MOST_BYTES = 64 * 1024;
+  private static final int MAX_BYTES = 64 * 1024;
 
   /** "Transactions Per Minute (TPM) per-tenancy limit for this operation: 60 per topic." */
-  private static final int MOST_A_MINUTE = 60;
+  private static final int MAX_PER_MINUTE = 60;
 
   private final Map<String, Topic> topics = new HashMap<>();
   private InstantSource clock = InstantSource.system();
@@ -40,17 +40,17 @@ public final class Topics implements OciService {
     return id;
   }
 
-  /** The clock that limits are counted by. */
+  /** Sets the clock for rate limits. */
   public synchronized void clock(InstantSource source) {
     clock = source;
   }
 
-  /** Lets somebody have all messages from now on. */
+  /** Subscribes to future messages. */
   public synchronized void subscribe(String topic, Consumer<Message> subscriber) {
     known(topic).subscribers().add(subscriber);
   }
 
-  /** What was published so far, oldest first. */
+  /** Returns the published messages, oldest first. */
   public synchronized List<Message> messages(String topic) {
     return List.copyOf(known(topic).messages());
   }
@@ -82,7 +82,7 @@ public final class Topics implements OciService {
     Topic topic = known(id);
     Instant now = clock.instant();
     topic.times().removeIf(time -> !time.isAfter(now.minus(Duration.ofMinutes(1))));
-    if (topic.times().size() >= MOST_A_MINUTE) {
+    if (topic.times().size() >= MAX_PER_MINUTE) {
       throw new OciRefusal(429, "TooManyRequests", "more than 60 messages a minute");
     }
     topic.times().add(now);
@@ -91,7 +91,7 @@ public final class Topics implements OciService {
   }
 
   private static Message message(OciRequest request) {
-    if (request.body().length > MOST_BYTES) {
+    if (request.body().length > MAX_BYTES) {
       throw new OciRefusal(400, "InvalidParameter", "a message has at most 64 KB");
     }
     if (request.header("messagetype").filter("JSON"::equals).isPresent()) {

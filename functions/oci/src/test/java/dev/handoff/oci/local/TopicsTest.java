@@ -40,7 +40,7 @@ class TopicsTest {
   }
 
   @Test
-  void subscribersHearWhatIsPublished() {
+  void subscribersReceiveMessages() {
     List<Topics.Message> heard = new ArrayList<>();
     topics.subscribe(topic, heard::add);
 

@@ -104,7 +104,7 @@ public final class Vcn implements OciService {
     return v4.ips.all(ip -> ip.is("vnicId", vnic) && ip.is("isPrimary", true)).getFirst().id();
   }
 
-  /** Puts a private IP or IPv6 address to another VNIC, as somebody else might. */
+  /** Moves a private IP or IPv6 address to another VNIC, out of band. */
   public synchronized void assign(String ip, @Nullable String vnic) {
     Item item = ip(ip);
     item.set("vnicId", vnic).set("ipState", vnic == null ? "AVAILABLE" : "ASSIGNED");
@@ -114,7 +114,7 @@ public final class Vcn implements OciService {
     return v4.ips.has(id) ? v4.ips.get(id) : v6.ips.get(id);
   }
 
-  /** Changes nothing but the ETag of a private IP, as who gives it another name. */
+  /** Changes only a private IP's ETag, as a rename would. */
   public synchronized void touch(String ip) {
     ip(ip).set("displayName", ip(ip).text("displayName") + "x");
   }
@@ -150,12 +150,12 @@ public final class Vcn implements OciService {
     return publicIps.add(address, "EPHEMERAL", privateIp).id();
   }
 
-  /** How often a public IP is looked at until it has arrived. */
-  public synchronized void slowPublicIps(int looks) {
-    publicIps.slow(looks);
+  /** Sets the number of polls until a public IP is assigned. */
+  public synchronized void slowPublicIps(int polls) {
+    publicIps.slow(polls);
   }
 
-  /** Lets this many assignments of public IPs fail without a word. */
+  /** Makes this many public IP assignments fail silently. */
   public synchronized void failSilently(int times) {
     publicIps.failSilently(times);
   }
@@ -165,7 +165,7 @@ public final class Vcn implements OciService {
     publicIps.ips.get(id).set("lifecycleState", state);
   }
 
-  /** Puts a public IP to a private IP at once, as somebody else might. */
+  /** Assigns a public IP immediately, out of band. */
   public synchronized void assignPublicIp(String id, String privateIp) {
     publicIps
         .ips
@@ -188,7 +188,7 @@ public final class Vcn implements OciService {
         .id();
   }
 
-  /** Replaces the rules of a table, as somebody else might. */
+  /** Replaces a table's rules, out of band. */
   public synchronized void putRules(String table, String... rules) {
     routeTables
         .tables

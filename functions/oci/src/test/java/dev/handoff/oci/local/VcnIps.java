@@ -54,7 +54,7 @@ final class VcnIps {
     ip.set("vnicId", vnic).set("ipState", vnic == null ? "AVAILABLE" : "ASSIGNED");
   }
 
-  /** What happens to the IPs of a VNIC that is terminated: reserved ones stay without it. */
+  /** Removes the IPs from a terminated VNIC. Reserved IPs remain, unassigned. */
   List<Item> leave(String vnic) {
     List<Item> all = ips.all(ip -> ip.is("vnicId", vnic));
     for (Item ip : all) {

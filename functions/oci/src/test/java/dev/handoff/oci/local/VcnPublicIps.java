@@ -17,7 +17,7 @@ final class VcnPublicIps {
   private static final String AT = "assignedEntityId";
 
   private final Items privateIps;
-  private final Map<String, Integer> looks = new HashMap<>();
+  private final Map<String, Integer> polls = new HashMap<>();
   private int looksNeeded = 1;
   private int silentFailures;
   final Items ips = new Items();
@@ -47,17 +47,17 @@ final class VcnPublicIps {
         .set("assignedEntityType", privateIp == null ? null : "PRIVATE_IP");
   }
 
-  /** How often one is looked at until it has arrived. */
+  /** Sets the number of polls until an assignment completes. */
   void slow(int needed) {
     looksNeeded = needed;
   }
 
-  /** Lets this many assignments end in AVAILABLE without a word. */
+  /** Makes this many assignments silently end in AVAILABLE. */
   void failSilently(int times) {
     silentFailures = times;
   }
 
-  /** What happens to what was at a private IP that is gone. */
+  /** Updates the public IP of a deleted private IP. */
   void leave(Item privateIp) {
     ips.all(ip -> ip.is(AT, privateIp.id())).forEach(ip -> settle(ip, null));
   }
@@ -68,7 +68,7 @@ final class VcnPublicIps {
     }
     if (request.isExactly("GET", "20160918", "publicIps", "*")) {
       Item ip = ips.get(request.path().get(2));
-      look(ip);
+      poll(ip);
       return Optional.of(ip.reply());
     }
     if (request.isExactly("PUT", "20160918", "publicIps", "*")) {
@@ -98,15 +98,15 @@ final class VcnPublicIps {
   }
 
   /** "The assignment to the target private IP is asynchronous and could fail silently". */
-  private void look(Item ip) {
+  private void poll(Item ip) {
     boolean unassigning = ip.is(STATE, "UNASSIGNING");
     if (!isAssigning(ip) && !unassigning) {
       return;
     }
-    if (looks.merge(ip.id(), 1, Integer::sum) <= looksNeeded) {
+    if (polls.merge(ip.id(), 1, Integer::sum) <= looksNeeded) {
       return;
     }
-    looks.remove(ip.id());
+    polls.remove(ip.id());
     String target = ip.text(AT);
     if (unassigning || !privateIps.has(target)) {
       settle(ip, null);

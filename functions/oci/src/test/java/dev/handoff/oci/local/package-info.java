@@ -1,6 +1,6 @@
 /**
- * Oracle Cloud on this machine, for tests: what the published API reference says of the services
- * that Handoff uses, behind the HTTP signature, with faults on demand. Loopback only.
+ * A fake Oracle Cloud for tests, on loopback only. Implements the services that Handoff uses from
+ * the published API reference, with signature checks and fault injection.
  */
 @NullMarked
 package dev.handoff.oci.local;

@@ -10,7 +10,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.PausesOnly;
-import dev.handoff.oci.network.NetworkFinding.Weight;
+import dev.handoff.oci.network.NetworkFinding.Severity;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,73 +18,76 @@ import org.junit.jupiter.api.Test;
 class InspectionTest extends OciFaults {
 
   private List<NetworkFinding> findings(ClusterSpec spec) {
-    return new Inspection(world.network(), OciTimeouts.DEFAULT, new PausesOnly()).of(spec);
+    return new Inspection(fixture.network(), OciTimeouts.DEFAULT, new PausesOnly()).of(spec);
   }
 
   private List<NetworkFinding> of(Resource... addresses) {
-    return findings(Samples.spec("web", world.spec.nodes(), List.of(addresses)));
+    return findings(Samples.spec("web", fixture.spec.nodes(), List.of(addresses)));
   }
 
-  private NetworkFinding only(Weight weight, List<NetworkFinding> findings) {
+  private NetworkFinding only(Severity weight, List<NetworkFinding> findings) {
     assertEquals(1, findings.size(), findings::toString);
     assertEquals(weight, findings.getFirst().weight());
     return findings.getFirst();
   }
 
   @Test
-  void aNetworkThatIsAsItShouldBeGivesNothingToSay() {
-    assertEquals(List.of(), findings(world.spec));
+  void validNetworkHasNoFindings() {
+    assertEquals(List.of(), findings(fixture.spec));
     assertTrue(
-        world.server.faults().calls(request -> !request.method().equals("GET")).stream()
+        fixture.server.faults().calls(request -> !request.method().equals("GET")).stream()
             .allMatch(r -> r.is("POST", "20160918", "publicIps", "actions", "getByPrivateIpId")),
         "it only reads");
   }
 
   @Test
-  void aCheckThatIsOnIsToldWithTheCommandThatTurnsItOff() {
-    world.vcn.check(world.n2, true);
+  void reportsSourceDestCheckWithFix() {
+    fixture.vcn.check(fixture.n2, true);
 
-    NetworkFinding finding = only(Weight.FAIL, of(world.route()));
+    NetworkFinding finding = only(Severity.FAIL, of(fixture.route()));
 
-    assertTrue(finding.what().contains(world.n2 + " of n2 drops"), finding.what());
+    assertTrue(finding.what().contains(fixture.n2 + " of n2 drops"), finding.what());
     assertEquals(
-        "oci network vnic update --vnic-id " + world.n2 + " --skip-source-dest-check true",
+        "oci network vnic update --vnic-id " + fixture.n2 + " --skip-source-dest-check true",
         finding.remedy());
-    assertEquals(List.of(), of(OciWorld.privateIp()), "it matters for routes only");
+    assertEquals(List.of(), of(OciFixture.privateIp()), "it matters for routes only");
   }
 
   @Test
-  void anEphemeralPrivateIpIsToldWithTheCommandThatReservesIt() {
-    String id = world.vcn.ephemeralIp(world.n1, "10.0.0.220");
+  void reportsEphemeralPrivateIpWithFix() {
+    String id = fixture.vcn.ephemeralIp(fixture.n1, "10.0.0.220");
 
-    NetworkFinding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.220", null)));
+    NetworkFinding finding =
+        only(Severity.WARN, of(new Address.PrivateIp("ip", "10.0.0.220", null)));
 
     assertTrue(finding.remedy().contains(id + " --lifetime RESERVED"), finding.remedy());
   }
 
   @Test
-  void aPrivateIpThatIsNotThereIsAWarning() {
-    NetworkFinding finding = only(Weight.WARN, of(new Address.PrivateIp("ip", "10.0.0.221", null)));
+  void missingPrivateIpIsAWarning() {
+    NetworkFinding finding =
+        only(Severity.WARN, of(new Address.PrivateIp("ip", "10.0.0.221", null)));
 
-    assertTrue(finding.what().contains("made when it is first moved"), finding.what());
+    assertTrue(finding.what().contains("the first move creates it"), finding.what());
   }
 
   @Test
   void aPrimaryPrivateIpFails() {
-    NetworkFinding finding = only(Weight.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
+    NetworkFinding finding =
+        only(Severity.FAIL, of(new Address.PrivateIp("ip", "10.0.0.12", null)));
 
-    assertTrue(finding.what().contains("primary IP of " + world.n2), finding.what());
+    assertTrue(finding.what().contains("primary IP of " + fixture.n2), finding.what());
   }
 
   @Test
   void nodesInSeveralSubnetsCannotShareAPrivateIp() {
-    String far = world.vcn.vnic(world.vcn.subnet("10.1.0.", "2001:db9:"), "10.1.0.11");
+    String far = fixture.vcn.vnic(fixture.vcn.subnet("10.1.0.", "2001:db9:"), "10.1.0.11");
     NodeSpec farNode = new NodeSpec("far", "ocid1.instance.x", far, Map.of());
     ClusterSpec spec =
         Samples.spec(
             "web",
-            List.of(world.node("n1"), farNode),
-            List.of(OciWorld.privateIp(), world.carriedIp()));
+            List.of(fixture.node("n1"), farNode),
+            List.of(OciFixture.privateIp(), fixture.carriedIp()));
 
     List<NetworkFinding> findings = findings(spec);
 
@@ -95,49 +98,50 @@ class InspectionTest extends OciFaults {
   @Test
   void aPublicIpThatCannotMoveFails() {
     String ephemeral =
-        world.vcn.ephemeralPublicIp("198.51.100.9", world.vcn.primaryIp(world.stranger));
+        fixture.vcn.ephemeralPublicIp("198.51.100.9", fixture.vcn.primaryIp(fixture.stranger));
 
-    NetworkFinding finding = only(Weight.FAIL, of(new Address.PublicIp("pub", ephemeral, null)));
+    NetworkFinding finding = only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null)));
 
     assertTrue(finding.what().contains("ephemeral"), finding.what());
   }
 
   @Test
   void aNodeWhosePrimaryIpHasAPublicIpCannotTakeAnother() {
-    String other = world.vcn.ephemeralPublicIp("198.51.100.10", world.vcn.primaryIp(world.n2));
+    String other =
+        fixture.vcn.ephemeralPublicIp("198.51.100.10", fixture.vcn.primaryIp(fixture.n2));
 
-    NetworkFinding finding = only(Weight.FAIL, of(world.bareIp()));
+    NetworkFinding finding = only(Severity.FAIL, of(fixture.bareIp()));
 
     assertTrue(finding.what().contains("bare cannot go to n2"), finding.what());
     assertTrue(finding.remedy().contains(other), finding.remedy());
-    assertEquals(List.of(), of(world.carriedIp()), "one that brings its private IP can");
+    assertEquals(List.of(), of(fixture.carriedIp()), "one that brings its private IP can");
   }
 
   @Test
   void aTableThatWouldNotBeChangedFails() {
-    world.vcn.putRules(
-        world.tables.getFirst(), OciWorld.SERVICE_RULE.replace("SERVICE_CIDR_BLOCK", "FUTURE"));
+    fixture.vcn.putRules(
+        fixture.tables.getFirst(), OciFixture.SERVICE_RULE.replace("SERVICE_CIDR_BLOCK", "FUTURE"));
 
-    NetworkFinding finding = only(Weight.FAIL, of(world.route()));
+    NetworkFinding finding = only(Severity.FAIL, of(fixture.route()));
 
-    assertTrue(finding.what().contains(world.tables.getFirst()), finding.what());
+    assertTrue(finding.what().contains(fixture.tables.getFirst()), finding.what());
   }
 
   @Test
-  void whatCannotBeSeenIsNamedEach() {
-    world.server.policy(request -> false);
+  void reportsEachUnreadableResource() {
+    fixture.server.policy(request -> false);
 
-    List<NetworkFinding> findings = findings(world.spec);
+    List<NetworkFinding> findings = findings(fixture.spec);
 
-    assertTrue(findings.stream().allMatch(each -> each.weight() == Weight.FAIL));
+    assertTrue(findings.stream().allMatch(each -> each.weight() == Severity.FAIL));
     for (String each :
-        List.of("interface of n1", "interface of n2", world.carried, world.tables.get(1))) {
+        List.of("interface of n1", "interface of n2", fixture.carried, fixture.tables.get(1))) {
       assertTrue(findings.stream().anyMatch(finding -> finding.what().contains(each)), each);
     }
   }
 
   @Test
   void anAddressOfAnotherCloudFails() {
-    only(Weight.FAIL, of(new Address.ElasticIp("eip", "eipalloc-1", null)));
+    only(Severity.FAIL, of(new Address.ElasticIp("eip", "eipalloc-1", null)));
   }
 }

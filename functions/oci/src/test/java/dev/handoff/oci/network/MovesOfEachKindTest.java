@@ -23,15 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Each kind of address goes to one node, to the other, and to none, by a controller of its own.
- * What it asks for is recorded under the kind's name, so that the permissions for {@code moves =
- * ["KIND"]} can be held against it: nothing of another kind's may be needed.
+ * Moves each kind of address to both nodes and releases it, with one controller per kind. Requests
+ * are recorded per kind, to check that the permissions for {@code moves = ["KIND"]} are enough.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MovesOfEachKindTest {
 
-  private final OciWorld.Site site = new OciWorld.Site();
-  private final OciWorld world = new OciWorld(site);
+  private final OciFixture.Site site = new OciFixture.Site();
+  private final OciFixture world = new OciFixture(site);
 
   @AfterAll
   void stop() {
@@ -40,12 +39,12 @@ class MovesOfEachKindTest {
 
   @Test
   void privateIp() {
-    moves("private-ip", OciWorld.privateIp(), new Address.PrivateIp("new", "10.0.0.210", null));
+    moves("private-ip", OciFixture.privateIp(), new Address.PrivateIp("new", "10.0.0.210", null));
   }
 
   @Test
   void ipv6() {
-    moves("ipv6", OciWorld.ipv6(), new Address.PrivateIp("new", "2001:db8::210", null));
+    moves("ipv6", OciFixture.ipv6(), new Address.PrivateIp("new", "2001:db8::210", null));
   }
 
   @Test
@@ -53,7 +52,7 @@ class MovesOfEachKindTest {
     moves("public-ip", world.carriedIp(), world.bareIp());
   }
 
-  /** The table is put back as a whole, so the rules of other people count, too. */
+  /** The whole table is written back, so unrelated rules matter too. */
   @Test
   void route() {
     String[] others =
@@ -70,7 +69,7 @@ class MovesOfEachKindTest {
 
   /** As {@code handoff status} and {@code handoff doctor} do, with a person's rights. */
   @Test
-  void aPersonLooksAtAllOfThem() {
+  void userCanReadAllKinds() {
     Principal person = world.server.user("ann");
     world.server.record(person, "operator", Map.of());
     List<Address> all = world.spec.addresses().toList();
@@ -83,7 +82,7 @@ class MovesOfEachKindTest {
           new Inspection(network, OciTimeouts.DEFAULT, new PausesOnly()).of(world.spec);
 
       assertEquals(all, located.stream().map(Located::address).toList());
-      assertTrue(findings.stream().noneMatch(f -> f.what().contains("cannot be seen")));
+      assertTrue(findings.stream().noneMatch(f -> f.what().contains("cannot be read")));
     }
   }
 

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OciAddressesTest extends AddressesContract {
 
-  private final OciWorld.Site site = new OciWorld.Site();
-  private OciWorld world = new OciWorld(site);
+  private final OciFixture.Site site = new OciFixture.Site();
+  private OciFixture world = new OciFixture(site);
   private Addresses addresses = world.addresses(OciTimeouts.DEFAULT);
 
   @BeforeEach
   void makeWorld() {
-    world = new OciWorld(site);
+    world = new OciFixture(site);
     addresses = world.addresses(OciTimeouts.DEFAULT);
   }
 
@@ -38,7 +38,7 @@ class OciAddressesTest extends AddressesContract {
     return world.spec;
   }
 
-  /** A private IP that is not there is none of them: it is made, as long as its subnet is there. */
+  /** Excludes a missing private IP, which is created if its subnet exists. */
   @Override
   protected List<Address> missing() {
     return List.of(
@@ -51,6 +51,6 @@ class OciAddressesTest extends AddressesContract {
 
   @Override
   protected void leadElsewhere(Address address) {
-    world.leadElsewhere(address);
+    world.moveElsewhere(address);
   }
 }

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 
-/** Tests of what goes wrong on the way, each on a network of its own. */
+/** Base class for fault tests. Each test gets its own network. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OciFaults {
 
   /** Time for one attempt only. */
-  static final OciTimeouts HASTY =
+  static final OciTimeouts SINGLE_ATTEMPT =
       new OciTimeouts(Duration.ZERO, Duration.ZERO, Duration.ofMillis(1), Duration.ofSeconds(9));
 
-  private final OciWorld.Site site = new OciWorld.Site();
-  OciWorld world = new OciWorld(site);
-  Addresses addresses = world.addresses(OciTimeouts.DEFAULT);
+  private final OciFixture.Site site = new OciFixture.Site();
+  OciFixture fixture = new OciFixture(site);
+  Addresses addresses = fixture.addresses(OciTimeouts.DEFAULT);
 
   @BeforeEach
   void makeWorld() {
@@ -31,8 +31,8 @@ abstract class OciFaults {
     site.server.policy(request -> true);
     site.vcn.slowPublicIps(1);
     site.vcn.failSilently(0);
-    world = new OciWorld(site);
-    addresses = world.addresses(OciTimeouts.DEFAULT);
+    fixture = new OciFixture(site);
+    addresses = fixture.addresses(OciTimeouts.DEFAULT);
   }
 
   @AfterAll
@@ -45,26 +45,26 @@ abstract class OciFaults {
   }
 
   Moved move(Address address, String node, BooleanSupplier current) {
-    return addresses.move(world.spec, List.of(address), world.node(node), current).getFirst();
+    return addresses.move(fixture.spec, List.of(address), fixture.node(node), current).getFirst();
   }
 
   Moved release(Address address) {
-    return addresses.release(world.spec, List.of(address), () -> true).getFirst();
+    return addresses.release(fixture.spec, List.of(address), () -> true).getFirst();
   }
 
   Place place(Address address) {
-    return addresses.locate(world.spec, List.of(address)).getFirst().place();
+    return addresses.locate(fixture.spec, List.of(address)).getFirst().place();
   }
 
   void always(String method, String collection, Fault fault) {
-    world.server.faults().always(OciWorld.calls(method, collection), fault);
+    fixture.server.faults().always(OciFixture.calls(method, collection), fault);
   }
 
   void next(String method, String collection, Fault... faults) {
-    world.server.faults().next(OciWorld.calls(method, collection), faults);
+    fixture.server.faults().next(OciFixture.calls(method, collection), faults);
   }
 
   int count(String method, String collection) {
-    return world.count(method, collection);
+    return fixture.count(method, collection);
   }
 }

@@ -20,22 +20,22 @@ import org.junit.jupiter.api.Test;
 class PrivateIpFaultsTest extends OciFaults {
 
   private static final String IPS = "privateIps";
-  private static final Address.PrivateIp IP = OciWorld.privateIp();
+  private static final Address.PrivateIp IP = OciFixture.privateIp();
 
   @Test
-  void aMoveIsOneCallUnderTheEtagOfWhatWasRead() {
+  void moveIsOneConditionalCall() {
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
 
-    List<OciRequest> updates = world.server.faults().calls(OciWorld.calls("PUT", IPS));
+    List<OciRequest> updates = fixture.server.faults().calls(OciFixture.calls("PUT", IPS));
     assertEquals(1, updates.size());
     assertTrue(updates.getFirst().header("if-match").isPresent());
-    assertEquals("{\"vnicId\":\"" + world.n1 + "\"}", updates.getFirst().text());
+    assertEquals("{\"vnicId\":\"" + fixture.n1 + "\"}", updates.getFirst().text());
   }
 
   @Test
-  void whatIsThereAlreadyIsNotAskedForAgain() {
+  void skipsIpAlreadyAtTarget() {
     move(IP, "n1");
-    world.server.faults().heal();
+    fixture.server.faults().heal();
 
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
     assertEquals(0, count("PUT", IPS));
@@ -45,33 +45,33 @@ class PrivateIpFaultsTest extends OciFaults {
   void theNextMoveLooksNothingUp() {
     move(IP, "n1");
     move(IP, "n2");
-    world.server.faults().heal();
+    fixture.server.faults().heal();
 
     move(IP, "n1");
 
-    assertEquals(2, world.server.faults().calls(request -> true).size(), "one read, one change");
+    assertEquals(2, fixture.server.faults().calls(request -> true).size(), "one read, one change");
   }
 
   @Test
-  void whatSomebodyElseHasChangedIsReadAgain() {
-    next("PUT", IPS, new Fault.Meanwhile(() -> world.vcn.touch(world.floating)));
+  void rereadsAfterConcurrentChange() {
+    next("PUT", IPS, new Fault.Meanwhile(() -> fixture.vcn.touch(fixture.floating)));
 
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
     assertEquals(2, count("PUT", IPS));
-    assertEquals(world.n1, world.vcn.vnicOf(world.floating));
+    assertEquals(fixture.n1, fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test
-  void whatSomebodyElseHasMovedThereIsThere() {
-    next("PUT", IPS, new Fault.Meanwhile(() -> world.vcn.assign(world.floating, world.n1)));
+  void acceptsConcurrentMoveToTarget() {
+    next("PUT", IPS, new Fault.Meanwhile(() -> fixture.vcn.assign(fixture.floating, fixture.n1)));
 
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
     assertEquals(1, count("PUT", IPS));
   }
 
   @Test
-  void endlessConflictsOfEtagsAreUnknownAndSaySo() {
-    always("PUT", IPS, new Fault.Meanwhile(() -> world.vcn.touch(world.floating)));
+  void endlessEtagConflictsReportUnknown() {
+    always("PUT", IPS, new Fault.Meanwhile(() -> fixture.vcn.touch(fixture.floating)));
 
     Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(IP, "n1"));
 
@@ -87,11 +87,11 @@ class PrivateIpFaultsTest extends OciFaults {
     Moved late = move(IP, "n1", () -> asked.incrementAndGet() <= 2);
 
     assertEquals(new Moved.NotCurrent(IP), late);
-    assertEquals(world.n2, world.vcn.vnicOf(world.floating));
+    assertEquals(fixture.n2, fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test
-  void whatIsTurnedAwayForTheMomentIsRepeated() {
+  void retriesTransientErrors() {
     next(
         "PUT",
         IPS,
@@ -105,14 +105,14 @@ class PrivateIpFaultsTest extends OciFaults {
   }
 
   @Test
-  void whatIsRefusedForGoodIsNotRepeated() {
+  void doesNotRetryPermanentErrors() {
     for (Fault fault :
         List.of(
             new Fault.Answer(409, "Conflict"),
             new Fault.Answer(400, "InvalidParameter"),
             new Fault.Answer(501, "NotImplemented"),
             new Fault.Answer(403, "NotAuthorized"))) {
-      world.server.faults().heal();
+      fixture.server.faults().heal();
       always("PUT", IPS, fault);
 
       assertInstanceOf(Moved.Refused.class, move(IP, "n1"), fault::toString);
@@ -135,23 +135,23 @@ class PrivateIpFaultsTest extends OciFaults {
     always("PUT", IPS, Fault.LOSE_REPLY);
 
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
-    assertEquals(world.n1, world.vcn.vnicOf(world.floating));
+    assertEquals(fixture.n1, fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test
-  void aMoveThatNobodyAnswersIsUnknown() {
+  void unansweredMoveIsUnknown() {
     // One attempt, because each takes as long as the client waits.
-    addresses = world.addresses(HASTY);
+    addresses = fixture.addresses(SINGLE_ATTEMPT);
     always("PUT", IPS, Fault.HANG);
 
     Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(IP, "n1"));
 
     assertTrue(unknown.detail().contains("no answer"), unknown.detail());
-    assertEquals("", world.vcn.vnicOf(world.floating));
+    assertEquals("", fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test
-  void anAnswerThatMakesNoSenseIsNoAnswer() {
+  void malformedResponseCountsAsNoResponse() {
     next("PUT", IPS, Fault.GARBAGE);
 
     assertEquals(new Moved.Accepted(IP), move(IP, "n1"));
@@ -160,7 +160,7 @@ class PrivateIpFaultsTest extends OciFaults {
 
   @Test
   void aForbiddenMoveIsRefusedAtOnceAndSaysSo() {
-    world.server.policy(request -> request.method().equals("GET"));
+    fixture.server.policy(request -> request.method().equals("GET"));
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(IP, "n1"));
 
@@ -175,17 +175,17 @@ class PrivateIpFaultsTest extends OciFaults {
 
     for (Moved moved : List.of(move(primary, "n1"), release(primary))) {
       Moved.Refused refused = assertInstanceOf(Moved.Refused.class, moved);
-      assertTrue(refused.detail().contains("primary IP of " + world.n2), refused.detail());
+      assertTrue(refused.detail().contains("primary IP of " + fixture.n2), refused.detail());
     }
     assertEquals(0, count("PUT", IPS) + count("POST", IPS));
   }
 
   @Test
-  void anAnswerThatMakesNoSenseLeavesThePlaceUnreadableAndHidesNobodyElse() {
+  void malformedResponseMakesOnlyOneAddressUnreadable() {
     always("GET", IPS, Fault.GARBAGE);
-    Address.PrivateIp six = OciWorld.ipv6();
+    Address.PrivateIp six = OciFixture.ipv6();
 
-    List<Located> located = addresses.locate(world.spec, List.of(IP, six));
+    List<Located> located = addresses.locate(fixture.spec, List.of(IP, six));
 
     assertInstanceOf(Place.Unreadable.class, located.getFirst().place());
     assertEquals(new Located(six, new Place.Nowhere()), located.getLast());
@@ -194,13 +194,13 @@ class PrivateIpFaultsTest extends OciFaults {
   @Test
   void aNodeThatIsGoneHidesNoAddress() {
     move(IP, "n2");
-    world.vcn.terminate(world.n1);
+    fixture.vcn.terminate(fixture.n1);
 
     assertEquals(new Place.AtNode("n2"), place(IP));
   }
 
   @Test
-  void anAddressThatIsNowhereIsLookedForOnceInASubnet() {
+  void missingAddressIsLookedUpOncePerSubnet() {
     place(new Address.PrivateIp("none", "10.0.0.99", null));
 
     assertEquals(1, count("GET", IPS));
@@ -215,7 +215,7 @@ class PrivateIpFaultsTest extends OciFaults {
   }
 
   @Test
-  void aNewerEvaluationStopsTheRepetitions() {
+  void newerEvaluationStopsRetries() {
     always("PUT", IPS, Fault.THROTTLE);
     AtomicInteger asked = new AtomicInteger();
 
@@ -224,7 +224,7 @@ class PrivateIpFaultsTest extends OciFaults {
   }
 
   @Test
-  void whereNobodyKnowsWhoIsCurrentNoCallIsMade() {
+  void makesNoCallIfCurrentCheckFails() {
     Moved moved =
         move(
             IP,
@@ -238,20 +238,20 @@ class PrivateIpFaultsTest extends OciFaults {
   }
 
   @Test
-  void anIpv6AddressMovesByOneCallInWhateverWayItIsWritten() {
+  void ipv6MovesInOneCallInAnyNotation() {
     Address.PrivateIp long6 = new Address.PrivateIp("ip6", "2001:DB8:0::0200", null);
 
     assertEquals(new Moved.Accepted(long6), move(long6, "n1"));
 
     assertEquals(1, count("PUT", "ipv6"));
-    assertEquals(world.n1, world.vcn.vnicOf(world.sixth));
+    assertEquals(fixture.n1, fixture.vcn.vnicOf(fixture.sixth));
   }
 
   @Test
-  void aNodeWithoutInterfaceIsRefusedInWords() {
+  void nodeWithoutInterfaceIsRefusedWithReason() {
     NodeSpec noVnic = new NodeSpec("bare", "ocid1.instance.x", null, Map.of());
 
-    Moved moved = addresses.move(world.spec, List.of(IP), noVnic, () -> true).getFirst();
+    Moved moved = addresses.move(fixture.spec, List.of(IP), noVnic, () -> true).getFirst();
 
     assertTrue(assertInstanceOf(Moved.Refused.class, moved).detail().contains("interface"));
   }

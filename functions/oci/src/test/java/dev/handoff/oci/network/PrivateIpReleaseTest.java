@@ -15,60 +15,63 @@ import org.junit.jupiter.api.Test;
 class PrivateIpReleaseTest extends OciFaults {
 
   private static final String IPS = "privateIps";
-  private static final Address.PrivateIp IP = OciWorld.privateIp();
+  private static final Address.PrivateIp IP = OciFixture.privateIp();
 
   @Test
-  void whatWouldDieWithoutAVnicIsReservedBeforeItIsTakenOff() {
+  void reservesEphemeralIpBeforeDetaching() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.213", null);
-    String id = world.vcn.ephemeralIp(world.n1, ip.address());
+    String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
 
     assertEquals(new Moved.Accepted(ip), release(ip));
 
-    assertEquals(id, world.vcn.ipAt(world.subnet, ip.address()));
-    assertEquals("", world.vcn.vnicOf(id));
+    assertEquals(id, fixture.vcn.ipAt(fixture.subnet, ip.address()));
+    assertEquals("", fixture.vcn.vnicOf(id));
     assertEquals(new Moved.Accepted(ip), move(ip, "n2"));
-    assertEquals(world.n2, world.vcn.vnicOf(id));
+    assertEquals(fixture.n2, fixture.vcn.vnicOf(id));
   }
 
   @Test
   void aReleaseWhoseRepliesAreLostIsReadBack() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.214", null);
-    String id = world.vcn.ephemeralIp(world.n1, ip.address());
+    String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
     always("PUT", IPS, Fault.LOSE_REPLY);
     always("POST", IPS, Fault.LOSE_REPLY);
 
     assertEquals(new Moved.Accepted(ip), release(ip));
-    assertEquals(id, world.vcn.ipAt(world.subnet, ip.address()));
-    assertEquals("", world.vcn.vnicOf(id));
+    assertEquals(id, fixture.vcn.ipAt(fixture.subnet, ip.address()));
+    assertEquals("", fixture.vcn.vnicOf(id));
   }
 
   @Test
   void anIpThatMovesAwayWhileItIsReleasedIsLeftThere() {
     move(IP, "n1");
-    next("POST", IPS, new Fault.Meanwhile(() -> world.vcn.assign(world.floating, world.stranger)));
+    next(
+        "POST",
+        IPS,
+        new Fault.Meanwhile(() -> fixture.vcn.assign(fixture.floating, fixture.stranger)));
 
     assertEquals(new Moved.Accepted(IP), release(IP));
-    assertEquals(world.stranger, world.vcn.vnicOf(world.floating));
+    assertEquals(fixture.stranger, fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test
   void aReleaseThatIsOvertakenHalfWayIsUnknown() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.215", null);
-    String id = world.vcn.ephemeralIp(world.n1, ip.address());
+    String id = fixture.vcn.ephemeralIp(fixture.n1, ip.address());
     AtomicInteger asked = new AtomicInteger();
 
     Moved released =
-        addresses.release(world.spec, List.of(ip), () -> asked.incrementAndGet() <= 2).getFirst();
+        addresses.release(fixture.spec, List.of(ip), () -> asked.incrementAndGet() <= 2).getFirst();
 
     assertInstanceOf(Moved.Unknown.class, released);
-    assertTrue(world.vcn.isReserved(id), "the first of two changes was made");
-    assertEquals(world.n1, world.vcn.vnicOf(id));
+    assertTrue(fixture.vcn.isReserved(id), "the first of two changes was made");
+    assertEquals(fixture.n1, fixture.vcn.vnicOf(id));
   }
 
   @Test
-  void whatCannotBeSeenIsNotTakenForGone() {
+  void unreadableIpDoesNotCountAsReleased() {
     move(IP, "n1");
-    world.server.policy(request -> false);
+    fixture.server.policy(request -> false);
 
     assertInstanceOf(Place.Unreadable.class, place(IP));
     assertInstanceOf(Moved.Refused.class, release(IP));

@@ -16,20 +16,20 @@ class PublicIpFaultsTest extends OciFaults {
   private static final String IPS = "publicIps";
 
   @Test
-  void anAssignmentThatFailsSilentlyIsMadeAgain() {
-    world.vcn.failSilently(2);
+  void retriesSilentFailure() {
+    fixture.vcn.failSilently(2);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
 
     assertEquals(3, count("PUT", IPS));
-    assertEquals(new Place.AtNode("n1"), place(world.bareIp()));
+    assertEquals(new Place.AtNode("n1"), place(fixture.bareIp()));
   }
 
   @Test
-  void oneThatAlwaysFailsSilentlyIsUnknownAndSaysHowOftenItWasSent() {
-    world.vcn.failSilently(Integer.MAX_VALUE);
+  void endlessSilentFailuresReportUnknownWithCount() {
+    fixture.vcn.failSilently(Integer.MAX_VALUE);
 
-    Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(world.bareIp(), "n1"));
+    Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(fixture.bareIp(), "n1"));
 
     int sent = count("PUT", IPS);
     assertTrue(unknown.detail().endsWith(", sent " + sent + " times"), unknown.detail());
@@ -37,50 +37,52 @@ class PublicIpFaultsTest extends OciFaults {
   }
 
   @Test
-  void aSlowAssignmentIsFollowedUntilItIsThere() {
-    world.vcn.slowPublicIps(8);
+  void pollsSlowAssignmentUntilDone() {
+    fixture.vcn.slowPublicIps(8);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
 
     assertEquals(1, count("PUT", IPS));
-    assertEquals(world.vcn.primaryIp(world.n1), world.vcn.privateIpOf(world.bare));
+    assertEquals(fixture.vcn.primaryIp(fixture.n1), fixture.vcn.privateIpOf(fixture.bare));
   }
 
   @Test
-  void oneThatIsStillOnItsWayWasTakenButIsNotThere() {
-    world.vcn.slowPublicIps(Integer.MAX_VALUE);
+  void pendingAssignmentIsAcceptedButNotComplete() {
+    fixture.vcn.slowPublicIps(Integer.MAX_VALUE);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
 
-    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(world.bareIp()));
+    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.bareIp()));
     assertTrue(elsewhere.detail().contains("ASSIGNING"), elsewhere.detail());
   }
 
   @Test
-  void oneOnItsWayElsewhereIsWaitedForAndThenSent() {
-    world.vcn.assignPublicIp(world.bare, world.vcn.primaryIp(world.n2));
-    world.vcn.publicIpState(world.bare, "ASSIGNING");
+  void waitsForOtherAssignmentBeforeMoving() {
+    fixture.vcn.assignPublicIp(fixture.bare, fixture.vcn.primaryIp(fixture.n2));
+    fixture.vcn.publicIpState(fixture.bare, "ASSIGNING");
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
-    assertEquals(new Place.AtNode("n1"), place(world.bareIp()));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
+    assertEquals(new Place.AtNode("n1"), place(fixture.bareIp()));
   }
 
   @Test
-  void whatSomebodyElseHasPutThereIsNotTakenAway() {
-    String other = world.vcn.ephemeralPublicIp("198.51.100.7", world.vcn.primaryIp(world.n1));
+  void keepsConflictingPublicIp() {
+    String other = fixture.vcn.ephemeralPublicIp("198.51.100.7", fixture.vcn.primaryIp(fixture.n1));
 
-    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(world.bareIp(), "n1"));
+    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(fixture.bareIp(), "n1"));
 
     assertTrue(refused.detail().contains(other), refused.detail());
     assertTrue(refused.detail().contains("198.51.100.7"), refused.detail());
-    assertEquals(world.vcn.primaryIp(world.n1), world.vcn.privateIpOf(other));
+    assertEquals(fixture.vcn.primaryIp(fixture.n1), fixture.vcn.privateIpOf(other));
   }
 
   @Test
-  void anEphemeralPublicIpIsRefusedInWords() {
+  void ephemeralPublicIpIsRefusedWithReason() {
     Address.PublicIp ephemeral =
         new Address.PublicIp(
-            "e", world.vcn.ephemeralPublicIp("198.51.100.8", world.vcn.primaryIp(world.n2)), null);
+            "e",
+            fixture.vcn.ephemeralPublicIp("198.51.100.8", fixture.vcn.primaryIp(fixture.n2)),
+            null);
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(ephemeral, "n1"));
 
@@ -91,84 +93,84 @@ class PublicIpFaultsTest extends OciFaults {
 
   @Test
   void aDeletedOneIsRefusedAndUnreadable() {
-    world.vcn.publicIpState(world.bare, "TERMINATED");
+    fixture.vcn.publicIpState(fixture.bare, "TERMINATED");
 
-    assertInstanceOf(Moved.Refused.class, move(world.bareIp(), "n1"));
-    assertInstanceOf(Place.Unreadable.class, place(world.bareIp()));
+    assertInstanceOf(Moved.Refused.class, move(fixture.bareIp(), "n1"));
+    assertInstanceOf(Place.Unreadable.class, place(fixture.bareIp()));
   }
 
   @Test
-  void whatIsTurnedAwayForTheMomentIsRepeated() {
+  void retriesTransientErrors() {
     next("PUT", IPS, Fault.CONFLICT, Fault.THROTTLE, Fault.SERVER_ERROR);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
     assertEquals(4, count("PUT", IPS));
   }
 
   @Test
-  void aMoveWhoseReplyIsLostIsFollowedAllTheSame() {
+  void pollsAfterLostReply() {
     always("PUT", IPS, Fault.LOSE_REPLY);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), move(world.bareIp(), "n1"));
-    assertEquals(new Place.AtNode("n1"), place(world.bareIp()));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), move(fixture.bareIp(), "n1"));
+    assertEquals(new Place.AtNode("n1"), place(fixture.bareIp()));
   }
 
   @Test
-  void oneThatIsOvertakenAfterItWasSentIsUnknown() {
-    world.vcn.failSilently(1);
+  void moveSupersededAfterRequestIsUnknown() {
+    fixture.vcn.failSilently(1);
     AtomicInteger asked = new AtomicInteger();
 
-    Moved moved = move(world.bareIp(), "n1", () -> asked.incrementAndGet() <= 2);
+    Moved moved = move(fixture.bareIp(), "n1", () -> asked.incrementAndGet() <= 2);
 
     assertInstanceOf(Moved.Unknown.class, moved);
     assertEquals(1, count("PUT", IPS));
   }
 
   @Test
-  void oneThatIsBoundTravelsWithItsPrivateIp() {
-    move(world.carriedIp(), "n1");
-    world.server.faults().heal();
+  void boundIpMovesWithItsPrivateIp() {
+    move(fixture.carriedIp(), "n1");
+    fixture.server.faults().heal();
 
-    assertEquals(new Moved.Accepted(world.carriedIp()), move(world.carriedIp(), "n2"));
+    assertEquals(new Moved.Accepted(fixture.carriedIp()), move(fixture.carriedIp(), "n2"));
 
     assertEquals(1, count("PUT", "privateIps"));
     assertEquals(0, count("PUT", IPS), "it is where it is bound to");
-    assertEquals(new Place.AtNode("n2"), place(world.carriedIp()));
+    assertEquals(new Place.AtNode("n2"), place(fixture.carriedIp()));
   }
 
   @Test
-  void oneThatIsBoundAndElsewhereIsBroughtToItsPrivateIp() {
-    world.vcn.assignPublicIp(world.carried, world.vcn.primaryIp(world.n1));
-    assertInstanceOf(Place.Elsewhere.class, place(world.carriedIp()));
+  void boundIpIsReassignedToItsPrivateIp() {
+    fixture.vcn.assignPublicIp(fixture.carried, fixture.vcn.primaryIp(fixture.n1));
+    assertInstanceOf(Place.Elsewhere.class, place(fixture.carriedIp()));
 
-    assertEquals(new Moved.Accepted(world.carriedIp()), move(world.carriedIp(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.carriedIp()), move(fixture.carriedIp(), "n1"));
 
-    assertEquals(world.carrier, world.vcn.privateIpOf(world.carried));
+    assertEquals(fixture.carrier, fixture.vcn.privateIpOf(fixture.carried));
   }
 
   @Test
-  void oneAtAPrivateIpOfNoVnicIsElsewhere() {
-    world.vcn.assignPublicIp(world.carried, world.carrier);
+  void ipOnDetachedPrivateIpIsElsewhere() {
+    fixture.vcn.assignPublicIp(fixture.carried, fixture.carrier);
 
-    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(world.carriedIp()));
+    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.carriedIp()));
     assertTrue(elsewhere.detail().contains("at no VNIC"), elsewhere.detail());
   }
 
   @Test
-  void aReleaseIsFollowedUntilItIsNowhere() {
-    move(world.bareIp(), "n1");
-    world.vcn.slowPublicIps(5);
+  void pollsReleaseUntilUnassigned() {
+    move(fixture.bareIp(), "n1");
+    fixture.vcn.slowPublicIps(5);
 
-    assertEquals(new Moved.Accepted(world.bareIp()), release(world.bareIp()));
-    assertEquals(new Place.Nowhere(), place(world.bareIp()));
+    assertEquals(new Moved.Accepted(fixture.bareIp()), release(fixture.bareIp()));
+    assertEquals(new Place.Nowhere(), place(fixture.bareIp()));
   }
 
   @Test
-  void oneWhoseHolderCannotBeSeenIsNotTakenForReleased() {
-    move(world.bareIp(), "n1");
+  void unreadableHolderDoesNotCountAsReleased() {
+    move(fixture.bareIp(), "n1");
     always("GET", "privateIps", Fault.FORBID);
 
-    assertInstanceOf(Moved.Refused.class, release(world.bareIp()));
-    assertEquals(world.vcn.primaryIp(world.n1), world.vcn.privateIpOf(world.bare));
+    assertInstanceOf(Moved.Refused.class, release(fixture.bareIp()));
+    assertEquals(fixture.vcn.primaryIp(fixture.n1), fixture.vcn.privateIpOf(fixture.bare));
   }
 }

@@ -59,7 +59,7 @@ class PublicIpStepTest {
   }
 
   @Test
-  void whatBelongsToANatGatewayOrIsEphemeralNeverMoves() {
+  void natGatewayAndEphemeralIpsNeverMove() {
     PublicIp nat =
         ip(LifecycleState.Assigned, "ocid1.natgateway.x")
             .assignedEntityType(AssignedEntityType.NatGateway)

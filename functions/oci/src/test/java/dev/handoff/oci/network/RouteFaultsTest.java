@@ -19,14 +19,14 @@ class RouteFaultsTest extends OciFaults {
       "{\"destination\":\"172.16.0.0/12\",\"destinationType\":\"CIDR_BLOCK\","
           + "\"networkEntityId\":\"ocid1.drg.oc1.local.1\",\"routeType\":\"STATIC\"}";
 
-  /** What the rules of other people are after a change: the deprecated name is dropped. */
+  /** An unrelated rule after an update, without the deprecated field. */
   private static final String GATEWAY_AS_PUT =
       "{\"destination\":\"0.0.0.0/0\",\"destinationType\":\"CIDR_BLOCK\","
           + "\"networkEntityId\":\"ocid1.internetgateway.oc1.local.1\",\"description\":\"out\","
           + "\"routeType\":\"STATIC\"}";
 
   private String first() {
-    return world.tables.getFirst();
+    return fixture.tables.getFirst();
   }
 
   private Address.Route route(String destination, String... tables) {
@@ -34,47 +34,51 @@ class RouteFaultsTest extends OciFaults {
   }
 
   private String lead(String vnic) {
-    return world.rule(world.route(), vnic);
+    return fixture.rule(fixture.route(), vnic);
   }
 
   private String added(String destination, String vnic) {
     return "{\"destination\":\"%s\",\"destinationType\":\"CIDR_BLOCK\",\"networkEntityId\":\"%s\"}"
-        .formatted(destination, world.vcn.primaryIp(vnic));
+        .formatted(destination, fixture.vcn.primaryIp(vnic));
   }
 
   @Test
   void allOtherRulesStayAsTheyWere() {
-    move(world.route(), "n1");
+    move(fixture.route(), "n1");
 
     assertEquals(
         List.of(
-            GATEWAY_AS_PUT, OciWorld.SERVICE_RULE, added(world.route().destination(), world.n1)),
-        world.vcn.rules(first()));
+            GATEWAY_AS_PUT,
+            OciFixture.SERVICE_RULE,
+            added(fixture.route().destination(), fixture.n1)),
+        fixture.vcn.rules(first()));
   }
 
   @Test
-  void aRuleThatIsThereIsLedElsewhereAndKeepsItsPlace() {
-    world.vcn.putRules(first(), OTHERS, lead(world.n1), OciWorld.SERVICE_RULE);
+  void existingRuleIsUpdatedInPlace() {
+    fixture.vcn.putRules(first(), OTHERS, lead(fixture.n1), OciFixture.SERVICE_RULE);
 
-    move(route(world.route().destination(), first()), "n2");
+    move(route(fixture.route().destination(), first()), "n2");
 
-    assertEquals(List.of(OTHERS, lead(world.n2), OciWorld.SERVICE_RULE), world.vcn.rules(first()));
+    assertEquals(
+        List.of(OTHERS, lead(fixture.n2), OciFixture.SERVICE_RULE), fixture.vcn.rules(first()));
   }
 
   @Test
-  void aRuleThatSomebodyAddsMeanwhileStays() {
-    next("PUT", TABLES, new Fault.Meanwhile(() -> world.vcn.putRules(first(), OTHERS)));
-    Address.Route route = route(world.route().destination(), first());
+  void keepsConcurrentlyAddedRule() {
+    next("PUT", TABLES, new Fault.Meanwhile(() -> fixture.vcn.putRules(first(), OTHERS)));
+    Address.Route route = route(fixture.route().destination(), first());
 
     assertEquals(new Moved.Accepted(route), move(route, "n1"));
 
-    assertEquals(List.of(OTHERS, added(route.destination(), world.n1)), world.vcn.rules(first()));
+    assertEquals(
+        List.of(OTHERS, added(route.destination(), fixture.n1)), fixture.vcn.rules(first()));
     assertEquals(2, count("PUT", TABLES));
   }
 
   @Test
   void endlessConflictsOfEtagsAreUnknownAndNameTheTable() {
-    always("PUT", TABLES, new Fault.Meanwhile(() -> world.vcn.putRules(first(), OTHERS)));
+    always("PUT", TABLES, new Fault.Meanwhile(() -> fixture.vcn.putRules(first(), OTHERS)));
     Address.Route route = route("10.7.0.0/16", first());
 
     Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(route, "n1"));
@@ -83,90 +87,91 @@ class RouteFaultsTest extends OciFaults {
   }
 
   @Test
-  void whatIsThereAlreadyIsNotPutAgain() {
-    move(world.route(), "n1");
-    world.server.faults().heal();
+  void skipsRouteAlreadyAtTarget() {
+    move(fixture.route(), "n1");
+    fixture.server.faults().heal();
 
-    assertEquals(new Moved.Accepted(world.route()), move(world.route(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.route()), move(fixture.route(), "n1"));
     assertEquals(0, count("PUT", TABLES));
   }
 
   @Test
   void aVnicThatChecksSourceAndDestinationIsRefusedWithTheRemedy() {
-    world.vcn.check(world.n1, true);
+    fixture.vcn.check(fixture.n1, true);
 
-    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(world.route(), "n1"));
+    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(fixture.route(), "n1"));
 
     assertTrue(refused.detail().contains("source/destination check is on"), refused.detail());
     assertTrue(
-        refused.detail().contains("--vnic-id " + world.n1 + " --skip-source-dest-check true"));
+        refused.detail().contains("--vnic-id " + fixture.n1 + " --skip-source-dest-check true"));
     assertEquals(0, count("PUT", TABLES));
   }
 
   @Test
-  void aCheckThatCannotBeSeenDoesNotStandInTheWay() {
+  void unreadableSourceDestCheckDoesNotBlockMove() {
     always("GET", "vnics", Fault.FORBID);
 
-    assertEquals(new Moved.Accepted(world.route()), move(world.route(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.route()), move(fixture.route(), "n1"));
   }
 
   @Test
   void eachTableIsAttemptedAndNamed() {
     String gone = "ocid1.routetable.oc1.local.none";
-    Address.Route half = route("10.7.0.0/16", first(), gone, world.tables.get(1));
+    Address.Route half = route("10.7.0.0/16", first(), gone, fixture.tables.get(1));
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(half, "n1"));
 
     assertTrue(refused.detail().contains(first() + ": done"), refused.detail());
-    assertTrue(refused.detail().contains(world.tables.get(1) + ": done"), refused.detail());
+    assertTrue(refused.detail().contains(fixture.tables.get(1) + ": done"), refused.detail());
     assertTrue(refused.detail().contains(gone + ": GetRouteTable: NotAuthorizedOrNotFound"));
   }
 
   @Test
   void aRouteBetweenTwoPlacesIsElsewhereAndSaysWhere() {
-    world.vcn.putRules(first(), lead(world.n1));
+    fixture.vcn.putRules(first(), lead(fixture.n1));
 
-    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(world.route()));
+    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.route()));
 
-    assertEquals(first() + " to n1, " + world.tables.get(1) + " to nothing", elsewhere.detail());
+    assertEquals(first() + " to n1, " + fixture.tables.get(1) + " to nothing", elsewhere.detail());
   }
 
   @Test
   void aRouteIntoABlackHoleIsElsewhereAndIsMoved() {
     String gone =
-        lead(world.n1).replace(world.vcn.primaryIp(world.n1), "ocid1.privateip.oc1.local.none");
-    world.tables.forEach(table -> world.vcn.putRules(table, gone));
+        lead(fixture.n1)
+            .replace(fixture.vcn.primaryIp(fixture.n1), "ocid1.privateip.oc1.local.none");
+    fixture.tables.forEach(table -> fixture.vcn.putRules(table, gone));
 
-    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(world.route()));
+    Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.route()));
     assertTrue(elsewhere.detail().contains("not found or not permitted"), elsewhere.detail());
 
-    assertEquals(new Moved.Accepted(world.route()), move(world.route(), "n2"));
-    assertEquals(new Place.AtNode("n2"), place(world.route()));
+    assertEquals(new Moved.Accepted(fixture.route()), move(fixture.route(), "n2"));
+    assertEquals(new Place.AtNode("n2"), place(fixture.route()));
   }
 
   @Test
   void aRuleThatThisVersionDoesNotKnowIsNotDestroyed() {
     String future = OTHERS.replace("CIDR_BLOCK", "NETWORK_SECURITY_GROUP");
-    world.vcn.putRules(first(), future, lead(world.n1));
-    Address.Route route = route(world.route().destination(), first());
+    fixture.vcn.putRules(first(), future, lead(fixture.n1));
+    Address.Route route = route(fixture.route().destination(), first());
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(route, "n2"));
 
     assertTrue(refused.detail().contains("172.16.0.0/12"), refused.detail());
-    assertEquals(List.of(future, lead(world.n1)), world.vcn.rules(first()));
+    assertEquals(List.of(future, lead(fixture.n1)), fixture.vcn.rules(first()));
     assertEquals(new Moved.Accepted(route), move(route, "n1"), "nothing is to be put");
   }
 
   @Test
   void aRuleThatOciItselfHasAddedIsNotTaken() {
-    String local = lead(world.n1).replace("STATIC", "LOCAL");
-    world.vcn.putRules(first(), local);
+    String local = lead(fixture.n1).replace("STATIC", "LOCAL");
+    fixture.vcn.putRules(first(), local);
 
-    assertEquals(new Place.Nowhere(), place(route(world.route().destination(), first())));
+    assertEquals(new Place.Nowhere(), place(route(fixture.route().destination(), first())));
   }
 
   @Test
-  void anIpv6RouteIsRefusedInWords() {
+  void ipv6RouteIsRefusedWithReason() {
     Moved.Refused refused =
         assertInstanceOf(Moved.Refused.class, move(route("2001:db8::/64", first()), "n1"));
 
@@ -175,63 +180,63 @@ class RouteFaultsTest extends OciFaults {
   }
 
   @Test
-  void routesOfOneTableDoNotSendEachOtherRound() {
+  void routesInOneTableDoNotConflict() {
     List<Address> many = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       many.add(new Address.Route("r" + i, "10." + i + ".0.0/16", List.of(first())));
     }
 
-    List<Moved> moved = addresses.move(world.spec, many, world.node("n1"), () -> true);
+    List<Moved> moved = addresses.move(fixture.spec, many, fixture.node("n1"), () -> true);
 
     assertEquals(many.stream().map(each -> (Moved) new Moved.Accepted(each)).toList(), moved);
-    assertEquals(10, world.vcn.rules(first()).size());
+    assertEquals(10, fixture.vcn.rules(first()).size());
     assertEquals(8, count("PUT", TABLES));
   }
 
   @Test
-  void whatIsTurnedAwayForTheMomentIsRepeated() {
+  void retriesTransientErrors() {
     next("PUT", TABLES, Fault.THROTTLE, Fault.CONFLICT, Fault.SERVER_ERROR);
 
-    assertEquals(new Moved.Accepted(world.route()), move(world.route(), "n1"));
+    assertEquals(new Moved.Accepted(fixture.route()), move(fixture.route(), "n1"));
   }
 
   @Test
   void aMoveWhoseRepliesAreLostIsReadBack() {
     always("PUT", TABLES, Fault.LOSE_REPLY);
 
-    assertEquals(new Moved.Accepted(world.route()), move(world.route(), "n1"));
-    assertEquals(new Place.AtNode("n1"), place(world.route()));
+    assertEquals(new Moved.Accepted(fixture.route()), move(fixture.route(), "n1"));
+    assertEquals(new Place.AtNode("n1"), place(fixture.route()));
   }
 
   @Test
-  void aMoveThatNobodyAnswersIsUnknown() {
+  void unansweredMoveIsUnknown() {
     // One attempt, because each takes as long as the client waits.
-    addresses = world.addresses(HASTY);
+    addresses = fixture.addresses(SINGLE_ATTEMPT);
     always("PUT", TABLES, Fault.HANG);
 
-    assertInstanceOf(Moved.Unknown.class, move(world.route(), "n1"));
+    assertInstanceOf(Moved.Unknown.class, move(fixture.route(), "n1"));
   }
 
   @Test
   void aReleaseTakesAwayItsOwnRuleOnly() {
-    move(world.route(), "n1");
+    move(fixture.route(), "n1");
 
-    assertEquals(new Moved.Accepted(world.route()), release(world.route()));
+    assertEquals(new Moved.Accepted(fixture.route()), release(fixture.route()));
 
-    assertEquals(List.of(GATEWAY_AS_PUT, OciWorld.SERVICE_RULE), world.vcn.rules(first()));
-    assertEquals(List.of(), world.vcn.rules(world.tables.get(1)));
+    assertEquals(List.of(GATEWAY_AS_PUT, OciFixture.SERVICE_RULE), fixture.vcn.rules(first()));
+    assertEquals(List.of(), fixture.vcn.rules(fixture.tables.get(1)));
   }
 
   @Test
-  void aRuleThatSomebodyLeadsElsewhereWhileItIsReleasedStays() {
-    Address.Route route = route(world.route().destination(), first());
+  void releaseKeepsConcurrentlyChangedRule() {
+    Address.Route route = route(fixture.route().destination(), first());
     move(route, "n1");
     next(
         "PUT",
         TABLES,
-        new Fault.Meanwhile(() -> world.vcn.putRules(first(), lead(world.stranger))));
+        new Fault.Meanwhile(() -> fixture.vcn.putRules(first(), lead(fixture.stranger))));
 
     assertEquals(new Moved.Accepted(route), release(route));
-    assertEquals(List.of(lead(world.stranger)), world.vcn.rules(first()));
+    assertEquals(List.of(lead(fixture.stranger)), fixture.vcn.rules(first()));
   }
 }

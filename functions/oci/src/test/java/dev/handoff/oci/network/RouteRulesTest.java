@@ -47,7 +47,7 @@ class RouteRulesTest {
     for (int seed = 0; seed < 500; seed++) {
       List<RouteRule> before = rules(new Random(seed));
 
-      List<RouteRule> after = RouteRules.leading(before, OURS, "ocid1.privateip.new");
+      List<RouteRule> after = RouteRules.withTarget(before, OURS, "ocid1.privateip.new");
 
       assertEquals(others(before), others(after), "seed " + seed);
       assertEquals(
@@ -65,7 +65,7 @@ class RouteRulesTest {
   }
 
   @Test
-  void aRuleThatIsLedElsewhereKeepsAllElse() {
+  void retargetedRuleKeepsOtherFields() {
     RouteRule rule =
         RouteRule.builder()
             .destination(OURS)
@@ -77,7 +77,7 @@ class RouteRulesTest {
 
     assertEquals(
         List.of(rule.toBuilder().networkEntityId("new").build()),
-        RouteRules.leading(List.of(rule), OURS, "new"));
+        RouteRules.withTarget(List.of(rule), OURS, "new"));
   }
 
   @Test
@@ -86,11 +86,11 @@ class RouteRulesTest {
 
     assertEquals(
         List.of(RouteRule.builder().cidrBlock(OURS).networkEntityId("new").build()),
-        RouteRules.leading(List.of(old), OURS, "new"));
+        RouteRules.withTarget(List.of(old), OURS, "new"));
   }
 
   @Test
-  void whatOciHasAddedAndServicesAreNotTaken() {
+  void ignoresLocalAndServiceRules() {
     RouteRule local =
         RouteRule.builder()
             .destination(OURS)

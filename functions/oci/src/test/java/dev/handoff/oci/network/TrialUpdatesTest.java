@@ -41,7 +41,7 @@ class TrialUpdatesTest {
   private final String free = vcn.reservedIp(subnet, "2001:db8::200");
   private final String carrier = vcn.reservedIp(subnet, "10.0.0.201");
   private final String publicIp = vcn.reservedPublicIp("203.0.113.1", carrier);
-  private final String table = vcn.routeTable(OciWorld.SERVICE_RULE);
+  private final String table = vcn.routeTable(OciFixture.SERVICE_RULE);
 
   @BeforeEach
   void heal() {
@@ -96,7 +96,7 @@ class TrialUpdatesTest {
   }
 
   @Test
-  void whoMayDoAllIsToldSoAndNothingIsChanged() {
+  void fullAccessIsReportedWithoutChanges() {
     List<Permission> permissions = trials();
 
     assertEquals(
@@ -124,7 +124,7 @@ class TrialUpdatesTest {
     for (OciRequest request : changes()) {
       assertTrue(request.header("if-match").isPresent(), request::toString);
     }
-    // Each asks for what is so already, or for nothing at all.
+    // Each update is empty or sets the current value.
     assertEquals(
         Set.of(
             "{\"vnicId\":\"" + vnic + "\"}",
@@ -150,7 +150,7 @@ class TrialUpdatesTest {
   }
 
   @Test
-  void whoMayOnlyReadIsRefusedEveryChange() {
+  void readOnlyCallerIsRefusedEveryChange() {
     server.policy(request -> request.method().equals("GET"));
 
     List<Permission> permissions = trials();
@@ -168,7 +168,7 @@ class TrialUpdatesTest {
   }
 
   @Test
-  void whoMayDoNothingIsRefusedEveryReading() {
+  void callerWithoutAccessIsRefusedEveryRead() {
     server.policy(request -> false);
 
     List<Permission> permissions = trials();
@@ -187,7 +187,7 @@ class TrialUpdatesTest {
   }
 
   @Test
-  void whatIsNotAnsweredIsUnclear() {
+  void unansweredCallIsUnclear() {
     server.faults().always(TrialUpdatesTest::isChange, Fault.SERVER_ERROR);
 
     assertTrue(calls(trials(), Ruling.UNCLEAR).contains("UpdatePrivateIp"));
@@ -197,6 +197,6 @@ class TrialUpdatesTest {
     assertEquals(vnic, vcn.vnicOf(held));
     assertEquals("", vcn.vnicOf(free));
     assertEquals(carrier, vcn.privateIpOf(publicIp));
-    assertEquals(List.of(OciWorld.SERVICE_RULE), vcn.rules(table));
+    assertEquals(List.of(OciFixture.SERVICE_RULE), vcn.rules(table));
   }
 }

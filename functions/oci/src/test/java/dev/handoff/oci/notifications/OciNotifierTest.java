@@ -95,7 +95,7 @@ class OciNotifierTest extends NotifierContract {
   }
 
   @Test
-  void peopleReadTheTextFirst() {
+  void readableTextComesFirst() {
     Alert alert = Samples.alert("web", 7);
 
     send();
@@ -106,7 +106,7 @@ class OciNotifierTest extends NotifierContract {
   }
 
   @Test
-  void repeatsAreToldByTheId() {
+  void idIdentifiesDuplicates() {
     send();
 
     assertEquals(
@@ -124,15 +124,15 @@ class OciNotifierTest extends NotifierContract {
 
     String body = topics.messages(topic).getFirst().body();
     int bytes = body.getBytes(StandardCharsets.UTF_8).length;
-    assertTrue(bytes <= OciNotifier.MOST_BYTES, bytes + " bytes");
-    assertTrue(bytes > OciNotifier.MOST_BYTES - 500, bytes + " bytes");
+    assertTrue(bytes <= OciNotifier.MAX_BYTES, bytes + " bytes");
+    assertTrue(bytes > OciNotifier.MAX_BYTES - 500, bytes + " bytes");
     assertFalse(body.contains("\uFFFD") || body.contains("?"), "cut within a character");
     assertTrue(body.contains("[…] cut"), "does not say that it was cut");
     assertEquals(full.json(), received().getFirst().body());
   }
 
   @Test
-  void anEntryThatIsNoJsonIsDeliveredAsAText() {
+  void invalidJsonEntryIsSentAsString() {
     Alert alert = new Alert("web-1", "web", "subject", "text", "{\"half", Map.of());
 
     assertEquals(new Notifier.Delivery.Delivered(), notifier.send(topic, alert));
@@ -141,7 +141,7 @@ class OciNotifierTest extends NotifierContract {
   }
 
   @Test
-  void whatIsMoreThanTheTopicTakesInAMinuteIsWorthAnotherTry() {
+  void rateLimitIsRetryable() {
     topics.clock(InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z")));
     for (int i = 0; i < 60; i++) {
       assertEquals(new Notifier.Delivery.Delivered(), send());
@@ -151,7 +151,7 @@ class OciNotifierTest extends NotifierContract {
   }
 
   @Test
-  void whatTheServiceCannotDoNowIsWorthAnotherTry() {
+  void serviceErrorIsRetryable() {
     for (Fault fault : List.of(Fault.SERVER_ERROR, Fault.UNAVAILABLE, Fault.CUT, Fault.GARBAGE)) {
       server.faults().next(OciNotifierTest::isPublish, fault);
 
@@ -168,7 +168,7 @@ class OciNotifierTest extends NotifierContract {
   }
 
   @Test
-  void aClockThatIsWrongIsWorthAnotherTry() {
+  void clockSkewIsRetryable() {
     server.clock(InstantSource.fixed(Instant.parse("2020-01-01T00:00:00Z")));
 
     assertInstanceOf(Notifier.Delivery.Failed.class, send());

@@ -50,7 +50,7 @@ class BucketTest {
   }
 
   @Test
-  void whatWasWrittenIsReadBackUnderAnyName() {
+  void roundTripsAnyObjectName() {
     for (String name : List.of("a", "a/b/c", "a b", "ü€𝄞", "a+b%2Fc?d#e&f=g", "x/../y")) {
       bucket.put(name, "text of " + name + " ü € 𝄞");
 
@@ -60,7 +60,7 @@ class BucketTest {
   }
 
   @Test
-  void whatIsKnownAlreadyIsNotReadAgain() {
+  void unchangedObjectIsNotFetchedAgain() {
     bucket.put("known", "1");
     Stored known = bucket.get("known").orElseThrow();
 
@@ -111,7 +111,7 @@ class BucketTest {
   }
 
   @Test
-  void aHeadTellsTheEtagWithoutTheText() {
+  void headReturnsEtagWithoutBody() {
     String etag = bucket.create("head", "text").orElseThrow();
 
     assertEquals(
@@ -128,7 +128,7 @@ class BucketTest {
   }
 
   @Test
-  void whatPassesIsTriedAgain() {
+  void retriesTransientErrors() {
     bucket.put("kept", "text");
     for (Fault fault : PASSING) {
       test.oci.faults().next(calls("GET"), fault, fault);
@@ -142,7 +142,7 @@ class BucketTest {
   }
 
   @Test
-  void whatStaysIsSaidAfterAFewTries() {
+  void failsAfterSeveralRetries() {
     test.oci.faults().always(request -> true, Fault.THROTTLE);
     long before = test.time.nanos();
 
@@ -157,7 +157,7 @@ class BucketTest {
   }
 
   @Test
-  void whatNeverPassesIsTriedOnce() {
+  void doesNotRetryPermanentErrors() {
     for (Fault fault :
         List.of(Fault.FORBID, Fault.CONFLICT, new Fault.Answer(501, "NotImplemented"))) {
       test.oci.faults().heal();
@@ -169,7 +169,7 @@ class BucketTest {
   }
 
   @Test
-  void anAnswerThatIsNoneIsUnavailable() {
+  void malformedResponseIsUnavailable() {
     bucket.put("kept", "text");
     test.oci.faults().always(request -> true, Fault.GARBAGE);
 
@@ -180,7 +180,7 @@ class BucketTest {
   }
 
   @Test
-  void aBucketThatIsNotThereIsNotAnEmptyOne() {
+  void missingBucketIsNotEmpty() {
     try (OciClients lost = test.oci.clients("lost")) {
       Bucket nowhere = new Bucket(lost, new RetryingCaller(test.time));
       List<Function<Bucket, Object>> calls =

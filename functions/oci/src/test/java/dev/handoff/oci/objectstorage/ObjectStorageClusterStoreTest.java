@@ -59,7 +59,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void whateverLiesInARecordsPlaceHasAnOutcome() {
+  void handlesAnyRecordContent() {
     for (String text :
         List.of("", "null", "[]", "{}", "\0", "{\"version\":0,\"writer\":\"w\",\"record\":{}}")) {
       String cluster = freshName();
@@ -84,7 +84,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aStoreThatHasReadNothingYetCommitsAllTheSame() {
+  void commitsWithoutPriorRead() {
     String cluster = freshName();
     long version = created(cluster);
     ObjectStorageClusterStore cold = test.store();
@@ -96,7 +96,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aCommitWhoseReplyWasLostKnowsItselfAgain() {
+  void recognizesOwnCommitAfterLostReply() {
     String cluster = freshName();
     test.oci.faults().next(calls("PUT"), Fault.LOSE_REPLY);
     long version = created(cluster);
@@ -109,7 +109,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aCommitWhoseReplyWasLostAndThatSomebodyReplacedConflicts() {
+  void commitOverwrittenAfterLostReplyConflicts() {
     String cluster = freshName();
     long version = created(cluster);
     ObjectStorageClusterStore other = test.store();
@@ -141,7 +141,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aThrottledCommitIsRepeated() {
+  void retriesThrottledCommit() {
     String cluster = freshName();
     test.oci.faults().next(calls("PUT"), Fault.THROTTLE, Fault.SERVER_ERROR, Fault.CUT);
 
@@ -149,7 +149,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aCommitNobodyAnswersIsUnknownAndTheNextOneConverges() {
+  void unansweredCommitIsUnknownAndNextConverges() {
     String cluster = freshName();
     long version = created(cluster);
     test.oci.faults().always(calls("PUT"), Fault.LOSE_REPLY);
@@ -166,7 +166,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aRemovalNobodyAnswersIsUnknown() {
+  void unansweredRemovalIsUnknown() {
     String cluster = freshName();
     long version = created(cluster);
     test.oci.faults().always(calls("DELETE"), Fault.SERVER_ERROR);
@@ -175,7 +175,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aRemovalWhoseReplyWasLostLooksLikeAConflict() {
+  void removalWithLostReplyReportsConflict() {
     String cluster = freshName();
     long version = created(cluster);
     test.oci.faults().next(calls("DELETE"), Fault.LOSE_REPLY);
@@ -194,7 +194,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void aRecordThatCouldNotBeReadBackIsRefusedInWords() {
+  void oversizedRecordIsRefusedWithReason() {
     String cluster = freshName();
     ClusterRecord huge = Samples.record(cluster, 2, 10_000);
 
@@ -206,7 +206,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
   }
 
   @Test
-  void theJournalIsNoCluster() {
+  void journalIsNotListedAsCluster() {
     String cluster = freshName();
     new ObjectStorageJournal(test.bucket).append(List.of(Samples.entry(cluster, 1)));
 

@@ -41,7 +41,7 @@ class ObjectStorageFleetTest extends FleetContract {
   }
 
   @Test
-  void aFunctionWhoseClockIsWrongCountsAllTheSame() {
+  void countIgnoresClockSkew() {
     Fleet fleet = fleet();
     fleet.noteLoss("a", Samples.NOON.minus(Duration.ofDays(1)), Duration.ofMinutes(5));
 
@@ -59,7 +59,7 @@ class ObjectStorageFleetTest extends FleetContract {
   }
 
   @Test
-  void aLossThatCannotBeNotedOrCountedIsSaid() {
+  void reportsFailureToRecordOrCountLoss() {
     Fleet fleet = fleet();
     test.oci.faults().always(listings(), Fault.SERVER_ERROR);
 

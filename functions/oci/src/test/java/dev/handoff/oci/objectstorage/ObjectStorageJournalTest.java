@@ -80,7 +80,7 @@ class ObjectStorageJournalTest extends JournalContract {
   }
 
   @Test
-  void whatCouldNotBeAppendedIsSaidAndCanBeRepeated() {
+  void failedAppendIsReportedAndRetryable() {
     String cluster = freshName();
     List<JournalEntry> both = List.of(Samples.entry(cluster, 1), later(cluster, 2));
     test.oci.faults().always(calls("PUT"), Fault.UNAVAILABLE);
@@ -93,7 +93,7 @@ class ObjectStorageJournalTest extends JournalContract {
   }
 
   @Test
-  void anEntryThatIsNoneIsNamed() {
+  void reportsMalformedEntry() {
     String cluster = freshName();
     test.storage.put(TestBucket.NAME, "journal/" + cluster + "/8-9", "{}");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** How the newest beat is found, what that costs, and how it goes on when something goes wrong. */
+/** Tests the search for the newest beat, its cost and its error recovery. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class NewestBeatsTest {
 
@@ -41,7 +41,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aFunctionThatHasJustStartedReadsTheLastMinuteOnly() {
+  void coldFunctionReadsOnlyLastMinute() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 400);
 
@@ -53,7 +53,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aFunctionThatStaysWarmGoesOnWhereItStopped() {
+  void warmFunctionResumesFromCursor() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 3);
     assertHeard(3, warm, spec);
@@ -68,11 +68,11 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aCursorThatHasExpiredIsMadeAnew() {
+  void recreatesExpiredCursor() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 3);
     assertHeard(3, warm, spec);
-    // The function's own clock stood still, as in a frozen container.
+    // The function's clock did not advance, as in a paused container.
     test.time.jump(test.time.now().plus(Duration.ofMinutes(6)));
     test.beat(spec, "n1", 4);
 
@@ -93,7 +93,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aNodeThatFellSilentHoursAgoIsFoundAndKept() {
+  void findsAndStoresHoursOldBeat() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 2_000);
     test.time.advance(Duration.ofHours(9));
@@ -107,7 +107,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aNodeIsHeardAlsoAfterTheStreamHasForgotten() {
+  void beatOutlivesStreamRetention() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     test.time.advance(Duration.ofMinutes(2));
@@ -134,7 +134,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void whatIsKeptIsWrittenOnceForEachSilence() {
+  void storesBeatOncePerOutage() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     assertHeard(5, test.channel(), spec);
@@ -148,7 +148,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aFunctionWhoseClockIsWrongFindsTheNewestAllTheSame() {
+  void findsNewestDespiteClockSkew() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 90);
     for (Duration skew : new Duration[] {Duration.ofMinutes(30), Duration.ofMinutes(-30)}) {
@@ -161,7 +161,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void theNewestIsFoundWhereverItLies() {
+  void findsNewestAtAnyPosition() {
     long seed = 20_261_122;
     Random random = new Random(seed);
     for (int round = 0; round < 12; round++) {
@@ -178,7 +178,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aForgottenNodeIsAsNewForEveryFunctionAndHeardWhenItSpeaksAgain() {
+  void nodeStaysForgottenEverywhereUntilNextBeat() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     assertHeard(5, warm, spec);
@@ -195,7 +195,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aStreamThatIsMadeAnewIsFoundUnderItsName() {
+  void findsRecreatedStreamByName() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     test.time.advance(Duration.ofMinutes(2));
@@ -210,7 +210,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aForgottenNodeWhoseStreamIsMadeAnewIsHeard() {
+  void readsForgottenNodeFromRecreatedStream() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     warm.forget(spec, Samples.node(spec, "n1"));
@@ -221,7 +221,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void whatPassesIsTriedAgain() {
+  void retriesTransientErrors() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     for (Fault fault :
@@ -237,7 +237,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void aStreamThatOthersReadTooOftenIsReadAMomentLater() {
+  void retriesThrottledRead() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     for (int i = 0; i < 12; i++) {
@@ -260,7 +260,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void anEmptyListWithoutACursorIsNoEnd() {
+  void emptyListWithoutCursorIsNotEndOfStream() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     test.oci.faults().always(TestStreams::reads, new Fault.Body("[]"));
@@ -269,7 +269,7 @@ class NewestBeatsTest {
   }
 
   @Test
-  void whatCannotBeKeptIsHeardAllTheSame() {
+  void returnsBeatEvenIfStoringFails() {
     ClusterSpec spec = test.cluster(1);
     beats(spec, 1, 5);
     test.time.advance(Duration.ofMinutes(2));

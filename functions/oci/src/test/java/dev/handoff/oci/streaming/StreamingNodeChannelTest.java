@@ -102,7 +102,7 @@ class StreamingNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void aNodeWithoutAStreamIsUnreadableAndItIsSaidWhatToMake() {
+  void missingStreamIsUnreadableWithFix() {
     ClusterSpec spec = Samples.spec("bare", 1);
 
     String detail =
@@ -162,7 +162,7 @@ class StreamingNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void ordersOfANodeThatAnotherFunctionForgotBeginAnew() {
+  void ordersStartOverAfterAnotherFunctionForgetsNode() {
     ClusterSpec spec = freshSpec(1);
     NodeSpec node = Samples.node(spec, "n1");
     channel.send(spec, node, Samples.orders(9));
@@ -203,7 +203,7 @@ class StreamingNodeChannelTest extends NodeChannelContract {
   }
 
   @Test
-  void whateverLiesInTheBucketHasAnOutcome() {
+  void handlesAnyBucketContent() {
     for (String text : List.of("", "null", "[]", "{", "{\"revision\":1e30}", "{\"offset\":-1}")) {
       for (String kind : List.of("orders", "plan", "heard")) {
         ClusterSpec spec = freshSpec(1);

@@ -43,7 +43,7 @@ final class TestStreams implements AutoCloseable {
     return channel(Duration.ZERO);
   }
 
-  /** The same with a wall clock that is wrong by so much. */
+  /** Returns a new channel with this clock skew. */
   StreamingNodeChannel channel(Duration skew) {
     RetryingCaller calls = new RetryingCaller(time);
     NodeObjects objects = new NodeObjects(new Bucket(clients, calls));
@@ -93,7 +93,7 @@ final class TestStreams implements AutoCloseable {
     return Objects.requireNonNull(ocids.get(NAME + "." + spec.cluster() + "." + node));
   }
 
-  /** What a beacon does at each beat. */
+  /** Publishes a beat as a beacon would. */
   void beat(ClusterSpec spec, String node, Beat beat) {
     say(spec, node, Json.write(beat));
   }

@@ -10,29 +10,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Reads the configuration of a CIB as it was written: all of it, whether or not the controller has
- * a counterpart. {@link CibReader} reads what decides about placement.
+ * Reads the whole configuration of a CIB as written, including parts that the controller does not
+ * support. {@link CibReader} reads the parts that affect placement.
  */
 public final class ConfigurationReader {
 
-  private static final Map<String, String> ELSEWHERE =
+  private static final Map<String, String> UNSUPPORTED =
       Map.of(
           "fencing-topology", "the controller fences by itself: fence: stop",
           "tags", "constraints name groups and resources",
-          "acls", "who may do what is the cloud's business",
-          "alerts", "people are told through the topic of 'alerts'");
+          "acls", "access is controlled by the cloud's permissions",
+          "alerts", "notifications are sent to the topic in 'alerts'");
 
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
   private final ConfiguredSets sets;
   private final ConfiguredResources resources;
   private final ConfiguredConstraints constraints;
 
-  private ConfigurationReader(Element root, ConfigurationBuilder draft) {
-    this.draft = draft;
+  private ConfigurationReader(Element root, ConfigurationBuilder builder) {
+    this.builder = builder;
     References references = new References(root);
-    sets = new ConfiguredSets(references, draft);
-    resources = new ConfiguredResources(references, sets, draft);
-    constraints = new ConfiguredConstraints(references, draft);
+    sets = new ConfiguredSets(references, builder);
+    resources = new ConfiguredResources(references, sets, builder);
+    constraints = new ConfiguredConstraints(references, builder);
   }
 
   /**
@@ -50,12 +50,12 @@ public final class ConfigurationReader {
   }
 
   /**
-   * Reads the element of an {@code xml} statement of crm into a draft.
+   * Reads the element of a crm {@code xml} statement into a builder.
    *
    * @param line where the element begins, counted from one
    * @throws Malformed if it is not well-formed
    */
-  public static void readElement(String xml, int line, ConfigurationBuilder draft)
+  public static void readElement(String xml, int line, ConfigurationBuilder builder)
       throws Malformed {
     Element element;
     try {
@@ -78,8 +78,8 @@ public final class ConfigurationReader {
         .all()
         .skip(1)
         .filter(e -> e.is("primitive") || e.is("group"))
-        .forEach(e -> draft.removed(e.get("id", "")));
-    new ConfigurationReader(element, draft)
+        .forEach(e -> builder.removeResource(e.get("id", "")));
+    new ConfigurationReader(element, builder)
         .section(element.name().endsWith("_defaults") ? element : section);
   }
 
@@ -94,23 +94,23 @@ public final class ConfigurationReader {
     }
     Element status = root.child("status");
     if (status != null && !status.children().isEmpty()) {
-      draft.notNeeded(
+      builder.notNeeded(
           status.line(),
           "the status: what runs where, fail-counts, transient attributes",
-          "that is the present, not the configuration");
+          "it is runtime state, not configuration");
     }
-    return draft.configuration();
+    return builder.configuration();
   }
 
   private void section(Element section) throws Malformed {
-    draft.about("");
+    builder.about("");
     switch (section.name()) {
       case "crm_config" ->
-          draft.settings(Section.PROPERTIES, sets.settings(section, "cluster_property_set"));
+          builder.settings(Section.PROPERTIES, sets.settings(section, "cluster_property_set"));
       case "rsc_defaults" ->
-          draft.settings(Section.META, sets.settings(section, "meta_attributes"));
+          builder.settings(Section.META, sets.settings(section, "meta_attributes"));
       case "op_defaults" ->
-          draft.settings(Section.OPERATIONS, sets.settings(section, "meta_attributes"));
+          builder.settings(Section.OPERATIONS, sets.settings(section, "meta_attributes"));
       case "nodes" -> {
         for (Element node : section.children()) {
           node(node);
@@ -122,15 +122,15 @@ public final class ConfigurationReader {
           constraints.read(constraint);
         }
       }
-      default -> elsewhere(section);
+      default -> reportUnsupported(section);
     }
   }
 
-  private void elsewhere(Element section) throws Malformed {
-    String why = ELSEWHERE.getOrDefault(section.name(), "not a part of a CIB that is known here");
+  private void reportUnsupported(Element section) throws Malformed {
+    String why = UNSUPPORTED.getOrDefault(section.name(), "unknown CIB section");
     for (Element child : section.children()) {
       String id = child.get("id", "");
-      draft.unread(child.line(), (section.name() + ": " + child.name() + " " + id).strip(), why);
+      builder.unread(child.line(), (section.name() + ": " + child.name() + " " + id).strip(), why);
     }
   }
 
@@ -141,20 +141,20 @@ public final class ConfigurationReader {
       throw new Malformed(node.line(), 0, "<%s> is not a node with a uname".formatted(node.name()));
     }
     if (!type.equalsIgnoreCase("member") && !type.equalsIgnoreCase("normal")) {
-      draft.unread(
+      builder.unread(
           node.line(),
           "node %s of type %s".formatted(name, type),
           "every node of a cluster runs a beacon of its own");
       return;
     }
     if (!node.get("score", "0").equals("0")) {
-      draft.unread(
+      builder.unread(
           node.line(),
           "node %s: score %s".formatted(name, node.get("score")),
           "write a location for each group");
     }
     Settings attributes = sets.settings(node, "instance_attributes");
-    sets.leaveOthers(node, "node " + name, "instance_attributes");
-    draft.node(new Node(name, node.line(), attributes));
+    sets.reportOthers(node, "node " + name, "instance_attributes");
+    builder.node(new Node(name, node.line(), attributes));
   }
 }

@@ -26,18 +26,18 @@ import java.util.Set;
 final class ConfiguredConstraints {
 
   private final References references;
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
 
-  ConfiguredConstraints(References references, ConfigurationBuilder draft) {
+  ConfiguredConstraints(References references, ConfigurationBuilder builder) {
     this.references = references;
-    this.draft = draft;
+    this.builder = builder;
   }
 
   void read(Element constraint) throws Malformed {
     String id = required(constraint, "id");
-    draft.about(constraint.get("rsc", ""));
+    builder.about(constraint.get("rsc", ""));
     if (constraint.child("lifetime") != null) {
-      draft.unread(constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
+      builder.unread(constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
     }
     switch (constraint.name()) {
       case "rsc_location" -> location(constraint, id);
@@ -46,7 +46,7 @@ final class ConfiguredConstraints {
           String resource = required(constraint, "rsc");
           String with = required(constraint, "with-rsc");
           Settings rest = rest(constraint, Set.of("id", "rsc", "with-rsc"));
-          draft.constraint(new Colocation(id, constraint.line(), resource, with, rest));
+          builder.constraint(new Colocation(id, constraint.line(), resource, with, rest));
         }
       }
       case "rsc_order" -> {
@@ -54,12 +54,13 @@ final class ConfiguredConstraints {
           String first = required(constraint, "first");
           String then = required(constraint, "then");
           Settings rest = rest(constraint, Set.of("id", "first", "then"));
-          draft.constraint(new Order(id, constraint.line(), first, then, rest));
+          builder.constraint(new Order(id, constraint.line(), first, then, rest));
         }
       }
       case "rsc_ticket" ->
-          draft.unread(constraint.line(), "rsc_ticket " + id, "a cluster lives in one place");
-      default -> draft.unread(constraint.line(), constraint.name() + " " + id, "not known here");
+          builder.unread(
+              constraint.line(), "rsc_ticket " + id, "multi-site clusters are not supported");
+      default -> builder.unread(constraint.line(), constraint.name() + " " + id, "unknown element");
     }
   }
 
@@ -81,7 +82,7 @@ final class ConfiguredConstraints {
       return false;
     }
     Settings rest = rest(constraint, Set.of("id"));
-    draft.constraint(new OfSets(id, constraint.line(), kind, sets, rest));
+    builder.constraint(new OfSets(id, constraint.line(), kind, sets, rest));
     return true;
   }
 
@@ -98,15 +99,15 @@ final class ConfiguredConstraints {
     return sets;
   }
 
-  /** What a location says beside its rule. */
+  /** The parts of a location other than its rule. */
   private record Target(String id, int line, String resource, Settings settings) {}
 
   private void location(Element constraint, String id) throws Malformed {
     if (constraint.get("rsc-pattern") != null) {
-      draft.unread(
+      builder.unread(
           constraint.line(),
           "location " + id,
-          "patterns of names: write a location for each group");
+          "name patterns are not supported: write a location for each group");
       return;
     }
     List<ResourceSet> sets = sets(constraint);
@@ -118,7 +119,7 @@ final class ConfiguredConstraints {
       for (String resource : set.members()) {
         if (constraint.children("rule").isEmpty()) {
           Where where = new Where.On(required(constraint, "node"));
-          draft.constraint(new Location(id, constraint.line(), resource, where, rest));
+          builder.constraint(new Location(id, constraint.line(), resource, where, rest));
         }
         for (Element child : constraint.children("rule")) {
           byRule(new Target(id, constraint.line(), resource, rest), child);
@@ -131,7 +132,7 @@ final class ConfiguredConstraints {
     Element rule = ConfiguredSets.resolved(references, child);
     Settings own = rest(rule, Set.of("id", "id-ref", "boolean-op"));
     try {
-      draft.constraint(
+      builder.constraint(
           new Location(
               target.id(),
               target.line(),
@@ -139,7 +140,7 @@ final class ConfiguredConstraints {
               new Where.By(rule(rule)),
               own.orElse(target.settings())));
     } catch (UnsupportedFeature e) {
-      draft.unread(rule.line(), "location " + target.id(), "its rule has " + e.getMessage());
+      builder.unread(rule.line(), "location " + target.id(), "its rule has " + e.getMessage());
     }
   }
 
@@ -173,7 +174,7 @@ final class ConfiguredConstraints {
 
   private static Rule date(Element test) throws Malformed, UnsupportedFeature {
     if (test.child("date_spec") != null || test.child("duration") != null) {
-      throw new UnsupportedFeature("a date that comes again, or a duration");
+      throw new UnsupportedFeature("a recurring date or a duration");
     }
     return new RuleTerms(test.line())
         .date(test.get("operation", "in_range"), test.get("start"), test.get("end"));

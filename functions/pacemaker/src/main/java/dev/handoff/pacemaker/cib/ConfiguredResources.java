@@ -25,13 +25,13 @@ final class ConfiguredResources {
 
   private final References references;
   private final ConfiguredSets sets;
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
   private final Map<String, Template> templates = new HashMap<>();
 
-  ConfiguredResources(References references, ConfiguredSets sets, ConfigurationBuilder draft) {
+  ConfiguredResources(References references, ConfiguredSets sets, ConfigurationBuilder builder) {
     this.references = references;
     this.sets = sets;
-    this.draft = draft;
+    this.builder = builder;
   }
 
   void read(Element section) throws Malformed {
@@ -39,10 +39,10 @@ final class ConfiguredResources {
       templates.put(required(template, "id"), Template.of(primitive(template)));
     }
     for (Element element : section.children()) {
-      draft.about("");
+      builder.about("");
       @Nullable Entry entry = entry(element);
       if (entry != null) {
-        draft.resource(entry);
+        builder.resource(entry);
       }
     }
   }
@@ -54,7 +54,7 @@ final class ConfiguredResources {
       case "clone", "master" -> clone(element);
       case "template" -> null;
       default -> {
-        draft.unread(
+        builder.unread(
             element.line(),
             element.name() + " " + element.get("id", ""),
             "containers are not managed; a service may run one");
@@ -65,7 +65,7 @@ final class ConfiguredResources {
 
   private Primitive primitive(Element element) throws Malformed {
     String id = required(element, "id");
-    draft.about(id);
+    builder.about(id);
     String name = element.get("template");
     Template template = name == null ? null : templates.get(name);
     if (name != null && template == null) {
@@ -76,7 +76,7 @@ final class ConfiguredResources {
             ? template.agent()
             : new Agent(
                 required(element, "class"), element.get("provider", ""), required(element, "type"));
-    sets.leaveOthers(element, id, "instance_attributes", "meta_attributes", "operations");
+    sets.reportOthers(element, id, "instance_attributes", "meta_attributes", "operations");
     Primitive own =
         new Primitive(
             id,
@@ -114,8 +114,8 @@ final class ConfiguredResources {
     if (members.isEmpty()) {
       throw new Malformed(element.line(), 0, "group %s has no members".formatted(id));
     }
-    draft.about(id);
-    sets.leaveOthers(element, id, "primitive", "meta_attributes");
+    builder.about(id);
+    sets.reportOthers(element, id, "primitive", "meta_attributes");
     return new Group(id, element.line(), sets.settings(element, "meta_attributes"), members);
   }
 
@@ -125,10 +125,10 @@ final class ConfiguredResources {
     Element group = element.child("group");
     Entry of = primitive != null ? primitive(primitive) : group != null ? group(group) : null;
     if (of == null) {
-      throw new Malformed(element.line(), 0, "clone %s of nothing".formatted(id));
+      throw new Malformed(element.line(), 0, "clone %s has no primitive or group".formatted(id));
     }
-    draft.about(id);
-    sets.leaveOthers(element, id, "primitive", "group", "meta_attributes");
+    builder.about(id);
+    sets.reportOthers(element, id, "primitive", "group", "meta_attributes");
     Settings meta = sets.settings(element, "meta_attributes");
     Setting promotable = meta.get("promotable");
     boolean roles =

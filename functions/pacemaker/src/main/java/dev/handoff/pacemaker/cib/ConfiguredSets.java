@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class ConfiguredSets {
 
   private final References references;
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
 
-  ConfiguredSets(References references, ConfigurationBuilder draft) {
+  ConfiguredSets(References references, ConfigurationBuilder builder) {
     this.references = references;
-    this.draft = draft;
+    this.builder = builder;
   }
 
-  /** The pairs of all sets of that name; a set of higher score wins, among equals the later. */
+  /** Merges all sets with this name. The higher score wins, then the later set. */
   Settings settings(Element parent, String setName) throws Malformed {
     List<Element> sets = new ArrayList<>();
     for (Element child : parent.children(setName)) {
@@ -33,7 +33,7 @@ final class ConfiguredSets {
       } else {
         Map<String, Setting> pairs = new LinkedHashMap<>();
         collect(set, pairs);
-        draft.conditional(child.line(), pairs.keySet());
+        builder.conditional(child.line(), pairs.keySet());
       }
     }
     Map<Element, Integer> ranks = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ final class ConfiguredSets {
   }
 
   private static int rank(Element set) throws Malformed {
-    // This one decides about the cluster's properties, whatever others say.
+    // This set overrides all other sets of cluster properties.
     if ("cib-bootstrap-options".equals(set.get("id"))) {
       return Integer.MAX_VALUE;
     }
@@ -75,18 +75,19 @@ final class ConfiguredSets {
     }
   }
 
-  /** Notes the children that nobody reads. */
-  void leaveOthers(Element element, String what, String... read) throws Malformed {
+  /** Reports the children that are not read. */
+  void reportOthers(Element element, String what, String... read) throws Malformed {
     Set<String> known = Set.of(read);
     for (Element child : element.children()) {
       if (child.is("utilization")) {
-        draft.unread(child.line(), what + ": utilization", "nodes are not counted by capacity");
+        builder.unread(
+            child.line(), what + ": utilization", "placement by capacity is not supported");
       } else if (!known.contains(child.name())) {
-        draft.unread(child.line(), what + ": <" + child.name() + ">", "not known here");
+        builder.unread(child.line(), what + ": <" + child.name() + ">", "unknown element");
       }
     }
     if (element.get("description") != null) {
-      draft.notNeeded(element.line(), what + ": its description", "write it as a comment");
+      builder.notNeeded(element.line(), what + ": its description", "write it as a comment");
     }
   }
 
@@ -102,7 +103,7 @@ final class ConfiguredSets {
     }
   }
 
-  /** An attribute that must be there. */
+  /** Returns a required attribute. */
   static String required(Element element, String attribute) throws Malformed {
     String value = element.get(attribute);
     if (value == null || value.isEmpty()) {

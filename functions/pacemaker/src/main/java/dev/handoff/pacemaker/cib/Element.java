@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An XML element; text between elements is not kept, a CIB has none. */
+/** An XML element. Text content is dropped, because a CIB has none. */
 public final class Element {
 
   private final String name;
@@ -20,9 +20,9 @@ public final class Element {
   }
 
   /**
-   * An element of a file.
+   * Creates an element read from a file.
    *
-   * @param line where it stands, counted from one
+   * @param line 1-based line number
    */
   public Element(String name, int line, Map<String, String> attributes) {
     this.name = name;
@@ -34,7 +34,7 @@ public final class Element {
     return name;
   }
 
-  /** The line of the file, or zero for an element that no file has. */
+  /** Returns the line number, or 0 if the element is not from a file. */
   public int line() {
     return line;
   }
@@ -55,7 +55,7 @@ public final class Element {
     return attributes;
   }
 
-  /** The attribute {@code id}, without which hardly anything in a CIB means anything. */
+  /** Returns the {@code id} attribute, which almost every CIB element needs. */
   public String id() throws InvalidCib {
     String id = get("id");
     if (id == null || id.isEmpty()) {
@@ -85,7 +85,7 @@ public final class Element {
     return null;
   }
 
-  /** This element and all below it. */
+  /** Returns this element and its descendants. */
   public Stream<Element> all() {
     return Stream.concat(Stream.of(this), children.stream().flatMap(Element::all));
   }

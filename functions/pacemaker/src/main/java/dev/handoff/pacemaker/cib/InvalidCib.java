@@ -2,7 +2,7 @@ package dev.handoff.pacemaker.cib;
 
 import dev.handoff.pacemaker.model.Malformed;
 
-/** The file is not a CIB, or says something that cannot be. The message tells people what. */
+/** The file is not a CIB, or its content is invalid. The message gives the reason. */
 public final class InvalidCib extends Exception {
 
   private static final long serialVersionUID = 1;
@@ -21,10 +21,10 @@ public final class InvalidCib extends Exception {
   }
 
   /**
-   * Blames a place of the file.
+   * Creates an error with a position.
    *
-   * @param line counted from one; zero where no line is to blame
-   * @param column counted from one; zero where only the line is known
+   * @param line 1-based; 0 if no line applies
+   * @param column 1-based; 0 if only the line is known
    */
   InvalidCib(int line, int column, String message) {
     super(message);
@@ -32,14 +32,14 @@ public final class InvalidCib extends Exception {
     this.column = column;
   }
 
-  /** The message after its place, where there is one. */
+  /** Returns the message, prefixed with the position if known. */
   @Override
   public String getMessage() {
     String place = line == 0 ? "" : "line " + line + (column == 0 ? ": " : ", ");
     return place + (column == 0 ? "" : "column " + column + ": ") + super.getMessage();
   }
 
-  /** The same, for those who read configurations of several forms. */
+  /** Converts this to the exception shared by all input formats. */
   Malformed asMalformed() {
     return new Malformed(line, column, String.valueOf(super.getMessage()));
   }

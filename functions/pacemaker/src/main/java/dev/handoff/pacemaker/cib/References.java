@@ -3,7 +3,7 @@ package dev.handoff.pacemaker.cib;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Follows {@code id-ref}, by which parts of a CIB are written once and used again. */
+/** Resolves {@code id-ref}, which lets a CIB reuse its parts. */
 public final class References {
 
   private final Map<String, Element> byId = new HashMap<>();
@@ -18,7 +18,7 @@ public final class References {
         });
   }
 
-  /** The element itself, or the one of the same name that it stands for. */
+  /** Returns the referenced element of the same name, or the element itself. */
   public Element resolve(Element element) throws InvalidCib {
     String reference = element.get("id-ref");
     if (reference == null) {

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The values of attributes as Pacemaker reads them. */
+/** Parses attribute values as Pacemaker does. */
 public final class Values {
 
   private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
@@ -27,7 +27,7 @@ public final class Values {
       Pattern.compile(
           "(?i)P.*|\\d*\\s*(s|secs?|seconds?|ms|msec|us|usec|m|mins?|minutes?|h|hr|hours?)?");
 
-  /** Pacemaker drops what follows the point. */
+  /** Pacemaker drops the fractional part. */
   private static final Pattern INTEGER = Pattern.compile("([+-]?\\d{1,18})(?:\\.\\d*)?");
 
   private static final Pattern ZONE = Pattern.compile("(Z|[+-]\\d{2}:?\\d{2}|[+-]\\d{2})$");
@@ -87,17 +87,16 @@ public final class Values {
     return Long.parseLong(matcher.group(1));
   }
 
-  /** Whether Pacemaker reads the whole text of an interval; see {@link #interval}. */
+  /** Returns whether Pacemaker reads the whole text of an interval; see {@link #interval}. */
   public static boolean isExactInterval(String value) {
     return EXACT_INTERVAL.matcher(value.strip()).matches();
   }
 
   /**
-   * An interval as Pacemaker 2.1 reads it: an ISO 8601 duration, or the first whole number with the
-   * first unit (seconds if there is none). So {@code 1m30s} is one minute. An unknown unit gives
-   * zero.
+   * Parses an interval as Pacemaker 2.1 does: an ISO 8601 duration, or the first integer with the
+   * first unit (default: seconds). So {@code 1m30s} is one minute. An unknown unit gives zero.
    *
-   * @throws InvalidCib if it is no ISO 8601 duration and does not begin with a number
+   * @throws InvalidCib if it is not an ISO 8601 duration and does not begin with a number
    */
   public static Duration interval(String what, @Nullable String value) throws InvalidCib {
     if (value == null || value.isBlank()) {
@@ -116,19 +115,19 @@ public final class Values {
       };
     }
     try {
-      // Hours, minutes and seconds are understood without their T as well.
+      // Hours, minutes and seconds are also accepted without the T.
       return Duration.parse(value.replaceFirst("^P(\\d+[HS])", "PT$1"));
     } catch (DateTimeException e) {
       throw new InvalidCib("%s: '%s' is not an interval".formatted(what, value), e);
     }
   }
 
-  /** Seconds since the epoch, as times in the status section are written. */
+  /** Parses seconds since the epoch, the time format of the status section. */
   public static @Nullable Instant epoch(String what, @Nullable String value) throws InvalidCib {
     return value == null ? null : Instant.ofEpochSecond(integer(what, value, 0));
   }
 
-  /** A date of a rule. Without an offset it means the time zone of whoever evaluates it. */
+  /** Parses a date in a rule. A date without an offset is in the local time zone. */
   public static Instant date(String what, String value) throws InvalidCib {
     String text = value.strip().replaceFirst(" +", "T").replace(" ", "");
     try {

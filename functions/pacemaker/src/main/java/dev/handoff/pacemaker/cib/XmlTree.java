@@ -17,22 +17,22 @@ import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an XML file into a tree. Document types and entities are refused, and so is everything that
- * is too large or too deep to be a CIB: the file may come from anybody.
+ * Reads an XML file into a tree. The input is untrusted, so document types, entities, and documents
+ * too large or too deep for a CIB are rejected.
  */
 public final class XmlTree {
 
-  /** The largest CIB of Pacemaker's own tests has 2 MB. */
-  static final int MOST_BYTES = 8 << 20;
+  /** The largest CIB in Pacemaker's own tests is 2 MB. */
+  static final int MAX_BYTES = 8 << 20;
 
-  private static final int MOST_ELEMENTS = 400_000;
-  private static final int DEEPEST = 64;
+  private static final int MAX_ELEMENTS = 400_000;
+  private static final int MAX_DEPTH = 64;
 
   private XmlTree() {}
 
   public static Element read(Path file) throws IOException, InvalidCib {
     try (InputStream in = Files.newInputStream(file)) {
-      return read(in.readNBytes(MOST_BYTES + 1));
+      return read(in.readNBytes(MAX_BYTES + 1));
     }
   }
 
@@ -40,8 +40,8 @@ public final class XmlTree {
     if (document.length == 0) {
       throw new InvalidCib("the file is empty");
     }
-    if (document.length > MOST_BYTES) {
-      throw new InvalidCib("the file is larger than %d MB".formatted(MOST_BYTES >> 20));
+    if (document.length > MAX_BYTES) {
+      throw new InvalidCib("the file is larger than %d MB".formatted(MAX_BYTES >> 20));
     }
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -75,8 +75,8 @@ public final class XmlTree {
     while (reader.hasNext()) {
       switch (reader.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
-          if (++elements > MOST_ELEMENTS || open.size() >= DEEPEST) {
-            throw invalid(reader, "more elements, or deeper, than any CIB");
+          if (++elements > MAX_ELEMENTS || open.size() >= MAX_DEPTH) {
+            throw invalid(reader, "too many elements, or nested too deeply");
           }
           Element element =
               new Element(
@@ -112,7 +112,7 @@ public final class XmlTree {
     return attributes;
   }
 
-  private static InvalidCib invalid(XMLStreamReader reader, String wrong) {
-    return new InvalidCib(reader.getLocation().getLineNumber(), 0, wrong);
+  private static InvalidCib invalid(XMLStreamReader reader, String message) {
+    return new InvalidCib(reader.getLocation().getLineNumber(), 0, message);
   }
 }

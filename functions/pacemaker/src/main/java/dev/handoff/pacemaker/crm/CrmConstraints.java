@@ -21,20 +21,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One statement of crm that is a constraint. */
+/** Reads one crm constraint statement. */
 final class CrmConstraints {
 
   private static final Set<String> KINDS = Set.of("mandatory", "optional", "serialize");
 
   private final List<Word> words;
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
   private final Word id;
   private final Map<String, Setting> settings = new LinkedHashMap<>();
   private int next = 2;
 
-  CrmConstraints(List<Word> words, ConfigurationBuilder draft) throws Malformed {
+  CrmConstraints(List<Word> words, ConfigurationBuilder builder) throws Malformed {
     this.words = words;
-    this.draft = draft;
+    this.builder = builder;
     if (words.size() < 3) {
       throw new Malformed(
           words.getLast().line(), words.getLast().column(), "the constraint is not complete");
@@ -46,19 +46,21 @@ final class CrmConstraints {
     if (words.getFirst().is("location")) {
       location();
     } else if (words.getFirst().is("order")) {
-      bound(Kind.ORDER);
+      orderOrColocation(Kind.ORDER);
     } else {
-      bound(Kind.COLOCATION);
+      orderOrColocation(Kind.COLOCATION);
     }
   }
 
   private void location() throws Malformed {
     List<Word> resources = resources();
     Word first = resources.getFirst();
-    draft.about(first.text());
+    builder.about(first.text());
     if (first.text().startsWith("/")) {
-      draft.unread(
-          id.line(), "location " + id.text(), "patterns of names: write a location for each group");
+      builder.unread(
+          id.line(),
+          "location " + id.text(),
+          "name patterns are not supported: write a location for each group");
       return;
     }
     while (next < words.size() && words.get(next).text().indexOf('=') > 0) {
@@ -70,33 +72,33 @@ final class CrmConstraints {
     }
     Map<String, Setting> own = new LinkedHashMap<>(settings);
     own.put("score", score());
-    Word node = taken("the name of a node");
+    Word node = take("the name of a node");
     if (next < words.size()) {
-      throw words.get(next).misplaced("the end of the constraint");
+      throw words.get(next).unexpected("the end of the constraint");
     }
     add(resources, new Where.On(node.text()), own);
   }
 
   private List<Word> resources() throws Malformed {
-    Word word = taken("the name of a resource");
+    Word word = take("the name of a resource");
     if (!word.is("{")) {
       return List.of(word);
     }
     List<Word> resources = new ArrayList<>();
-    for (Word member = taken("'}'"); !member.is("}"); member = taken("'}'")) {
+    for (Word member = take("'}'"); !member.is("}"); member = take("'}'")) {
       resources.add(member);
     }
     if (resources.isEmpty()) {
-      throw word.misplaced("the name of a resource");
+      throw word.unexpected("the name of a resource");
     }
     return resources;
   }
 
   private void rules(List<Word> resources) throws Malformed {
     while (next < words.size()) {
-      Word rule = taken("'rule'");
+      Word rule = take("'rule'");
       if (!rule.is("rule")) {
-        throw rule.misplaced("'rule'");
+        throw rule.unexpected("'rule'");
       }
       Map<String, Setting> own = new LinkedHashMap<>(settings);
       while (next < words.size() && words.get(next).text().startsWith("$")) {
@@ -106,7 +108,7 @@ final class CrmConstraints {
         }
       }
       if (own.containsKey("id-ref")) {
-        draft.unread(
+        builder.unread(
             rule.line(),
             "location " + id.text(),
             "it refers to another rule: import the output of 'cibadmin --query'");
@@ -126,38 +128,38 @@ final class CrmConstraints {
       try {
         add(resources, new Where.By(new CrmRule(rule, expression).read()), own);
       } catch (UnsupportedFeature e) {
-        draft.unread(rule.line(), "location " + id.text(), "its rule has " + e.getMessage());
+        builder.unread(rule.line(), "location " + id.text(), "its rule has " + e.getMessage());
       }
     }
   }
 
   private void add(List<Word> resources, Where where, Map<String, Setting> own) throws Malformed {
     for (Word resource : resources) {
-      draft.constraint(
+      builder.constraint(
           new Location(id.text(), id.line(), resource.text(), where, new Settings(own)));
     }
   }
 
   private Setting score() throws Malformed {
-    Word word = taken("a score and a colon");
+    Word word = take("a score and a colon");
     if (!word.text().endsWith(":")) {
-      throw word.misplaced("a score and a colon");
+      throw word.unexpected("a score and a colon");
     }
     return new Setting(plain(word.text().substring(0, word.text().length() - 1)), word.line());
   }
 
-  /** crm shortens what Pacemaker calls INFINITY. */
+  /** Expands crm's abbreviation of INFINITY. */
   private static String plain(String score) {
     return score.toLowerCase(Locale.ROOT).replaceFirst("^([+-]?)inf(inity)?$", "$1INFINITY");
   }
 
-  private void bound(Kind kind) throws Malformed {
+  private void orderOrColocation(Kind kind) throws Malformed {
     if (words.get(next).text().endsWith(":")) {
       Setting score = score();
       boolean named = KINDS.contains(score.value().toLowerCase(Locale.ROOT));
       settings.put(named ? "kind" : "score", score);
     } else if (kind == Kind.COLOCATION) {
-      throw words.get(next).misplaced("a score and a colon");
+      throw words.get(next).unexpected("a score and a colon");
     }
     List<ResourceSet> sets = new ArrayList<>();
     List<Word> run = new ArrayList<>();
@@ -178,9 +180,9 @@ final class CrmConstraints {
     }
     end(run, kind, sets);
     if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
-      throw words.getLast().misplaced("two resources or more");
+      throw words.getLast().unexpected("two resources or more");
     }
-    draft.constraint(new OfSets(id.text(), id.line(), kind, sets, new Settings(settings)));
+    builder.constraint(new OfSets(id.text(), id.line(), kind, sets, new Settings(settings)));
   }
 
   private void end(List<Word> run, Kind kind, List<ResourceSet> sets) {
@@ -198,7 +200,7 @@ final class CrmConstraints {
     }
     String close = open.is("(") ? ")" : "]";
     List<Word> members = new ArrayList<>();
-    for (Word word = taken(close); !word.is(close); word = taken(close)) {
+    for (Word word = take(close); !word.is(close); word = take(close)) {
       if (word.text().indexOf('=') > 0) {
         own.remove(word.text().substring(0, word.text().indexOf('=')));
         setting(word, own);
@@ -209,7 +211,7 @@ final class CrmConstraints {
     return set(members, kind, own);
   }
 
-  /** Members without what stands behind their colon: the role or action of the whole set. */
+  /** Builds a set. A member's suffix after the colon is the role or action of the whole set. */
   private ResourceSet set(List<Word> members, Kind kind, Map<String, Setting> own) {
     List<String> names = new ArrayList<>();
     for (Word member : members) {
@@ -226,7 +228,7 @@ final class CrmConstraints {
     String one = part(first, kind == Kind.ORDER ? "first-action" : "rsc-role");
     String other = part(second, kind == Kind.ORDER ? "then-action" : "with-rsc-role");
     Settings own = new Settings(settings);
-    draft.constraint(
+    builder.constraint(
         kind == Kind.ORDER
             ? new Order(id.text(), id.line(), one, other, own)
             : new Colocation(id.text(), id.line(), one, other, own));
@@ -243,14 +245,14 @@ final class CrmConstraints {
   private static void setting(Word word, Map<String, Setting> into) throws Malformed {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
-      throw word.misplaced("name=value");
+      throw word.unexpected("name=value");
     }
     String name = word.text().substring(0, equals);
     String value = word.text().substring(equals + 1);
     into.put(name, new Setting(name.equals("score") ? plain(value) : value, word.line()));
   }
 
-  private Word taken(String expected) throws Malformed {
+  private Word take(String expected) throws Malformed {
     @Nullable Word word = next < words.size() ? words.get(next) : null;
     if (word == null) {
       Word last = words.getLast();

@@ -5,17 +5,17 @@ import dev.handoff.pacemaker.model.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the text of {@code crm configure show} into statements, and these into words. */
+/** Splits the output of {@code crm configure show} into statements and words. */
 final class CrmLexer {
 
-  /** A word without its quotes, and where it begins; {@code quoted} if it begins with one. */
+  /** An unquoted word and its position; {@code quoted} if it began with a quote. */
   record Word(String text, int line, int column, boolean quoted) {
 
     boolean is(String other) {
       return !quoted && text.equalsIgnoreCase(other);
     }
 
-    Malformed misplaced(String expected) {
+    Malformed unexpected(String expected) {
       return new Malformed(
           line, column, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
     }
@@ -32,7 +32,7 @@ final class CrmLexer {
     this.text = text;
   }
 
-  /** The statements of a text, none of them empty. */
+  /** Returns the non-empty statements of a text. */
   static List<List<Word>> statements(String text) throws Malformed {
     CrmLexer lexer = new CrmLexer(text);
     while (lexer.at < text.length()) {
@@ -52,7 +52,7 @@ final class CrmLexer {
         at++;
       }
       if (at == text.length()) {
-        throw new Malformed(line, column(at), "the text ends where a line is to be continued");
+        throw new Malformed(line, column(at), "the text ends after a line continuation");
       }
       newLine();
     } else if (Character.isWhitespace(c)) {
@@ -100,7 +100,7 @@ final class CrmLexer {
     StringBuilder content = new StringBuilder();
     while (at < text.length() && !Character.isWhitespace(text.charAt(at))) {
       char c = text.charAt(at);
-      // A quote opens at the beginning of a word or of a value; elsewhere it is a character.
+      // A quote opens only at the start of a word or value. Elsewhere it is literal.
       boolean opens = content.isEmpty() || text.charAt(at - 1) == '=';
       if (isQuote(c) && opens) {
         quotation(c, content);
@@ -135,7 +135,7 @@ final class CrmLexer {
       }
     }
     if (at >= text.length()) {
-      throw new Malformed(openLine, openColumn, "a quote that is not closed");
+      throw new Malformed(openLine, openColumn, "unclosed quote");
     }
     at++;
   }

@@ -23,21 +23,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads what {@code crm configure show} prints. The same statements after the words {@code crm
- * configure}, as people keep them in notes and scripts, are read as well.
+ * Reads the output of {@code crm configure show}. Also accepts statements prefixed with {@code crm
+ * configure}, as found in notes and scripts.
  */
 public final class CrmReader {
 
-  private static final Map<String, String> ELSEWHERE =
+  private static final Map<String, String> UNSUPPORTED =
       Map.of(
           "fencing_topology", "the controller fences by itself: fence: stop",
-          "rsc_ticket", "a cluster lives in one place",
+          "rsc_ticket", "multi-site clusters are not supported",
           "tag", "constraints name groups and resources",
-          "alert", "people are told through the topic of 'alerts'",
-          "user", "who may do what is the cloud's business",
-          "role", "who may do what is the cloud's business",
-          "acl_target", "who may do what is the cloud's business",
-          "acl_group", "who may do what is the cloud's business",
+          "alert", "notifications are sent to the topic in 'alerts'",
+          "user", "access is controlled by the cloud's permissions",
+          "role", "access is controlled by the cloud's permissions",
+          "acl_target", "access is controlled by the cloud's permissions",
+          "acl_group", "access is controlled by the cloud's permissions",
           "bundle", "containers are not managed; a service may run one");
 
   private static final Set<String> STATEMENTS =
@@ -58,30 +58,30 @@ public final class CrmReader {
           "op_defaults",
           "xml");
 
-  /** Commands of scripts that configure nothing. */
+  /** Script commands that configure nothing. */
   private static final Set<String> SESSION =
       Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
-  private final ConfigurationBuilder draft = new ConfigurationBuilder("crm configure show");
+  private final ConfigurationBuilder builder = new ConfigurationBuilder("crm configure show");
   private final Map<String, Template> templates = new HashMap<>();
   private final List<Holder> holders = new ArrayList<>();
 
-  /** A group or a clone, which may stand before what it holds. */
+  /** A group or clone. It may be declared before its members. */
   private record Holder(String keyword, Word id, List<Word> members, Settings meta) {}
 
   /** Reads an element that crm prints as XML because its own syntax cannot express it. */
   @FunctionalInterface
   public interface XmlReader {
-    /** Adds the element that begins at {@code line} of the text to the draft. */
-    void read(String xml, int line, ConfigurationBuilder draft) throws Malformed;
+    /** Adds the element that begins at {@code line} to the builder. */
+    void read(String xml, int line, ConfigurationBuilder builder) throws Malformed;
   }
 
   private CrmReader() {}
 
-  /** Whether a line begins as crm's statements do. */
+  /** Returns whether the word can begin a crm statement. */
   public static boolean begins(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
-    return STATEMENTS.contains(lower) || ELSEWHERE.containsKey(lower) || lower.equals("crm");
+    return STATEMENTS.contains(lower) || UNSUPPORTED.containsKey(lower) || lower.equals("crm");
   }
 
   /** Reads the text. */
@@ -96,9 +96,9 @@ public final class CrmReader {
       reader.templates(statement);
     }
     for (List<Word> statement : statements) {
-      reader.draft.about("");
+      reader.builder.about("");
       if (statement.getFirst().is("xml") && statement.size() == 2) {
-        xml.read(statement.getLast().text(), statement.getLast().line(), reader.draft);
+        xml.read(statement.getLast().text(), statement.getLast().line(), reader.builder);
       } else {
         reader.statement(statement);
       }
@@ -107,7 +107,7 @@ public final class CrmReader {
     for (Holder holder : reader.holders) {
       reader.resolve(holder);
     }
-    return reader.draft.configuration();
+    return reader.builder.configuration();
   }
 
   private static List<Word> bare(List<Word> words) {
@@ -132,69 +132,70 @@ public final class CrmReader {
     String name = keyword.text().toLowerCase(Locale.ROOT);
     switch (name) {
       case "node" -> node(words);
-      case "primitive" -> draft.resource(primitive(words));
+      case "primitive" -> builder.resource(primitive(words));
       case "rsc_template" -> {}
       case "group", "clone", "ms", "master" -> holder(words, name);
       case "location", "colocation", "collocation", "order" ->
-          new CrmConstraints(words, draft).read();
+          new CrmConstraints(words, builder).read();
       case "property" -> settings(Section.PROPERTIES, words);
       case "rsc_defaults" -> settings(Section.META, words);
       case "op_defaults" -> settings(Section.OPERATIONS, words);
       default -> {
-        String why = ELSEWHERE.get(name);
+        String why = UNSUPPORTED.get(name);
         if (why == null || keyword.quoted()) {
-          throw keyword.misplaced("a statement of crm");
+          throw keyword.unexpected("a crm statement");
         }
         String id = words.size() > 1 ? " " + Texts.shortened(words.get(1).text()) : "";
-        draft.unread(keyword.line(), name + id, why);
+        builder.unread(keyword.line(), name + id, why);
       }
     }
   }
 
   private void settings(Section section, List<Word> words) throws Malformed {
-    draft.settings(
-        section, new Settings(CrmStatement.pairs(words.subList(1, words.size()), draft)));
+    builder.settings(
+        section, new Settings(CrmStatement.pairs(words.subList(1, words.size()), builder)));
   }
 
   private CrmStatement statementOf(List<Word> words) throws Malformed {
     List<Word> rest = new ArrayList<>(words.subList(1, words.size()));
     rest.removeIf(word -> word.text().startsWith("$id="));
-    draft.about(rest.isEmpty() || words.getFirst().is("node") ? "" : rest.getFirst().text());
-    CrmStatement statement = new CrmStatement(rest, draft);
-    leave(words.getFirst(), statement, "utilization", "nodes are not counted by capacity");
+    builder.about(rest.isEmpty() || words.getFirst().is("node") ? "" : rest.getFirst().text());
+    CrmStatement statement = new CrmStatement(rest, builder);
+    reportUnsupported(
+        words.getFirst(), statement, "utilization", "placement by capacity is not supported");
     return statement;
   }
 
-  private void leave(Word keyword, CrmStatement statement, String section, String why)
+  private void reportUnsupported(Word keyword, CrmStatement statement, String section, String why)
       throws Malformed {
     for (var entry : statement.settings(section).byName().entrySet()) {
       String what = "%s: %s %s".formatted(keyword.text(), section, entry.getKey());
-      draft.unread(entry.getValue().line(), what, why);
+      builder.unread(entry.getValue().line(), what, why);
     }
   }
 
   private static void refuseRest(CrmStatement statement, int used, String expected)
       throws Malformed {
     if (statement.head().size() > used) {
-      throw statement.head().get(used).misplaced(expected);
+      throw statement.head().get(used).unexpected(expected);
     }
   }
 
   private void node(List<Word> words) throws Malformed {
     CrmStatement statement = statementOf(words);
     List<Word> head = statement.head();
-    // The number that corosync gave the node, and a colon.
+    // The Corosync node id, followed by a colon.
     boolean numbered = head.size() > 1 && head.getFirst().text().endsWith(":");
     Word name = numbered ? head.get(1) : first(words, head, "the name of a node");
     refuseRest(statement, numbered ? 2 : 1, "'attributes'");
     String[] parts = name.text().split(":", 2);
     if (parts.length == 2 && !parts[1].equals("member") && !parts[1].equals("normal")) {
-      draft.unread(
+      builder.unread(
           name.line(), "node " + name.text(), "every node of a cluster runs a beacon of its own");
       return;
     }
     Settings attributes = statement.settings("attributes").orElse(statement.settings("params"));
-    draft.node(new Node(parts[0], name.line(), attributes));
+    builder.node(new Node(parts[0], name.line(), attributes));
   }
 
   private static Word first(List<Word> words, List<Word> head, String expected) throws Malformed {
@@ -227,7 +228,7 @@ public final class CrmReader {
     }
     Template template = templates.get(agent.text().substring(1));
     if (template == null) {
-      throw agent.misplaced("an agent or a template that is there");
+      throw agent.unexpected("an agent or an existing template");
     }
     return own.with(template);
   }
@@ -237,9 +238,9 @@ public final class CrmReader {
     Word id = first(words, statement.head(), "a name");
     List<Word> members = statement.head().subList(1, statement.head().size());
     if (members.isEmpty()) {
-      throw new Malformed(id.line(), id.column(), keyword + " '" + id.text() + "' holds nothing");
+      throw new Malformed(id.line(), id.column(), keyword + " '" + id.text() + "' has no members");
     }
-    leave(id, statement, "params", "parameters belong to a resource");
+    reportUnsupported(id, statement, "params", "parameters belong to a resource");
     holders.add(new Holder(keyword, id, members, statement.settings("meta")));
   }
 
@@ -248,17 +249,17 @@ public final class CrmReader {
     int line = holder.id().line();
     List<Entry> held = new ArrayList<>();
     for (Word member : holder.members()) {
-      Entry entry = draft.removed(member.text());
+      Entry entry = builder.removeResource(member.text());
       if (entry == null) {
-        throw member.misplaced("a resource that no other group holds");
+        throw member.unexpected("a resource that no other group holds");
       }
       held.add(entry);
     }
     if (!holder.keyword().equals("group")) {
       if (held.size() > 1) {
-        throw holder.members().get(1).misplaced("one resource or group only");
+        throw holder.members().get(1).unexpected("one resource or group only");
       }
-      draft.resource(
+      builder.resource(
           new Clone(
               id,
               line,
@@ -270,10 +271,10 @@ public final class CrmReader {
     List<Primitive> members = new ArrayList<>();
     for (Entry entry : held) {
       if (!(entry instanceof Primitive primitive)) {
-        throw new Malformed(line, 0, "group '" + id + "' holds more than primitives");
+        throw new Malformed(line, 0, "group '" + id + "' may contain only primitives");
       }
       members.add(primitive);
     }
-    draft.resource(new Group(id, line, holder.meta(), members));
+    builder.resource(new Group(id, line, holder.meta(), members));
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The expression of a rule as crm writes it. */
+/** Parses a rule expression in crm syntax. */
 final class CrmRule {
 
   private final Word start;
@@ -19,9 +19,9 @@ final class CrmRule {
   private int next;
 
   /**
-   * Prepares to read one.
+   * Creates a parser.
    *
-   * @param start the word {@code rule}, which messages point at when nothing follows
+   * @param start the keyword {@code rule}; errors point to it if nothing follows
    */
   CrmRule(Word start, List<Word> words) {
     this.start = start;
@@ -30,45 +30,45 @@ final class CrmRule {
 
   Rule read() throws Malformed, UnsupportedFeature {
     List<Rule> tests = new ArrayList<>(List.of(test()));
-    String joint = "";
+    String booleanOp = "";
     while (next < words.size()) {
-      Word word = taken("'and' or 'or'");
+      Word word = take("'and' or 'or'");
       if (!word.is("and") && !word.is("or")) {
-        throw word.misplaced("'and' or 'or'");
+        throw word.unexpected("'and' or 'or'");
       }
-      if (!joint.isEmpty() && !word.is(joint)) {
-        throw word.misplaced("'" + joint + "' as before");
+      if (!booleanOp.isEmpty() && !word.is(booleanOp)) {
+        throw word.unexpected("'" + booleanOp + "' as before");
       }
-      joint = word.text().toLowerCase(Locale.ROOT);
+      booleanOp = word.text().toLowerCase(Locale.ROOT);
       tests.add(test());
     }
-    return new RuleTerms(start.line()).joined(tests, joint);
+    return new RuleTerms(start.line()).joined(tests, booleanOp);
   }
 
   private Rule test() throws Malformed, UnsupportedFeature {
-    Word first = taken("a test");
+    Word first = take("a test");
     RuleTerms terms = new RuleTerms(first.line());
     if (first.is("date")) {
       return date(terms);
     }
     if (first.is("defined") || first.is("not_defined")) {
-      Rule presence = terms.presence(first.text(), taken("an attribute").text());
+      Rule presence = terms.presence(first.text(), take("an attribute").text());
       if (presence != null) {
         return presence;
       }
     }
-    String[] operation = taken("an operation").text().split(":", 2);
+    String[] operation = take("an operation").text().split(":", 2);
     String type = operation.length == 2 ? operation[0] : null;
-    String value = taken("a value").text();
+    String value = take("a value").text();
     return terms.comparison(first.text(), operation[operation.length - 1], type, value);
   }
 
   private Rule date(RuleTerms terms) throws Malformed, UnsupportedFeature {
-    Word operation = taken("lt, gt, in or spec");
+    Word operation = take("lt, gt, in or spec");
     if (operation.is("lt")) {
-      return terms.date("lt", null, taken("a date").text());
+      return terms.date("lt", null, take("a date").text());
     } else if (operation.is("gt")) {
-      return terms.date("gt", taken("a date").text(), null);
+      return terms.date("gt", take("a date").text(), null);
     }
     Map<String, String> options = new HashMap<>();
     while (next < words.size() && words.get(next).text().indexOf('=') > 0) {
@@ -77,12 +77,12 @@ final class CrmRule {
     }
     boolean range = operation.is("in") || operation.is("in_range");
     if (!range || !options.keySet().stream().allMatch(o -> o.equals("start") || o.equals("end"))) {
-      throw new UnsupportedFeature("a date that comes again, or a duration");
+      throw new UnsupportedFeature("a recurring date or a duration");
     }
     return terms.date("in_range", options.get("start"), options.get("end"));
   }
 
-  private Word taken(String expected) throws Malformed {
+  private Word take(String expected) throws Malformed {
     if (next == words.size()) {
       Word last = words.isEmpty() ? start : words.getLast();
       throw new Malformed(

@@ -17,27 +17,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A statement of crm: its head, and the sections ({@code params}, {@code meta}, {@code op} …) that
- * follow.
- */
+/** A crm statement: a head, followed by sections ({@code params}, {@code meta}, {@code op} …). */
 final class CrmStatement {
 
   private static final Set<String> SECTIONS =
       Set.of("params", "meta", "utilization", "attributes", "operations", "op");
 
   private final List<Word> words;
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
   private final List<Word> head = new ArrayList<>();
   private final Deque<PairSet> sets = new ArrayDeque<>();
   private final List<Operation> operations = new ArrayList<>();
 
-  /** One set of pairs. The set with the higher score wins, among equals the later one. */
+  /** One set of pairs. The higher score wins, then the later set. */
   private record PairSet(String section, long score, Map<String, Setting> pairs) {}
 
-  CrmStatement(List<Word> words, ConfigurationBuilder draft) throws Malformed {
+  CrmStatement(List<Word> words, ConfigurationBuilder builder) throws Malformed {
     this.words = words;
-    this.draft = draft;
+    this.builder = builder;
     Map<String, Setting> parameters = new LinkedHashMap<>();
     int at = 0;
     while (at < words.size() && (at == 0 || !begins(words.get(at)))) {
@@ -45,7 +42,7 @@ final class CrmStatement {
       if (word.text().indexOf('=') <= 0) {
         head.add(word);
       } else if (word.text().startsWith("description=")) {
-        draft.notNeeded(
+        builder.notNeeded(
             word.line(), words.getFirst().text() + ": its description", "write it as a comment");
       } else if (!isLabel(word)) {
         // crm allows parameters right after the agent, without the keyword.
@@ -79,7 +76,7 @@ final class CrmStatement {
             .filter(word -> word.matches("-?[0-9]{1,9}:"))
             .mapToLong(word -> Long.parseLong(word.replace(":", "")))
             .sum();
-    sets.addFirst(new PairSet(name, score, pairs(body, draft)));
+    sets.addFirst(new PairSet(name, score, pairs(body, builder)));
     return end;
   }
 
@@ -87,24 +84,26 @@ final class CrmStatement {
    * Reads one set of pairs. Labels and names without a value set nothing. A set with a rule is
    * reported and gives no pairs.
    */
-  static Map<String, Setting> pairs(List<Word> body, ConfigurationBuilder draft) throws Malformed {
+  static Map<String, Setting> pairs(List<Word> body, ConfigurationBuilder builder)
+      throws Malformed {
     Map<String, Setting> pairs = new LinkedHashMap<>();
     boolean conditional = body.stream().anyMatch(word -> word.is("rule"));
     for (Word word : body) {
       String text = word.text();
       if (text.startsWith("$id-ref=") || text.startsWith("@")) {
-        draft.unread(
+        builder.unread(
             word.line(),
             "reference " + Texts.shortened(text),
             "import the output of 'cibadmin --query'");
       } else if (text.indexOf('=') > 0 && !isLabel(word)) {
         addTo(pairs, word);
       } else if (!conditional && !isLabel(word) && !text.endsWith(":")) {
-        draft.notNeeded(word.line(), Texts.shortened(text), "a name without a value sets nothing");
+        builder.notNeeded(
+            word.line(), Texts.shortened(text), "a name without a value sets nothing");
       }
     }
     if (conditional) {
-      draft.conditional(body.getFirst().line(), pairs.keySet());
+      builder.conditional(body.getFirst().line(), pairs.keySet());
       return Map.of();
     }
     return pairs;
@@ -112,7 +111,7 @@ final class CrmStatement {
 
   private int operation(int start) throws Malformed {
     if (start == words.size()) {
-      throw words.getLast().misplaced("an operation");
+      throw words.getLast().unexpected("an operation");
     }
     Word name = words.get(start);
     Map<String, Setting> settings = new LinkedHashMap<>();
@@ -127,7 +126,7 @@ final class CrmStatement {
     return at;
   }
 
-  /** Ids of parts of the CIB, of which nothing depends. */
+  /** Matches ids of CIB elements, which have no effect. */
   private static boolean isLabel(Word word) {
     return word.text().startsWith("$id=");
   }
@@ -135,14 +134,14 @@ final class CrmStatement {
   private static void addTo(Map<String, Setting> settings, Word word) throws Malformed {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
-      throw word.misplaced("name=value");
+      throw word.unexpected("name=value");
     }
     settings.putIfAbsent(
         word.text().substring(0, equals).replaceFirst("^\\$[^:]*:", ""),
         new Setting(word.text().substring(equals + 1), word.line()));
   }
 
-  /** The words before the first section, without the keyword. */
+  /** Returns the words between the keyword and the first section. */
   List<Word> head() {
     return head;
   }

@@ -73,7 +73,9 @@ record AddressPairs(Layout layout, Remarks findings) {
     return address.agent().type().toLowerCase(Locale.ROOT).startsWith("ipaddr");
   }
 
-  /** A chain in which each primitive runs with and after the one before is the address's group. */
+  /**
+   * Groups the address with a chain of primitives that each run with and after the previous one.
+   */
   private void joinFollowers(Primitive address) {
     List<Primitive> chain = new ArrayList<>(List.of(address));
     for (Primitive next = follower(address);

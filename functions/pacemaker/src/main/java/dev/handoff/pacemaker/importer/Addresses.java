@@ -9,19 +9,19 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the agents that move addresses into addresses. */
+/** Converts the agents that move addresses into spec addresses. */
 final class Addresses {
 
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
-  /** An address by itself, where nothing is said of its network. */
-  private static final int HOST = 32;
+  /** The prefix length if no netmask is given. */
+  private static final int HOST_PREFIX = 32;
 
   static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
   private static final Pattern ID = Pattern.compile("[A-Za-z0-9.-]+");
 
-  /** Reserved for documentation: nobody's address. */
-  private static final String NOBODY = "192.0.2.";
+  /** This range is reserved for documentation. */
+  private static final String PLACEHOLDER_NETWORK = "192.0.2.";
 
   private static final Set<String> OF_OCI =
       Set.of("ocivip", "oci-vip", "ociip", "oci-privateip", "oci-private-ip");
@@ -35,7 +35,7 @@ final class Addresses {
     this.remarks = conversion.findings();
   }
 
-  /** Whether a primitive is an address. */
+  /** Returns whether a primitive is an address. */
   static boolean isAddress(Primitive primitive) {
     return primitive.agent().standard().equals("ocf") && kind(primitive) != null;
   }
@@ -54,7 +54,7 @@ final class Addresses {
     return "route".equals(kind(primitive));
   }
 
-  /** The private address that an agent moves, or null. */
+  /** Returns the private address that an agent moves, or null. */
   static @Nullable String movedAddress(Primitive primitive) {
     if (!"private-ip".equals(kind(primitive)) && !isRoute(primitive)) {
       return null;
@@ -68,41 +68,41 @@ final class Addresses {
     return null;
   }
 
-  /** The fields of an address, or none if the clouds cannot move it. */
+  /** Returns the fields of an address; empty if no cloud can move it. */
   List<Field> fields(Primitive primitive, String name) {
-    ConsumableSettings claims = new ConsumableSettings(primitive.id(), primitive.parameters());
+    ConsumableSettings settings = new ConsumableSettings(primitive.id(), primitive.parameters());
     List<Field> fields =
         switch (String.valueOf(kind(primitive))) {
-          case "elastic-ip" -> elastic(claims, name);
-          case "route" -> route(primitive, claims, name);
-          default -> privateIp(primitive, claims);
+          case "elastic-ip" -> elastic(settings, name);
+          case "route" -> route(primitive, settings, name);
+          default -> privateIp(primitive, settings);
         };
     if (!fields.isEmpty()) {
-      reportRest(claims);
+      reportRest(settings);
       primitive.operations().forEach(op -> remarks.operationNotNeeded(primitive.id(), op.name()));
     }
     return fields;
   }
 
-  private void reportRest(ConsumableSettings claims) {
-    claims
+  private void reportRest(ConsumableSettings settings) {
+    settings
         .takeAll(name -> name.matches("nic|interface|iflabel"))
         .dismissRest(
             remarks,
             "the beacon finds the interface by itself; 'interface' in beacon.yaml names another");
-    claims
+    settings
         .takeAll(name -> name.matches("awscli|profile|region|auth_type|api_delay|curl_.*"))
         .dismissRest(remarks, "the controller calls the cloud by itself, with its own permissions");
-    claims
+    settings
         .takeAll(name -> name.matches("broadcast|arp_.*"))
         .dismissRest(remarks, "a cloud's network learns of a move from its own API, not by ARP");
-    claims.leaveRest(remarks, _ -> "an address has nothing like it");
+    settings.reportRest(remarks, _ -> "an address has no such setting");
   }
 
-  private List<Field> elastic(ConsumableSettings claims, String name) {
-    Setting shown = claims.takeFirst("elastic_ip", "eip", "ip");
-    Setting allocation = claims.take("allocation_id");
-    Setting privateIp = claims.takeFirst("private_ip_address", "private_ip");
+  private List<Field> elastic(ConsumableSettings settings, String name) {
+    Setting shown = settings.takeFirst("elastic_ip", "eip", "ip");
+    Setting allocation = settings.take("allocation_id");
+    Setting privateIp = settings.takeFirst("private_ip_address", "private_ip");
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "elastic-ip")));
     boolean known =
         allocation != null
@@ -114,7 +114,7 @@ final class Addresses {
         remarks.notNeeded(
             shown.line(),
             name + ": " + Quoting.shortened(shown.value()),
-            "the allocation stands for the address");
+            "the allocation identifies the address");
       }
     } else {
       String which = shown == null ? "the Elastic IP" : Quoting.shortened(shown.value());
@@ -130,16 +130,17 @@ final class Addresses {
     return fields;
   }
 
-  private List<Field> route(Primitive primitive, ConsumableSettings claims, String name) {
-    Setting ip = claims.takeFirst("ip", "address");
-    Setting tables = claims.take("routing_table");
+  private List<Field> route(Primitive primitive, ConsumableSettings settings, String name) {
+    Setting ip = settings.takeFirst("ip", "address");
+    Setting tables = settings.take("routing_table");
     if (ip != null && !IPV4.matcher(ip.value()).matches()) {
       return none(primitive, ip, "this form of address is not read; write the route by hand");
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "route")));
     fields.add(
         ip == null
-            ? Field.toFillIn("destination", nobody() + "/32", "the destination of the route")
+            ? Field.toFillIn(
+                "destination", nextPlaceholder() + "/32", "the destination of the route")
             : Field.of("destination", ip.value() + "/32"));
     List<String> ids = new ArrayList<>();
     for (String id : (tables == null ? "" : tables.value()).split("[, ]+", -1)) {
@@ -152,29 +153,28 @@ final class Addresses {
             ? Field.toFillIn(
                 "tables",
                 "[" + conversion.cloud().routeTable(name) + "]",
-                "the tables in which the route stands")
+                "the tables that contain the route")
             : Field.of("tables", "[" + String.join(", ", ids) + "]"));
     fields.add(Field.of("loopback", "true"));
     remarks.changed(
         primitive.line(),
         primitive.id() + " puts the address on the active node's interface",
-        "every node has it on lo, and the route decides whom it leads to");
+        "every node has it on lo, and the route points to the owner");
     return fields;
   }
 
-  private List<Field> privateIp(Primitive primitive, ConsumableSettings claims) {
-    Setting ip = claims.takeFirst("ip", "secondary_private_ip", "private_ip", "address");
-    Setting mask = claims.takeFirst("cidr_netmask", "netmask", "prefix");
+  private List<Field> privateIp(Primitive primitive, ConsumableSettings settings) {
+    Setting ip = settings.takeFirst("ip", "secondary_private_ip", "private_ip", "address");
+    Setting mask = settings.takeFirst("cidr_netmask", "netmask", "prefix");
     if (ip != null && !IPV4.matcher(ip.value()).matches()) {
-      return none(
-          primitive, ip, "clouds move IPv4 addresses from one interface to another, no others");
+      return none(primitive, ip, "only IPv4 addresses can be moved between interfaces");
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "private-ip")));
     fields.add(
         ip == null
-            ? Field.toFillIn("address", nobody(), "the private address")
+            ? Field.toFillIn("address", nextPlaceholder(), "the private address")
             : Field.of("address", ip.value()));
-    int prefix = mask == null ? HOST : prefix(mask.value());
+    int prefix = mask == null ? HOST_PREFIX : prefix(mask.value());
     if (mask != null && prefix == 0) {
       remarks.leftOut(
           mask.line(),
@@ -182,13 +182,13 @@ final class Addresses {
           "not a prefix from 1 to 32; the address goes on the interface as /32");
     }
     if (!primitive.agent().type().equals("awsvip")) {
-      fields.add(Field.of("prefix", Integer.toString(prefix == 0 ? HOST : prefix)));
+      fields.add(Field.of("prefix", Integer.toString(prefix == 0 ? HOST_PREFIX : prefix)));
     }
     return fields;
   }
 
-  private String nobody() {
-    return NOBODY + ++placeholders % 256;
+  private String nextPlaceholder() {
+    return PLACEHOLDER_NETWORK + ++placeholders % 256;
   }
 
   private List<Field> none(Primitive primitive, Setting setting, String why) {
@@ -200,7 +200,7 @@ final class Addresses {
     return List.of();
   }
 
-  /** {@code 24} or {@code 255.255.255.0}; zero if it is neither. */
+  /** Parses {@code 24} or {@code 255.255.255.0}; returns 0 if invalid. */
   private static int prefix(String mask) {
     if (mask.matches("[0-9]{1,2}")) {
       int prefix = Integer.parseInt(mask);

@@ -13,7 +13,7 @@ final class CheckLevels {
 
   private CheckLevels() {}
 
-  /** The deepest level of a running monitor that the agent can check with its parameters. */
+  /** Returns the deepest level of an active monitor that the agent's parameters support. */
   static int deepest(Primitive primitive) {
     return primitive.operations().stream()
         .filter(CheckLevels::isRecurringMonitor)

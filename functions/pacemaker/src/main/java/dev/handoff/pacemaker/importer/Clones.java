@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes from a layout what is not placed on one node. Pings become probes, fence devices become
- * {@code fence: stop}, and plain clones become services with {@code runs: everywhere}.
+ * Removes resources that are not placed on a single node from a layout. Pings become probes, fence
+ * devices become {@code fence: stop}, and plain clones become services with {@code runs:
+ * everywhere}.
  */
 final class Clones {
   /** Agents that need Corosync's membership. */
@@ -55,14 +56,15 @@ final class Clones {
     this.probes = probes;
   }
 
-  void dissolve() throws Malformed {
+  void convert() throws Malformed {
     List<Clone> plain = new ArrayList<>();
     for (Entry entry : List.copyOf(layout.entries())) {
       remarks.about(entry.id());
-      List<String> obstacles = entry instanceof Clone clone ? obstacles(clone) : List.of();
+      List<String> unsupportedReasons =
+          entry instanceof Clone clone ? unsupportedReasons(clone) : List.of();
       if (TargetCloud.primitives(entry).allMatch(p -> p.agent().standard().equals("stonith"))) {
         replace(entry, "the controller fences through the cloud, without a device");
-      } else if (!obstacles.isEmpty()) {
+      } else if (!unsupportedReasons.isEmpty()) {
         layout.entries().remove(entry);
         String agents =
             TargetCloud.primitives(entry)
@@ -71,7 +73,7 @@ final class Clones {
         remarks.leftOut(
             entry.line(),
             "clone %s (%s)".formatted(entry.id(), agents),
-            String.join("; ", obstacles));
+            String.join("; ", unsupportedReasons));
       } else if (TargetCloud.primitives(entry).allMatch(Probes::isProbe)) {
         addProbes(entry);
         Probes.dismissMeta(entry, remarks);
@@ -116,8 +118,8 @@ final class Clones {
     return taken;
   }
 
-  /** All reasons why a clone is more than the same service on every node. */
-  private List<String> obstacles(Clone clone) throws Malformed {
+  /** Returns all reasons why a clone cannot be a plain service on every node. */
+  private List<String> unsupportedReasons(Clone clone) throws Malformed {
     List<String> reasons = new ArrayList<>();
     Settings meta = clone.meta();
     Setting max = meta.get("clone-max");
@@ -158,7 +160,7 @@ final class Clones {
     return member.meta().orElse(clone.of().meta()).orElse(clone.meta());
   }
 
-  /** The services join the first group that they must run with, or get a group of their own. */
+  /** Adds the services to the first group that they must run with, or to a new group. */
   private void runEverywhere(Clone clone) {
     Set<String> ids = Layout.ids(clone);
     List<ConfiguredConstraint> constraints = takeConstraints(ids);

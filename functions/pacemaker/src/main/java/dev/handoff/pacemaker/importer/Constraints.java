@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns constraints into constraints, as far as what they bind is there. */
+/** Converts the constraints whose resources are in the spec. */
 final class Constraints {
 
   private final Names names;
@@ -31,8 +31,8 @@ final class Constraints {
   private final Configuration from;
 
   /**
-   * The lines of YAML, sorted by what they bind, because the tools list constraints differently.
-   * Those that bind the same keep their order, and duplicates stay: both affect placement.
+   * YAML lines, sorted by resource because the tools list constraints differently. Constraints on
+   * the same resources keep their order, and duplicates stay: both affect placement.
    */
   private final Map<String, List<String>> lines = new TreeMap<>();
 
@@ -75,72 +75,76 @@ final class Constraints {
     return null;
   }
 
-  /** All of them: locations, colocations, orders. */
+  /** Returns all locations, colocations and orders. */
   List<String> lines() {
     return lines.values().stream().flatMap(List::stream).toList();
   }
 
   private void colocation(Colocation c) throws Malformed {
     String what = Layout.describe(c);
-    ConsumableSettings claims = new ConsumableSettings(what, c.settings());
-    Setting scoreSetting = claims.take("score");
+    ConsumableSettings remaining = new ConsumableSettings(what, c.settings());
+    Setting scoreSetting = remaining.take("score");
     Score score = scoreSetting == null ? Score.ZERO : SettingValues.score(what, scoreSetting);
     Named dependent = named(c.resource(), what, c.line());
     Named primary = dependent == null ? null : named(c.with(), what, c.line());
-    boolean roles = primary != null && hasForeignRole(claims, what, "rsc-role", "with-rsc-role");
-    Setting attribute = claims.takeFirst("node-attribute", "rsc-instance", "with-rsc-instance");
+    boolean roles =
+        primary != null && hasUnsupportedRole(remaining, what, "rsc-role", "with-rsc-role");
+    Setting attribute = remaining.takeFirst("node-attribute", "rsc-instance", "with-rsc-instance");
     if (dependent == null || primary == null || roles) {
       return;
     }
     if (attribute != null) {
-      remarks.leftOut(c.line(), what, "groups are together on one node, by nothing less");
+      remarks.leftOut(c.line(), what, "only colocation on the same node is supported");
     } else if (score.equals(Score.ZERO)) {
       remarks.notNeeded(c.line(), what, "with a score of 0 it has no effect");
     } else if (dependent.group().equals(primary.group())) {
       withinGroup(c.line(), what, score.value() > 0);
     } else if (colocated.closes(dependent.group(), primary.group())) {
-      remarks.leftOut(c.line(), what, "with the others it goes round in a circle");
+      remarks.leftOut(c.line(), what, "it forms a cycle with other constraints");
     } else {
-      Setting influence = claims.take("influence");
+      Setting influence = remaining.take("influence");
       influence = influence == null ? criticalOfGroup(c.resource()) : influence;
-      String said =
+      String influenceYaml =
           influence == null
               ? ""
-              : ", influence: " + SettingValues.truth(what + ": influence", influence);
-      claims.leaveRest(remarks, name -> "a colocation has a score and an influence only");
+              : ", influence: " + SettingValues.parseBoolean(what + ": influence", influence);
+      remaining.reportRest(remarks, name -> "a colocation has a score and an influence only");
       binding("2 " + dependent.group() + " " + primary.group())
           .add(
               "{type: colocation, group: %s, with: %s, score: %s%s}"
                   .formatted(
-                      Quoting.yaml(dependent.name()), Quoting.yaml(primary.name()), score, said));
+                      Quoting.yaml(dependent.name()),
+                      Quoting.yaml(primary.name()),
+                      score,
+                      influenceYaml));
     }
   }
 
   private void order(Order o) throws Malformed {
     String what = Layout.describe(o);
-    ConsumableSettings claims = new ConsumableSettings(what, o.settings());
-    Kind kind = kind(what, claims);
+    ConsumableSettings remaining = new ConsumableSettings(what, o.settings());
+    Kind kind = kind(what, remaining);
     Named first = named(o.first(), what, o.line());
     Named then = first == null ? null : named(o.then(), what, o.line());
-    Setting action = claims.takeFirst("first-action");
-    Setting thenAction = claims.takeFirst("then-action");
+    Setting action = remaining.takeFirst("first-action");
+    Setting thenAction = remaining.takeFirst("then-action");
     if (first == null || then == null) {
       return;
     }
-    if (isForeign(action) || isForeign(thenAction)) {
-      remarks.leftOut(o.line(), what, "only starts are ordered, and stops the other way round");
+    if (isUnsupportedAction(action) || isUnsupportedAction(thenAction)) {
+      remarks.leftOut(o.line(), what, "only starts can be ordered; stops run in reverse order");
     } else if (kind == Kind.SERIALIZE) {
       remarks.leftOut(o.line(), what, "there is no 'Serialize': use an order, or none");
     } else if (first.group().equals(then.group())) {
       boolean forward = first.place() <= then.place() || first.place() < 0 || then.place() < 0;
       withinGroup(o.line(), what, forward);
     } else if (ordered.closes(first.group(), then.group())) {
-      remarks.leftOut(o.line(), what, "with the others it goes round in a circle");
+      remarks.leftOut(o.line(), what, "it forms a cycle with other constraints");
     } else {
-      Setting symmetrical = claims.take("symmetrical");
+      Setting symmetrical = remaining.take("symmetrical");
       boolean oneWay =
-          symmetrical != null && !SettingValues.truth(what + ": symmetrical", symmetrical);
-      claims.leaveRest(remarks, name -> "an order is mandatory or not, no more");
+          symmetrical != null && !SettingValues.parseBoolean(what + ": symmetrical", symmetrical);
+      remaining.reportRest(remarks, name -> "an order has no such setting");
       String mandatory = kind == Kind.OPTIONAL ? ", mandatory: false" : "";
       List<String> same = binding("3 " + first.name() + " " + then.name());
       noteIfCancelled(o, what, kind, same);
@@ -160,9 +164,9 @@ final class Constraints {
     SERIALIZE
   }
 
-  private static Kind kind(String what, ConsumableSettings claims) throws Malformed {
-    Setting kind = claims.take("kind");
-    Setting score = claims.take("score");
+  private static Kind kind(String what, ConsumableSettings remaining) throws Malformed {
+    Setting kind = remaining.take("kind");
+    Setting score = remaining.take("score");
     if (kind != null) {
       return switch (kind.value().toLowerCase(Locale.ROOT)) {
         case "optional" -> Kind.OPTIONAL;
@@ -170,20 +174,20 @@ final class Constraints {
         case "mandatory" -> Kind.MANDATORY;
         default ->
             throw new Malformed(
-                kind.line(), 0, what + ": no kind is called " + Quoting.shortened(kind.value()));
+                kind.line(), 0, what + ": unknown kind " + Quoting.shortened(kind.value()));
       };
     }
     boolean zero = score != null && SettingValues.score(what, score).equals(Score.ZERO);
     return zero ? Kind.OPTIONAL : Kind.MANDATORY;
   }
 
-  private static boolean isForeign(@Nullable Setting action) {
+  private static boolean isUnsupportedAction(@Nullable Setting action) {
     return action != null && !action.value().equalsIgnoreCase("start");
   }
 
-  private boolean hasForeignRole(ConsumableSettings claims, String what, String... keys) {
+  private boolean hasUnsupportedRole(ConsumableSettings remaining, String what, String... keys) {
     for (String key : keys) {
-      Setting role = claims.take(key);
+      Setting role = remaining.take(key);
       if (role != null && !role.value().equalsIgnoreCase("Started")) {
         remarks.leftOut(
             role.line(), what, "there are no roles: " + Quoting.shortened(role.value()));
@@ -204,7 +208,7 @@ final class Constraints {
   private @Nullable Named named(String id, String what, int line) {
     Named named = names.of(id);
     if (named == null) {
-      remarks.leftOut(line, what, "no group or service of the spec is '" + id + "'");
+      remarks.leftOut(line, what, "the spec has no group or service '" + id + "'");
     }
     return named;
   }

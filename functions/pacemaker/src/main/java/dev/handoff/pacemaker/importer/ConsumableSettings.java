@@ -9,19 +9,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Settings of which each is taken once. What nobody has taken in the end is reported, so that
- * nothing can be forgotten.
- */
+/** Settings that can each be taken once. The rest is reported, so that none is dropped silently. */
 final class ConsumableSettings {
 
   private final String owner;
   private final Map<String, Setting> left;
 
   /**
-   * Begins with all settings.
+   * Starts with all settings.
    *
-   * @param owner what they belong to, as messages call it
+   * @param owner their owner's name in messages
    */
   ConsumableSettings(String owner, Settings settings) {
     this.owner = owner;
@@ -32,7 +29,7 @@ final class ConsumableSettings {
     return left.remove(name);
   }
 
-  /** The first of the names that is there. */
+  /** Takes the first of the names that is set. */
   @Nullable Setting takeFirst(String... names) {
     for (String name : names) {
       Setting setting = left.remove(name);
@@ -43,7 +40,7 @@ final class ConsumableSettings {
     return null;
   }
 
-  /** Takes settings that say nothing that would not hold without them. */
+  /** Takes a setting if it has the given default value. */
   void takeIf(String name, String value) {
     Setting setting = left.get(name);
     if (setting != null && setting.value().equalsIgnoreCase(value)) {
@@ -51,24 +48,25 @@ final class ConsumableSettings {
     }
   }
 
-  /** Reports what is left as lost. */
-  void leaveRest(Remarks remarks, Function<String, String> why) {
-    left.forEach(
-        (name, setting) -> remarks.leftOut(setting.line(), shown(name, setting), why.apply(name)));
+  /** Reports the rest as not carried over. */
+  void reportRest(Remarks remarks, Function<String, String> why) {
+    left.forEach((name, setting) ->
+        remarks.leftOut(setting.line(), describe(name, setting), why.apply(name)));
     left.clear();
   }
 
-  /** Reports what is left as not needed, in one finding. */
+  /** Reports the rest as not needed, in one remark. */
   void dismissRest(Remarks remarks, String why) {
     if (!left.isEmpty()) {
       StringJoiner what = new StringJoiner(" ", owner + ": ", "");
-      left.forEach((name, setting) -> what.add(name + "=" + Quoting.shown(name, setting.value())));
+      left.forEach(
+          (name, setting) -> what.add(name + "=" + Quoting.redacted(name, setting.value())));
       remarks.notNeeded(left.values().iterator().next().line(), what.toString(), why);
       left.clear();
     }
   }
 
-  /** Takes the settings whose names match, for a report of their own. */
+  /** Takes the settings whose names match, to report them separately. */
   ConsumableSettings takeAll(Predicate<String> names) {
     Map<String, Setting> taken = new LinkedHashMap<>(left);
     taken.keySet().removeIf(names.negate());
@@ -76,7 +74,7 @@ final class ConsumableSettings {
     return new ConsumableSettings(owner, new Settings(taken));
   }
 
-  private String shown(String name, Setting setting) {
-    return owner + ": " + name + "=" + Quoting.shown(name, setting.value());
+  private String describe(String name, Setting setting) {
+    return owner + ": " + name + "=" + Quoting.redacted(name, setting.value());
   }
 }

@@ -3,7 +3,7 @@ package dev.handoff.pacemaker.importer;
 import dev.handoff.pacemaker.model.Configuration;
 
 /**
- * What the parts of one conversion share.
+ * Shared state of one conversion.
  *
  * @param from the configuration that is converted
  */
@@ -13,24 +13,25 @@ record Conversion(Configuration from, TargetCloud cloud, Names names, Remarks fi
     this(from, cloud, new Names(findings), findings);
   }
 
-  /** Reports the defaults of operations that no operation takes over. */
-  void leaveOperationDefaults() {
-    ConsumableSettings claims = new ConsumableSettings("op_defaults", from.defaults().operations());
-    claims.take("timeout");
-    claims.take("on-fail");
-    claims
+  /** Reports the operation defaults that no operation inherits. */
+  void reportOperationDefaults() {
+    ConsumableSettings remaining =
+        new ConsumableSettings("op_defaults", from.defaults().operations());
+    remaining.take("timeout");
+    remaining.take("on-fail");
+    remaining
         .takeAll("record-pending"::equals)
         .dismissRest(findings, "the status always shows pending operations");
-    claims.leaveRest(findings, name -> "operations have a timeout and on-fail");
+    remaining.reportRest(findings, name -> "operations have a timeout and on-fail");
   }
 
-  /** Among groups of the same priority the one that is defined first is placed first. */
-  void tellOrder() {
+  /** Notes that order matters: groups of equal priority are placed in definition order. */
+  void noteGroupOrder() {
     if (!from.source().equals(Configuration.CIB)) {
       findings.note(
           0,
           "the order of the groups",
-          from.source() + " sorts them; bring them into the order in which to place them");
+          from.source() + " sorts them; list them in the order in which they should be placed");
     }
   }
 }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Arrows between groups, which a spec refuses when they lead round in a circle. */
+/** Detects cycles between groups, which a spec does not allow. */
 final class CycleDetector {
 
-  private final Map<String, List<String>> arrows = new HashMap<>();
+  private final Map<String, List<String>> edges = new HashMap<>();
 
-  /** Adds an arrow, unless it would close a circle; returns whether it would. */
+  /** Returns whether an edge would close a cycle. Adds it if not. */
   boolean closes(String from, String to) {
     Set<String> seen = new HashSet<>(Set.of(to));
     Deque<String> open = new ArrayDeque<>(List.of(to));
@@ -23,13 +23,13 @@ final class CycleDetector {
       if (at.equals(from)) {
         return true;
       }
-      for (String next : arrows.getOrDefault(at, List.of())) {
+      for (String next : edges.getOrDefault(at, List.of())) {
         if (seen.add(next)) {
           open.push(next);
         }
       }
     }
-    arrows.computeIfAbsent(from, f -> new ArrayList<>()).add(to);
+    edges.computeIfAbsent(from, f -> new ArrayList<>()).add(to);
     return false;
   }
 }

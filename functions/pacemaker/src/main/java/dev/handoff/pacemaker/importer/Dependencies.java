@@ -20,7 +20,7 @@ final class Dependencies {
 
   private Dependencies() {}
 
-  /** The needs of a layout that has not been regrouped yet: by constraints, and within groups. */
+  /** Returns the dependencies from constraints and within groups. Call it before regrouping. */
   static List<Need> of(Layout layout) {
     List<Need> needs = new ArrayList<>();
     for (ConfiguredConstraint constraint : layout.constraints()) {

@@ -5,11 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key of the spec with its value.
+ * A spec key and its value.
  *
- * @param yaml the value on one line, as YAML; empty where fields follow
- * @param inner the fields below it
- * @param fillIn what the operator must put in the place of the value; null: it is right
+ * @param yaml the value as one line of YAML; empty if there are nested fields
+ * @param inner the nested fields
+ * @param fillIn describes the value that the operator must supply; null if none
  */
 record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn) {
 
@@ -29,7 +29,7 @@ record Field(String key, String yaml, List<Field> inner, @Nullable String fillIn
     return of(key, byName.entrySet().stream().map(e -> of(e.getKey(), e.getValue())).toList());
   }
 
-  /** A placeholder, legal as to its form. */
+  /** Creates a well-formed placeholder. */
   static Field toFillIn(String key, String yaml, String what) {
     return new Field(key, yaml, List.of(), what);
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Turns groups and lone primitives into groups. */
+/** Converts groups and standalone primitives into spec groups. */
 final class Groups {
   private final Names names;
   private final Remarks remarks;
@@ -33,7 +33,7 @@ final class Groups {
     this.layout = layout;
   }
 
-  /** The fields of each group, by its name, in the order of the configuration. */
+  /** Returns the fields of each group by name, in configuration order. */
   Map<String, List<Field>> byName() {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
     groups.forEach((name, group) -> {
@@ -53,11 +53,11 @@ final class Groups {
   }
 
   void add(Entry entry) throws Malformed {
-    String name = names.free(entry.id(), entry.line());
+    String name = names.allocate(entry.id(), entry.line());
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     List<Primitive> kept = new ArrayList<>();
     for (Primitive member : TargetCloud.primitives(entry).toList()) {
-      String memberName = member.equals(entry) ? name : names.free(member.id(), member.line());
+      String memberName = member.equals(entry) ? name : names.allocate(member.id(), member.line());
       List<Field> fields = fields(member, memberName);
       if (!fields.isEmpty()) {
         names.put(member.id(), new Named(memberName, name, kept.size()));

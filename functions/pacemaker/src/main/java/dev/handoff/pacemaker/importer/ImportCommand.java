@@ -68,7 +68,7 @@ public final class ImportCommand implements Callable<Integer> {
         yield ExitCode.BAD_INPUT;
       }
       case Imported imported -> {
-        if (!isWritten(imported.spec(), err)) {
+        if (!tryWrite(imported.spec(), err)) {
           yield ExitCode.BAD_INPUT;
         }
         imported.remarks().forEach(err::println);
@@ -80,8 +80,8 @@ public final class ImportCommand implements Callable<Integer> {
     };
   }
 
-  /** A spec that somebody has already worked on is never overwritten. */
-  private boolean isWritten(String spec, PrintWriter err) throws IOException {
+  /** Writes the spec. Never overwrites a file, which may have been edited. */
+  private boolean tryWrite(String spec, PrintWriter err) throws IOException {
     if (output == null) {
       PrintWriter out = command.commandLine().getOut();
       out.print(spec);
@@ -92,7 +92,7 @@ public final class ImportCommand implements Callable<Integer> {
       Files.writeString(output, spec, StandardOpenOption.CREATE_NEW);
       return true;
     } catch (FileAlreadyExistsException e) {
-      err.println(output + ": is there already; remove it, or choose another file");
+      err.println(output + ": already exists; remove it, or choose another file");
       return false;
     }
   }

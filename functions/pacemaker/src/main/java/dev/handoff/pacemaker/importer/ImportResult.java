@@ -2,16 +2,15 @@ package dev.handoff.pacemaker.importer;
 
 import java.util.List;
 
-/** What came of an import. */
+/** The result of an import. */
 public sealed interface ImportResult {
 
   /**
-   * There is a spec.
+   * The import produced a spec.
    *
    * @param spec its text
-   * @param remarks a line each: what has to be filled in, and what became of everything that the
-   *     spec does not simply repeat
-   * @param problems what the reader of specs still finds wrong with it; empty: it is valid
+   * @param remarks one line for each placeholder and each part that was not copied unchanged
+   * @param problems validation errors; empty if the spec is valid
    * @param complete false if something was not carried over; the spec marks each such place
    */
   record Imported(String spec, List<String> remarks, List<String> problems, boolean complete)
@@ -23,7 +22,7 @@ public sealed interface ImportResult {
   }
 
   /**
-   * There is none.
+   * The import failed.
    *
    * @param why one line: {@code file:line:column: what is wrong}
    */

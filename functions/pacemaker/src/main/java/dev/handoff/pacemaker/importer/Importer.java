@@ -20,16 +20,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code handoff import}: a Pacemaker or keepalived configuration in, a cluster spec out. The form
- * of the input (CIB XML, {@code crm configure show}, {@code pcs config}) is told by its content.
+ * {@code handoff import}: converts a Pacemaker or keepalived configuration into a cluster spec. The
+ * format (CIB XML, {@code crm configure show}, {@code pcs config}) is detected from the content.
  *
- * <p>What only the operator can know stands in the spec as a placeholder of legal form, on a line
- * that ends with {@code # fill in: …}.
+ * <p>Values that only the operator knows become well-formed placeholders, on lines that end with
+ * {@code # fill in: …}.
  */
 public final class Importer {
 
-  /** More than any configuration; the reader of CIBs has the same limit. */
-  private static final int MOST_BYTES = 8 << 20;
+  /** Larger than any configuration. The CIB reader has the same limit. */
+  private static final int MAX_BYTES = 8 << 20;
 
   private final String file;
   private final String specName;
@@ -38,9 +38,9 @@ public final class Importer {
   /**
    * Prepares an import.
    *
-   * @param file what messages call the configuration
-   * @param specName what messages call the spec
-   * @param cloud for which cloud placeholders are written; null: as the agents suggest
+   * @param file the configuration's name in messages
+   * @param specName the spec's name in messages
+   * @param cloud the cloud to write placeholders for; null to infer it from the agents
    */
   public Importer(String file, String specName, @Nullable TargetCloud cloud) {
     this.file = file;
@@ -61,7 +61,7 @@ public final class Importer {
       }
       return converted(sources, new NearbyFiles(sources));
     } catch (Malformed e) {
-      return new ImportResult.Refused(e.shown(file));
+      return new ImportResult.Refused(e.describe(file));
     }
   }
 
@@ -70,13 +70,13 @@ public final class Importer {
     try {
       return converted(List.of(decoded(file, bytes)), (_, _) -> List.of());
     } catch (Malformed e) {
-      return new ImportResult.Refused(e.shown(file));
+      return new ImportResult.Refused(e.describe(file));
     }
   }
 
   private static Source load(String name, Path path) throws Malformed {
     try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
-      return decoded(name, in.readNBytes(MOST_BYTES + 1));
+      return decoded(name, in.readNBytes(MAX_BYTES + 1));
     } catch (NoSuchFileException e) {
       throw new Malformed(name, 0, 0, "there is no such file");
     } catch (IOException e) {
@@ -128,15 +128,15 @@ public final class Importer {
   }
 
   private static Source decoded(String name, byte[] bytes) throws Malformed {
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       throw new Malformed(
-          name, 0, 0, "larger than " + (MOST_BYTES >> 20) + " MB: no configuration");
+          name, 0, 0, "larger than " + (MAX_BYTES >> 20) + " MB: too large for a configuration");
     }
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
     } catch (CharacterCodingException e) {
-      throw new Malformed(name, 0, 0, "not a text in UTF-8");
+      throw new Malformed(name, 0, 0, "not UTF-8 text");
     }
   }
 

@@ -44,7 +44,7 @@ final class KeepalivedImport {
   /**
    * Converts the configurations.
    *
-   * @param cloud for which cloud placeholders are written; null: as the scripts suggest
+   * @param cloud the cloud to write placeholders for; null to infer it from the scripts
    * @throws Malformed if a file is malformed, or if nothing can be carried over
    */
   ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
@@ -89,7 +89,7 @@ final class KeepalivedImport {
     return text.result();
   }
 
-  /** The first kind of name that tells all nodes apart: router_id, own address, or a number. */
+  /** Names the nodes by router_id, own address or number, whichever is unique first. */
   private static List<String> nodeNames(List<Directive> confs) {
     List<String> ids =
         confs.stream()
@@ -141,7 +141,8 @@ final class KeepalivedImport {
                   synced.computeIfAbsent(
                       owner,
                       _ ->
-                          new VrrpGroup(names.free(owner.word(1), owner.line()), remarks, finder)));
+                          new VrrpGroup(
+                              names.allocate(owner.word(1), owner.line()), remarks, finder)));
       group.addInstance(node, conf, instance);
       if (!owner.equals(instance)) {
         group.addBlock(conf, owner);
@@ -151,7 +152,7 @@ final class KeepalivedImport {
     }
   }
 
-  /** Names for the peers whose configuration was not given. A cluster has at least two nodes. */
+  /** Names the peers whose configuration was not given. A cluster has at least two nodes. */
   private List<String> missingPeers() {
     Directive first = confs.values().iterator().next();
     List<String> own =
@@ -194,7 +195,8 @@ final class KeepalivedImport {
         remarks.add(
             Kind.LEFT_OUT,
             line,
-            (keyword + " " + Quoting.shown(keyword.replace("pass", "passw"), line.word(1))).strip(),
+            (keyword + " " + Quoting.redacted(keyword.replace("pass", "passw"), line.word(1)))
+                .strip(),
             why(keyword));
       }
     }
@@ -214,7 +216,7 @@ final class KeepalivedImport {
       case "include" -> "not found: put it beside keepalived.conf";
       default ->
           keyword.matches("smtp_.*|notification_email.*")
-              ? "mail is sent through the topic of 'alerts'"
+              ? "notifications are sent to the topic in 'alerts'"
               : keyword.startsWith("@")
                   ? "lines for one host are not read: give each node its own file"
                   : "Handoff has no such setting";

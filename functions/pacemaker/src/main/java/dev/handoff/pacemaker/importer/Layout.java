@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The resources and constraints while they are regrouped for the spec. Sets are pairs here. */
+/** The resources and constraints during regrouping. Sets are expanded into pairs. */
 final class Layout {
-  /** Sets multiply: a few of them can stand for millions of pairs. */
+  /** A few sets can expand into millions of pairs. */
   private static final int MAX_PAIRS = 10_000;
 
   private final List<Entry> entries;
@@ -45,32 +45,32 @@ final class Layout {
     }
   }
 
-  /** The top-level resources in the order of placement; the caller may change the list. */
+  /** Returns the mutable list of top-level resources, in placement order. */
   List<Entry> entries() {
     return entries;
   }
 
-  /** The constraints; the caller may change the list. */
+  /** Returns the mutable list of constraints. */
   List<ConfiguredConstraint> constraints() {
     return constraints;
   }
 
-  /** Ids of the primitives that run on every node. */
+  /** Returns the ids of primitives that run on every node. */
   Set<String> everywhere() {
     return everywhere;
   }
 
-  /** Ids that are not in the spec because something else does their work. */
+  /** Returns the ids that something else replaces in the spec. */
   Set<String> replaced() {
     return replaced;
   }
 
-  /** The top-level resource that is or contains the id, or null. */
+  /** Returns the top-level resource that is or contains the id, or null. */
   @Nullable Entry rootOf(String id) {
     return entries.stream().filter(entry -> ids(entry).contains(id)).findFirst().orElse(null);
   }
 
-  /** The id of an entry and of everything in it. */
+  /** Returns the ids of an entry and its members. */
   static Set<String> ids(Entry entry) {
     Set<String> ids = new HashSet<>(Set.of(entry.id()));
     if (entry instanceof Clone clone) {
@@ -80,7 +80,7 @@ final class Layout {
     return ids;
   }
 
-  /** The resources that a constraint names, the dependent one first. */
+  /** Returns the resources of a constraint, the dependent one first. */
   static List<String> ends(ConfiguredConstraint constraint) {
     return switch (constraint) {
       case Location l -> List.of(l.resource());
@@ -90,7 +90,7 @@ final class Layout {
     };
   }
 
-  /** Whether the first of its {@link #ends} cannot run without the second. */
+  /** Returns whether the first of its {@link #ends} cannot run without the second. */
   static boolean isMandatory(ConfiguredConstraint constraint) {
     Settings settings = constraint.settings();
     String score = settings.value("score", "");
@@ -105,7 +105,7 @@ final class Layout {
     };
   }
 
-  /** A constraint as messages call it. */
+  /** Describes a constraint for messages. */
   static String describe(ConfiguredConstraint constraint) {
     String what =
         switch (constraint) {
@@ -117,7 +117,7 @@ final class Layout {
     return constraint.id().isEmpty() ? what : what + " (" + constraint.id() + ")";
   }
 
-  /** Makes all constraints that name one resource name another. */
+  /** Replaces one resource with another in all constraints. */
   void redirect(String from, String to) {
     UnaryOperator<String> id = name -> name.equals(from) ? to : name;
     constraints.replaceAll(constraint ->
@@ -134,7 +134,8 @@ final class Layout {
   }
 
   /**
-   * Gives a top-level resource other members. A lone primitive becomes the group {@code ID-group}.
+   * Replaces a top-level resource's members. A standalone primitive becomes the group {@code
+   * ID-group}.
    */
   Group regroup(Entry host, List<Primitive> members) {
     String id = host.id();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns locations into locations, and names those that an operator has left behind. */
+/** Converts locations, and reports those left by a manual move or ban. */
 final class Locations {
 
   private static final List<String> OF_OPERATORS =
@@ -38,24 +38,24 @@ final class Locations {
     this.remarks = conversion.findings();
   }
 
-  /** One line of YAML, or null if it is not carried over. */
+  /** Returns one line of YAML, or null if the location is left out. */
   @Nullable String line(Location location) throws Malformed {
     String what = Layout.describe(location);
     Named group = names.of(location.resource());
     if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
-      leftover(location, what, group);
+      reportManual(location, what, group);
       return null;
     }
     if (group == null) {
-      String why = "no group or service of the spec is '" + location.resource() + "'";
+      String why = "the spec has no group or service '" + location.resource() + "'";
       remarks.leftOut(location.line(), what, why);
       return null;
     }
-    ConsumableSettings claims = new ConsumableSettings(what, location.settings());
-    Setting scoreSetting = claims.take("score");
+    ConsumableSettings remaining = new ConsumableSettings(what, location.settings());
+    Setting scoreSetting = remaining.take("score");
     Score score = scoreSetting == null ? Score.ZERO : SettingValues.score(what, scoreSetting);
-    Setting role = claims.take("role");
-    Setting byAttribute = claims.takeFirst("score-attribute", "score-attribute-mangled");
+    Setting role = remaining.take("role");
+    Setting byAttribute = remaining.takeFirst("score-attribute", "score-attribute-mangled");
     if (role != null && !role.value().equalsIgnoreCase("Started")) {
       remarks.leftOut(
           location.line(), what, "there are no roles: " + Quoting.shortened(role.value()));
@@ -68,7 +68,7 @@ final class Locations {
           "score-attribute: a score is a number; write one rule for each value of the attribute");
       return null;
     }
-    claims.leaveRest(remarks, name -> "a location has a node or a rule, and a score");
+    remaining.reportRest(remarks, name -> "a location has a node or a rule, and a score");
     String where = where(location, what);
     return where == null
         ? null
@@ -81,7 +81,7 @@ final class Locations {
       case Where.On on -> {
         String node = names.node(on.node());
         if (node == null) {
-          String why = "no node is called " + Quoting.shortened(on.node());
+          String why = "unknown node " + Quoting.shortened(on.node());
           remarks.leftOut(location.line(), what, why);
         }
         yield node == null ? null : "node: " + Quoting.yaml(node);
@@ -97,20 +97,20 @@ final class Locations {
     };
   }
 
-  /** The text of a rule, or null if reading it would not give this rule again. */
+  /** Returns the text of a rule, or null if it does not round-trip. */
   private static @Nullable String written(Rule rule) {
     String text;
     try {
       text = RuleText.write(rule);
     } catch (IllegalArgumentException e) {
-      return null; // an attribute or value that no text can hold; the caller reports it
+      return null; // the syntax cannot express an attribute or value; the caller reports it
     }
     return RuleText.read(text) instanceof RuleText.Read(Rule again) && again.equals(rule)
         ? text
         : null;
   }
 
-  private void leftover(Location location, String what, @Nullable Named group) {
+  private void reportManual(Location location, String what, @Nullable Named group) {
     String node =
         switch (location.where()) {
           case Where.On on -> on.node();
@@ -122,10 +122,10 @@ final class Locations {
             .formatted(verb, group == null ? location.resource() : group.group(), node)
             .strip();
     remarks.leftOut(
-        location.line(), what, "leftover of an operator; if it is still meant: " + command);
+        location.line(), what, "left by a manual move or ban; to keep it, run: " + command);
   }
 
-  /** The node of a rule as {@code crm_resource --lifetime} writes it; empty if there is none. */
+  /** Returns the node of a rule written by {@code crm_resource --lifetime}; empty if none. */
   private static String nodeOf(Rule rule) {
     return switch (rule) {
       case Rule.Compare(var attribute, var operator, var value, var type)
@@ -141,7 +141,7 @@ final class Locations {
     };
   }
 
-  /** The single tests of a rule. */
+  /** Returns the leaf tests of a rule. */
   static Stream<Rule> tests(Rule rule) {
     return switch (rule) {
       case Rule.All all -> all.rules().stream().flatMap(Locations::tests);
@@ -150,7 +150,7 @@ final class Locations {
     };
   }
 
-  /** Reports, once for each, an attribute that a rule tests and that nothing in the spec sets. */
+  /** Reports, once per attribute, that a rule tests it but nothing in the spec sets it. */
   private void checkAttribute(Rule test, Location location) {
     String attribute =
         switch (test) {

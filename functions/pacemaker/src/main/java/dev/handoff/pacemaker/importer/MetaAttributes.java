@@ -16,13 +16,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns meta-attributes into those of groups and, where a member differs from its group, into its
- * own.
- */
+/** Converts meta-attributes into group fields, and into member fields where a member differs. */
 final class MetaAttributes {
 
-  private static final List<String> STEERING =
+  private static final List<String> PLACEMENT_OPTIONS =
       List.of("resource-stickiness", "migration-threshold", "failure-timeout");
   private static final Set<String> STATES =
       Set.of("priority", "target-role", "is-managed", "maintenance");
@@ -35,7 +32,7 @@ final class MetaAttributes {
     this.defaults = withObsolete(conversion.from().defaults().meta(), conversion);
   }
 
-  /** Pacemaker 1 has defaults of resources among the properties of the cluster. */
+  /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
   private static Settings withObsolete(Settings meta, Conversion conversion) {
     Settings properties = conversion.from().defaults().properties();
     Map<String, Setting> more = new LinkedHashMap<>();
@@ -50,34 +47,34 @@ final class MetaAttributes {
     return meta.orElse(new Settings(more));
   }
 
-  /** What the spec says under {@code defaults}; the rest is reported. */
+  /** Returns the fields under {@code defaults} and reports the rest. */
   List<Field> defaults() throws Malformed {
-    ConsumableSettings claims = new ConsumableSettings("rsc_defaults", defaults);
+    ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults);
     List<Field> fields = new ArrayList<>();
-    for (String name : STEERING) {
-      Setting setting = claims.take(name);
+    for (String name : PLACEMENT_OPTIONS) {
+      Setting setting = remaining.take(name);
       if (setting != null && !Values.isDefault(setting.value())) {
         fields.add(Field.of(name, value(name, "rsc_defaults", setting)));
       }
     }
-    STATES.forEach(claims::take);
-    claims.take("critical");
-    claims.leaveRest(remarks, MetaAttributes::why);
+    STATES.forEach(remaining::take);
+    remaining.take("critical");
+    remaining.reportRest(remarks, MetaAttributes::why);
     return fields;
   }
 
   /**
-   * What a group and its members say.
+   * The fields of a group and its members.
    *
-   * @param members fields of those that differ from the group, by the id of the primitive
+   * @param members fields that differ from the group's, by primitive id
    */
   record OfGroup(List<Field> group, Map<String, List<Field>> members) {}
 
   /**
-   * The fields of a group and of its members.
+   * Returns the fields of a group and its members.
    *
-   * @param own the meta-attributes of the group itself; of a lone primitive, none
-   * @param members those that are carried over; a lone primitive is a group of one
+   * @param own the group's meta-attributes; empty for a standalone primitive
+   * @param members the imported members; a standalone primitive is a group of one
    */
   OfGroup of(String id, Settings own, List<Primitive> members) throws Malformed {
     List<Field> fields = new ArrayList<>();
@@ -86,15 +83,15 @@ final class MetaAttributes {
     boolean lone = members.size() == 1 && members.getFirst().id().equals(id);
     Settings group = lone ? members.getFirst().meta() : own;
     states(id, group, fields);
-    for (String name : STEERING) {
-      steering(name, id, group, members, fields, differing);
+    for (String name : PLACEMENT_OPTIONS) {
+      addPlacementOption(name, id, group, members, fields, differing);
     }
     ConsumableSettings rest = new ConsumableSettings(id, own);
-    claimKnown(rest);
-    rest.leaveRest(remarks, MetaAttributes::why);
+    takeKnown(rest);
+    rest.reportRest(remarks, MetaAttributes::why);
     for (Primitive member : members) {
       remarks.about(member.id());
-      ConsumableSettings claims = new ConsumableSettings(member.id(), member.meta());
+      ConsumableSettings remaining = new ConsumableSettings(member.id(), member.meta());
       List<Field> ofMember = differing.getOrDefault(member.id(), List.of());
       if (!lone) {
         memberStates(id, member, group, ofMember);
@@ -102,26 +99,26 @@ final class MetaAttributes {
       if (isFalse(member.id() + ": critical", effective("critical", member.meta(), group))) {
         ofMember.add(Field.of("critical", "false"));
       }
-      claimKnown(claims);
-      claims.leaveRest(remarks, MetaAttributes::why);
+      takeKnown(remaining);
+      remaining.reportRest(remarks, MetaAttributes::why);
     }
     return new OfGroup(fields, differing);
   }
 
-  private static void claimKnown(ConsumableSettings claims) {
-    STEERING.forEach(claims::take);
-    STATES.forEach(claims::take);
-    claims.takeIf("ordered", "true");
-    claims.takeIf("collocated", "true");
-    claims.take("critical");
-    claims.takeIf("allow-migrate", "false");
+  private static void takeKnown(ConsumableSettings remaining) {
+    PLACEMENT_OPTIONS.forEach(remaining::take);
+    STATES.forEach(remaining::take);
+    remaining.takeIf("ordered", "true");
+    remaining.takeIf("collocated", "true");
+    remaining.take("critical");
+    remaining.takeIf("allow-migrate", "false");
   }
 
   private static String why(String name) {
     return switch (name) {
       case "ordered", "collocated" -> "the resources of a group run together and in order";
-      case "allow-migrate" -> "nothing is migrated alive";
-      case "multiple-active" -> "two owners cannot be: orders carry an epoch";
+      case "allow-migrate" -> "live migration is not supported";
+      case "multiple-active" -> "there cannot be two owners: orders carry an epoch";
       case "requires" -> "'fence' and 'isolation' decide what is waited for";
       case "remote-node", "container-attribute-target" -> "every node runs a beacon of its own";
       default -> "there is no such meta-attribute";
@@ -160,9 +157,9 @@ final class MetaAttributes {
     boolean wanted =
         managed == null
             || Values.isDefault(managed.value())
-            || SettingValues.truth(id + ": is-managed", managed);
+            || SettingValues.parseBoolean(id + ": is-managed", managed);
     return wanted
-        && (maintenance == null || !SettingValues.truth(id + ": maintenance", maintenance));
+        && (maintenance == null || !SettingValues.parseBoolean(id + ": maintenance", maintenance));
   }
 
   private boolean isStopped(String id, @Nullable Setting role) throws Malformed {
@@ -178,11 +175,11 @@ final class MetaAttributes {
       }
       default ->
           throw new Malformed(
-              role.line(), 0, id + ": no target-role is called " + Quoting.shortened(role.value()));
+              role.line(), 0, id + ": unknown target-role " + Quoting.shortened(role.value()));
     };
   }
 
-  /** What a member says of itself alone. */
+  /** Adds the states in which a member differs from its group. */
   private void memberStates(String id, Primitive member, Settings group, List<Field> fields)
       throws Malformed {
     boolean stopped = isStopped(member.id(), effective("target-role", member.meta(), group));
@@ -205,18 +202,18 @@ final class MetaAttributes {
       remarks.leftOut(
           priority.line(),
           member.id() + ": priority=" + priority.value(),
-          "groups have priorities");
+          "only groups have priorities");
     }
   }
 
   private static boolean isFalse(String what, @Nullable Setting setting) throws Malformed {
     return setting != null
         && !Values.isDefault(setting.value())
-        && !SettingValues.truth(what, setting);
+        && !SettingValues.parseBoolean(what, setting);
   }
 
-  /** What all members agree on is said of their group; else each says what differs. */
-  private void steering(
+  /** Sets a value on the group if all members share it, otherwise on those that differ. */
+  private void addPlacementOption(
       String name,
       String id,
       Settings group,
@@ -224,13 +221,13 @@ final class MetaAttributes {
       List<Field> fields,
       Map<String, List<Field>> differing)
       throws Malformed {
-    // Only what can fail counts failures; the controller retries an address by itself.
+    // Addresses have no fail-count, because the controller retries them.
     boolean countsFailures = !name.equals("resource-stickiness");
     List<Primitive> counted =
         members.stream().filter(m -> !(countsFailures && Addresses.isAddress(m))).toList();
-    List<Primitive> asked = counted.isEmpty() ? members : counted;
+    List<Primitive> relevant = counted.isEmpty() ? members : counted;
     Set<String> values = new LinkedHashSet<>();
-    for (Primitive member : asked) {
+    for (Primitive member : relevant) {
       values.add(value(name, member.id(), effective(name, member.meta(), group)));
     }
     String ofGroup =
@@ -250,12 +247,12 @@ final class MetaAttributes {
         remarks.leftOut(
             own.line(),
             "%s: %s=%s".formatted(member.id(), name, Quoting.shortened(own.value())),
-            "an address does not fail: the controller tries again until it is moved");
+            "an address does not fail: the controller retries until it is moved");
       }
     }
   }
 
-  /** As the spec writes it; Pacemaker's own default where nothing is set. */
+  /** Formats a value for the spec. Uses Pacemaker's default if it is not set. */
   private String value(String name, String owner, @Nullable Setting setting) throws Malformed {
     boolean absent = setting == null || Values.isDefault(setting.value());
     String what = owner + ": " + name;

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Turns monitor operations into monitors. */
+/** Converts monitor operations into spec monitors. */
 final class Monitors {
 
   private final Remarks remarks;
@@ -27,9 +27,7 @@ final class Monitors {
     this.defaults = conversion.from().defaults().operations();
   }
 
-  /**
-   * The field {@code monitor}, or none where the service's own check with its defaults is meant.
-   */
+  /** Returns the {@code monitor} field; empty if the service's default check applies. */
   List<Field> fields(Primitive primitive) throws Malformed {
     List<String> monitors = new ArrayList<>();
     String check = check(primitive);
@@ -43,7 +41,7 @@ final class Monitors {
       remarks.changed(
           primitive.line(),
           primitive.id() + " has no monitor",
-          "Handoff checks it every 10 s: what nobody watches cannot be kept alive");
+          "Handoff checks it every 10 s to detect failures");
       monitors.add(check);
     }
     List<String> flows =
@@ -55,7 +53,7 @@ final class Monitors {
     };
   }
 
-  /** How the question is put, as YAML; empty: by the service's own check. */
+  /** Returns the check as YAML; empty for the service's own check. */
   private String check(Primitive primitive) {
     if (primitive.agent().standard().equals("lsb")) {
       return "command: [/etc/init.d/" + primitive.agent().type() + ", status]";
@@ -74,16 +72,16 @@ final class Monitors {
       boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
       return web && uri.getHost() != null && uri.getPort() <= 65_535;
     } catch (URISyntaxException e) {
-      return false; // the agent's own check takes it as it is
+      return false; // the agent's own check uses it unchanged
     }
   }
 
-  /** One monitor without its braces, or null if it is not carried over. */
+  /** Returns one monitor without braces, or null if it is left out. */
   private @Nullable String monitor(Primitive primitive, Operation operation) throws Malformed {
     String what = primitive.id() + ": monitor";
-    ConsumableSettings claims = new ConsumableSettings(what, operation.settings());
-    Setting role = claims.take("role");
-    Setting enabled = claims.take("enabled");
+    ConsumableSettings remaining = new ConsumableSettings(what, operation.settings());
+    Setting role = remaining.take("role");
+    Setting enabled = remaining.take("enabled");
     if (role != null && !role.value().equalsIgnoreCase("Started")) {
       remarks.leftOut(
           operation.line(),
@@ -91,17 +89,17 @@ final class Monitors {
           "there are no roles");
       return null;
     }
-    if (enabled != null && !SettingValues.truth(what + " enabled", enabled)) {
+    if (enabled != null && !SettingValues.parseBoolean(what + " enabled", enabled)) {
       remarks.operationNotNeeded(primitive.id(), "disabled monitor");
       return null;
     }
-    Setting interval = claims.take("interval");
+    Setting interval = remaining.take("interval");
     if (interval == null
         || SettingValues.interval(what + " interval", interval, remarks).isZero()) {
       remarks.operationNotNeeded(primitive.id(), "monitor without an interval");
       return null;
     }
-    claims.take(CheckLevels.PARAMETER);
+    remaining.take(CheckLevels.PARAMETER);
     int level = CheckLevels.deepest(primitive);
     if (CheckLevels.of(primitive, operation) != level) {
       remarks.changed(
@@ -111,10 +109,10 @@ final class Monitors {
               .formatted(level));
       return null;
     }
-    return flow(what, level > 0 ? "" : check(primitive), interval, claims);
+    return flow(what, level > 0 ? "" : check(primitive), interval, remaining);
   }
 
-  private String flow(String what, String check, Setting interval, ConsumableSettings claims)
+  private String flow(String what, String check, Setting interval, ConsumableSettings remaining)
       throws Malformed {
     StringJoiner flow = new StringJoiner(", ").setEmptyValue("");
 
@@ -123,15 +121,15 @@ final class Monitors {
     }
     flow.add(
         "interval: " + SettingValues.within(OF_MONITOR, what + " interval", interval, remarks));
-    Setting timeout = orDefault(claims.take("timeout"), "timeout");
+    Setting timeout = orDefault(remaining.take("timeout"), "timeout");
     flow.add("timeout: " + SettingValues.timeout(what + " timeout", timeout, remarks));
-    onFail(what, orDefault(claims.take("on-fail"), "on-fail"), flow);
-    Setting delay = claims.take("start-delay");
+    onFail(what, orDefault(remaining.take("on-fail"), "on-fail"), flow);
+    Setting delay = remaining.take("start-delay");
     if (delay != null) {
       String within = SettingValues.within(OF_DAMPENING, what + " start-delay", delay, remarks);
       flow.add("start-delay: " + within);
     }
-    claims.leaveRest(
+    remaining.reportRest(
         remarks, name -> "a monitor has an interval, a timeout, a start-delay and on-fail");
     return flow.toString();
   }
@@ -155,9 +153,7 @@ final class Monitors {
               "on-fail is restart, and beyond the threshold the group moves");
       default ->
           throw new Malformed(
-              onFail.line(),
-              0,
-              what + ": no on-fail is called '" + Quoting.shortened(wanted) + "'");
+              onFail.line(), 0, what + ": unknown on-fail '" + Quoting.shortened(wanted) + "'");
     }
   }
 }

@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the ids of the configuration are called in the spec, where fewer characters are allowed, and
- * to which group each belongs.
- */
+/** Maps configuration ids to their groups and to spec names, which allow fewer characters. */
 final class Names {
 
   private final Remarks remarks;
@@ -19,11 +16,11 @@ final class Names {
   private final Map<String, String> nodes = new HashMap<>();
 
   /**
-   * A group or a member of one.
+   * A group or a group member.
    *
-   * @param name in the spec
-   * @param group the spec's name of its group
-   * @param place among the members of the group, from zero; -1: the group itself
+   * @param name its name in the spec
+   * @param group its group's name in the spec
+   * @param place 0-based index in the group; -1 for the group itself
    */
   record Named(String name, String group, int place) {}
 
@@ -31,32 +28,32 @@ final class Names {
     this.remarks = remarks;
   }
 
-  /** A name for an id that has none, unlike all others. */
-  String free(String id, int line) {
+  /** Allocates a unique name for a new id. */
+  String allocate(String id, int line) {
     String name = generated(id);
-    tellRenamed(id, name, line);
+    reportRenamed(id, name, line);
     return name;
   }
 
-  /** A free name for something that the configuration does not name. */
+  /** Allocates a unique name for something that has no id. */
   String generated(String wanted) {
-    return unique(fitted(wanted, Forms.NAME, "[^A-Za-z0-9_-]"), taken);
+    return unique(sanitize(wanted, Forms.NAME, "[^A-Za-z0-9_-]"), taken);
   }
 
   void put(String id, Named named) {
     byId.putIfAbsent(id, named);
   }
 
-  /** What an id is called, or null if it is not in the spec. */
+  /** Returns the name of an id, or null if it is not in the spec. */
   @Nullable Named of(String id) {
     return byId.get(id);
   }
 
   String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
-    String name = unique(fitted(id, Forms.NODE_NAME, "[^A-Za-z0-9._-]"), others);
+    String name = unique(sanitize(id, Forms.NODE_NAME, "[^A-Za-z0-9._-]"), others);
     nodes.put(id, name);
-    tellRenamed(id, name, line);
+    reportRenamed(id, name, line);
     return name;
   }
 
@@ -64,18 +61,18 @@ final class Names {
     return nodes.get(id);
   }
 
-  private void tellRenamed(String id, String name, int line) {
+  private void reportRenamed(String id, String name, int line) {
     if (!name.equals(id)) {
       remarks.changed(line, Quoting.shortened(id), "its name is now '" + name + "'");
     }
   }
 
-  /** The text with as little changed as its form demands. */
-  static String fitted(String id, Forms form, String foreign) {
+  /** Makes an id match the form with minimal changes. */
+  static String sanitize(String id, Forms form, String invalidChars) {
     if (form.matches(id)) {
       return id;
     }
-    String name = id.replaceAll(foreign, "-").replaceFirst("^[^A-Za-z0-9]+", "");
+    String name = id.replaceAll(invalidChars, "-").replaceFirst("^[^A-Za-z0-9]+", "");
     String short63 = name.length() > 63 ? name.substring(0, 63) : name;
     return form.matches(short63) ? short63 : "unnamed";
   }

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Turns the nodes into nodes whose machines the operator has to name. */
+/** Converts the nodes. The operator must fill in their machines. */
 final class Nodes {
 
   private final Conversion conversion;
@@ -28,7 +28,7 @@ final class Nodes {
   }
 
   /**
-   * The fields of each node, by its name.
+   * Returns the fields of each node by name.
    *
    * @param published attributes that probes publish
    */
@@ -46,7 +46,7 @@ final class Nodes {
     return byName;
   }
 
-  /** A text without nodes may name some in its locations; a spec needs at least one. */
+  /** Falls back to the nodes named in locations, because a spec needs at least one. */
   private List<Node> nodes() {
     if (!conversion.from().nodes().isEmpty()) {
       return conversion.from().nodes();
@@ -81,7 +81,7 @@ final class Nodes {
       String name = entry.getKey();
       Setting setting = entry.getValue();
       String what =
-          "node %s: %s=%s".formatted(node.name(), name, Quoting.shown(name, setting.value()));
+          "node %s: %s=%s".formatted(node.name(), name, Quoting.redacted(name, setting.value()));
       if (name.equals("standby") || name.equals("maintenance")) {
         state(node, name, what, setting);
       } else if (published.contains(name)) {
@@ -97,13 +97,13 @@ final class Nodes {
   }
 
   private void state(Node node, String name, String what, Setting setting) throws Malformed {
-    if (SettingValues.truth("node " + node.name() + ": " + name, setting)) {
+    if (SettingValues.parseBoolean("node " + node.name() + ": " + name, setting)) {
       remarks.leftOut(
           setting.line(),
           what,
           name.equals("standby")
               ? "a state, not a setting: after 'handoff apply', handoff standby " + node.name()
-              : "single nodes have no maintenance: use standby, or maintenance of all");
+              : "there is no per-node maintenance: use standby, or cluster-wide maintenance");
     }
   }
 }

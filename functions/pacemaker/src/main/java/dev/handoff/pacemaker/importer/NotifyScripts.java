@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * Turns what the notify scripts of one group do into addresses and services, and reports the rest.
- */
+/** Converts the notify scripts of one group into addresses and services, and reports the rest. */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
   private static final String WITHOUT_EFFECT =

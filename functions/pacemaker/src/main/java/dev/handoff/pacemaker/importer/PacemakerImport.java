@@ -15,9 +15,9 @@ final class PacemakerImport {
   private PacemakerImport() {}
 
   /**
-   * Converts it.
+   * Converts a configuration.
    *
-   * @param cloud for which cloud placeholders are written; null: as the agents suggest
+   * @param cloud the cloud to write placeholders for; null to infer it from the agents
    * @throws Malformed if a value is malformed, or if no resource can be carried over
    */
   static ImportResult convert(
@@ -30,7 +30,7 @@ final class PacemakerImport {
     List<Dependencies.Need> needs = Dependencies.of(layout);
     Probes probes = new Probes(conversion);
     new AddressPairs(layout, remarks).merge();
-    new Clones(conversion, layout, probes).dissolve();
+    new Clones(conversion, layout, probes).convert();
     MetaAttributes meta = new MetaAttributes(conversion);
     Groups groups = new Groups(conversion, meta, layout);
     for (Entry entry : layout.entries()) {
@@ -43,7 +43,7 @@ final class PacemakerImport {
     Map<String, List<Field>> nodes = new Nodes(conversion).byName(probes.byAttribute().keySet());
     List<Field> head = head(conversion, meta);
     if (groups.byName().size() > 1) {
-      conversion.tellOrder();
+      conversion.noteGroupOrder();
     }
     Constraints constraints = new Constraints(conversion, probes.byAttribute().keySet());
     for (ConfiguredConstraint constraint : layout.constraints()) {
@@ -68,7 +68,7 @@ final class PacemakerImport {
     if (!defaults.isEmpty()) {
       head.add(Field.of("defaults", defaults));
     }
-    conversion.leaveOperationDefaults();
+    conversion.reportOperationDefaults();
     return head;
   }
 

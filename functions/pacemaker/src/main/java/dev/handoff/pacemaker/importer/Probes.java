@@ -14,11 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Turns clones of ping into probes. */
+/** Converts ping clones into probes. */
 final class Probes {
 
-  /** As often as a probe may ask. */
-  private static final int MOST_ATTEMPTS = 10;
+  /** The limit on a probe's attempts. */
+  private static final int MAX_ATTEMPTS = 10;
 
   private final Remarks remarks;
   private final Map<String, List<Field>> byAttribute = new LinkedHashMap<>();
@@ -33,15 +33,15 @@ final class Probes {
     return agent.equals("ocf:pacemaker:ping") || agent.equals("ocf:pacemaker:pingd");
   }
 
-  /** The probes by the node attribute that each publishes. */
+  /** Returns the probes by the node attribute they publish. */
   Map<String, List<Field>> byAttribute() {
     return byAttribute;
   }
 
   void add(Primitive ping) throws Malformed {
-    ConsumableSettings claims = new ConsumableSettings(ping.id(), ping.parameters());
-    Setting name = claims.take("name");
-    Setting hosts = claims.take("host_list");
+    ConsumableSettings remaining = new ConsumableSettings(ping.id(), ping.parameters());
+    Setting name = remaining.take("name");
+    Setting hosts = remaining.take("host_list");
     String attribute = name == null ? "pingd" : name.value();
     List<String> hostList = new ArrayList<>();
     for (String host : (hosts == null ? "" : hosts.value()).strip().split("[\\s,]+", -1)) {
@@ -63,22 +63,22 @@ final class Probes {
     }
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "ping")));
     fields.add(Field.of("hosts", "[" + String.join(", ", hostList) + "]"));
-    fields.add(Field.of("multiplier", multiplier(ping, claims)));
-    attempts(ping, claims, fields);
-    Setting dampen = claims.take("dampen");
+    fields.add(Field.of("multiplier", multiplier(ping, remaining)));
+    attempts(ping, remaining, fields);
+    Setting dampen = remaining.take("dampen");
     if (dampen != null) {
       String what = ping.id() + ": dampen";
       fields.add(Field.of("dampen", SettingValues.within(OF_DAMPENING, what, dampen, remarks)));
     }
     operations(ping, fields);
-    claims.leaveRest(remarks, parameter -> "a probe pings its hosts once in an interval");
+    remaining.reportRest(remarks, parameter -> "a probe pings its hosts once in an interval");
     dismissMeta(ping, remarks);
     byAttribute.put(attribute, fields);
   }
 
-  /** The agent's own default is 1, that of a probe is not: it is always written. */
-  private String multiplier(Primitive ping, ConsumableSettings claims) throws Malformed {
-    Setting setting = claims.take("multiplier");
+  /** The multiplier is always written: the agent defaults to 1, a probe does not. */
+  private String multiplier(Primitive ping, ConsumableSettings remaining) throws Malformed {
+    Setting setting = remaining.take("multiplier");
     if (setting == null) {
       return "1";
     }
@@ -89,28 +89,28 @@ final class Probes {
     return Integer.toString(Math.max(1, value));
   }
 
-  /** The agent's own default has changed over time; that of a probe is the newest of them. */
-  private void attempts(Primitive ping, ConsumableSettings claims, List<Field> fields)
+  /** The agent's default has changed over time. A probe uses the latest one. */
+  private void attempts(Primitive ping, ConsumableSettings remaining, List<Field> fields)
       throws Malformed {
-    Setting setting = claims.take("attempts");
+    Setting setting = remaining.take("attempts");
     if (setting == null) {
       return;
     }
     String what = ping.id() + ": attempts";
-    int asked = SettingValues.score(what, setting).value();
-    int given = Math.clamp(asked, 1, MOST_ATTEMPTS);
-    if (given != asked) {
-      remarks.changed(setting.line(), what + "=" + setting.value(), "from 1 to " + MOST_ATTEMPTS);
+    int requested = SettingValues.score(what, setting).value();
+    int clamped = Math.clamp(requested, 1, MAX_ATTEMPTS);
+    if (clamped != requested) {
+      remarks.changed(setting.line(), what + "=" + setting.value(), "from 1 to " + MAX_ATTEMPTS);
     }
-    fields.add(Field.of("attempts", Integer.toString(given)));
+    fields.add(Field.of("attempts", Integer.toString(clamped)));
   }
 
   private void operations(Primitive ping, List<Field> fields) throws Malformed {
     boolean monitored = false;
     for (Operation operation : ping.operations()) {
       String what = ping.id() + ": " + operation.name();
-      ConsumableSettings claims = new ConsumableSettings(what, operation.settings());
-      Setting interval = claims.take("interval");
+      ConsumableSettings remaining = new ConsumableSettings(what, operation.settings());
+      Setting interval = remaining.take("interval");
       boolean recurring =
           interval != null
               && !SettingValues.interval(what + " interval", interval, remarks).isZero();
@@ -124,7 +124,7 @@ final class Probes {
     }
   }
 
-  /** Meta-attributes of a ping or of its clone. */
+  /** Reports the meta-attributes of a ping or its clone as not needed. */
   static void dismissMeta(Entry entry, Remarks remarks) {
     new ConsumableSettings(entry.id(), entry.meta())
         .dismissRest(remarks, "a probe runs once on every node, always");

@@ -8,42 +8,42 @@ import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.List;
 import java.util.Map;
 
-/** Turns the properties of the cluster into the head of a spec. */
+/** Converts cluster properties into top-level spec fields. */
 final class Properties {
 
   private static final String FENCING = "the controller powers nodes off by itself: fence: stop";
 
-  private static final Map<String, String> WHY =
+  private static final Map<String, String> REASONS =
       Map.ofEntries(
           Map.entry("stonith-action", FENCING),
           Map.entry("stonith-watchdog-timeout", "an isolated node reboots: isolation: do: reboot"),
           Map.entry("startup-fencing", FENCING),
           Map.entry("fence-reaction", FENCING),
-          Map.entry("default-action-timeout", "give it to op_defaults: timeout"),
+          Map.entry("default-action-timeout", "set it as op_defaults: timeout"),
           Map.entry("node-health-strategy", "write a location rule on a node attribute"),
-          Map.entry("placement-strategy", "nodes are not counted by capacity"),
+          Map.entry("placement-strategy", "placement by capacity is not supported"),
           Map.entry("shutdown-lock", "a group leaves a node that shuts down"),
-          Map.entry("enable-acl", "who may do what is the cloud's business"));
+          Map.entry("enable-acl", "access is controlled by the cloud's permissions"));
 
   private final Conversion conversion;
   private final Remarks remarks;
-  private final ConsumableSettings claims;
+  private final ConsumableSettings remaining;
 
   Properties(Conversion conversion) {
     this.conversion = conversion;
     this.remarks = conversion.findings();
-    this.claims = new ConsumableSettings("property", conversion.from().defaults().properties());
+    this.remaining = new ConsumableSettings("property", conversion.from().defaults().properties());
   }
 
-  /** The field {@code cluster}. */
+  /** Returns the {@code cluster} field. */
   Field cluster() {
-    Setting property = claims.take("cluster-name");
-    String told = conversion.from().clusterName();
-    String name = property != null ? property.value() : told;
+    Setting property = remaining.take("cluster-name");
+    String declared = conversion.from().clusterName();
+    String name = property != null ? property.value() : declared;
     if (name == null || name.isEmpty()) {
       return Field.toFillIn("cluster", "imported", "the name of the cluster");
     }
-    String fitted = Names.fitted(name, Forms.CLUSTER_NAME, "[^A-Za-z0-9-]");
+    String fitted = Names.sanitize(name, Forms.CLUSTER_NAME, "[^A-Za-z0-9-]");
     if (!fitted.equals(name)) {
       remarks.changed(
           property == null ? 0 : property.line(),
@@ -53,58 +53,58 @@ final class Properties {
     return Field.of("cluster", Quoting.yaml(fitted));
   }
 
-  /** The other fields at the head of the spec; reports every property that is none. */
+  /** Returns the other top-level fields and reports the remaining properties. */
   List<Field> head() throws Malformed {
     List<Field> fields = new java.util.ArrayList<>();
     if (fences()) {
       fields.add(Field.of("fence", "stop"));
     }
-    Setting symmetric = claims.take("symmetric-cluster");
-    if (symmetric != null && !SettingValues.truth("symmetric-cluster", symmetric)) {
+    Setting symmetric = remaining.take("symmetric-cluster");
+    if (symmetric != null && !SettingValues.parseBoolean("symmetric-cluster", symmetric)) {
       fields.add(Field.of("symmetric-cluster", "false"));
     }
-    Setting stopAll = claims.take("stop-all-resources");
-    if (stopAll != null && SettingValues.truth("stop-all-resources", stopAll)) {
+    Setting stopAll = remaining.take("stop-all-resources");
+    if (stopAll != null && SettingValues.parseBoolean("stop-all-resources", stopAll)) {
       fields.add(Field.of("stop-all-resources", "true"));
     }
     quorum();
     states();
-    // These hold as defaults of resources; see MetaAttributes.
-    claims.take("default-resource-stickiness");
-    claims.take("is-managed-default");
-    claims
+    // These are resource defaults; see MetaAttributes.
+    remaining.take("default-resource-stickiness");
+    remaining.take("is-managed-default");
+    remaining
         .takeAll(ClusterProperties::isInternal)
         .dismissRest(remarks, "it concerns only Pacemaker's own daemons");
-    claims.leaveRest(remarks, Properties::why);
+    remaining.reportRest(remarks, Properties::why);
     return fields;
   }
 
-  /** What belongs under {@code defaults}, because it is of every resource. */
+  /** Returns the fields for {@code defaults}, which apply to every resource. */
   List<Field> defaults() throws Malformed {
-    Setting fatal = claims.take("start-failure-is-fatal");
-    return fatal != null && !SettingValues.truth("start-failure-is-fatal", fatal)
+    Setting fatal = remaining.take("start-failure-is-fatal");
+    return fatal != null && !SettingValues.parseBoolean("start-failure-is-fatal", fatal)
         ? List.of(Field.of("start-failure-is-fatal", "false"))
         : List.of();
   }
 
   private static String why(String name) {
-    return WHY.getOrDefault(
+    return REASONS.getOrDefault(
         ClusterProperties.oldName(name),
         ClusterProperties.isKnown(name)
-            ? "the controller has nothing like it"
+            ? "the controller has no such setting"
             : "not a known property of Pacemaker");
   }
 
-  /** Pacemaker fences unless it is told not to; without a device it cannot. */
+  /** Pacemaker fences by default, but only if it has a device. */
   private boolean fences() throws Malformed {
-    Setting enabled = claims.takeFirst("fencing-enabled", "stonith-enabled");
-    claims.take("stonith-enabled");
+    Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
+    remaining.take("stonith-enabled");
     List<Primitive> devices =
         conversion.from().resources().stream()
             .flatMap(TargetCloud::primitives)
             .filter(p -> p.agent().standard().equalsIgnoreCase("stonith"))
             .toList();
-    boolean wanted = enabled == null || SettingValues.truth("stonith-enabled", enabled);
+    boolean wanted = enabled == null || SettingValues.parseBoolean("stonith-enabled", enabled);
     if (wanted && devices.isEmpty() && enabled != null) {
       remarks.leftOut(
           enabled.line(),
@@ -115,13 +115,13 @@ final class Properties {
       remarks.changed(
           devices.getFirst().line(),
           "fencing by " + devices.getFirst().agent(),
-          "the controller powers a silent node off itself, by its instance: fence: stop");
+          "the controller powers off the instance of an unreachable node: fence: stop");
     }
     return wanted && !devices.isEmpty();
   }
 
   private void quorum() {
-    Setting policy = claims.take("no-quorum-policy");
+    Setting policy = remaining.take("no-quorum-policy");
     if (policy == null) {
       return;
     }
@@ -140,17 +140,17 @@ final class Properties {
   }
 
   private void states() throws Malformed {
-    Setting maintenance = claims.take("maintenance-mode");
-    if (maintenance != null && SettingValues.truth("maintenance-mode", maintenance)) {
+    Setting maintenance = remaining.take("maintenance-mode");
+    if (maintenance != null && SettingValues.parseBoolean("maintenance-mode", maintenance)) {
       remarks.leftOut(
           maintenance.line(),
           "property: maintenance-mode=true",
           "a state, not a setting: after 'handoff apply', handoff maintenance on");
     }
     for (String name : List.of("shutdown-lock", "enable-acl")) {
-      claims.takeIf(name, "false");
+      remaining.takeIf(name, "false");
     }
-    claims.takeIf("node-health-strategy", "none");
-    claims.takeIf("placement-strategy", "default");
+    remaining.takeIf("node-health-strategy", "none");
+    remaining.takeIf("placement-strategy", "default");
   }
 }

@@ -3,20 +3,20 @@ package dev.handoff.pacemaker.importer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Texts of the configuration as messages and YAML may show them. */
+/** Formats configuration text for messages and YAML. */
 final class Quoting {
 
-  private static final int LONGEST = 80;
+  private static final int MAX_LENGTH = 80;
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
   private static final Pattern PLAIN =
       Pattern.compile("[A-Za-z/][A-Za-z0-9_./@+-]*(:[A-Za-z0-9_./@+-]+)*");
-  private static final Pattern WORD_OF_YAML =
+  private static final Pattern YAML_KEYWORD =
       Pattern.compile("(?i)(y|n|yes|no|true|false|on|off|null)");
 
   private Quoting() {}
 
-  /** A value on one line, not too long, and not at all when it is a secret. */
-  static String shown(String name, String value) {
+  /** Shortens a value to one line. Redacts secrets. */
+  static String redacted(String name, String value) {
     if (SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches()) {
       return "(not shown)";
     }
@@ -25,16 +25,16 @@ final class Quoting {
 
   static String shortened(String value) {
     String line = oneLine(value);
-    return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+    return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }
 
-  /** A text as YAML takes it for just this text. */
+  /** Returns a YAML scalar, quoted if needed. */
   static String yaml(String text) {
-    boolean plain = PLAIN.matcher(text).matches() && !WORD_OF_YAML.matcher(text).matches();
+    boolean plain = PLAIN.matcher(text).matches() && !YAML_KEYWORD.matcher(text).matches();
     return plain ? text : quoted(text);
   }
 
-  /** In double quotes, with everything escaped that is not plainly visible. */
+  /** Adds double quotes and escapes all characters that are not plainly visible. */
   static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.codePoints()
@@ -58,7 +58,7 @@ final class Quoting {
     return quoted.append('"').toString();
   }
 
-  /** The text without characters that would end a YAML comment or control a terminal. */
+  /** Replaces characters that would end a YAML comment or control a terminal. */
   static String oneLine(String text) {
     return text.replaceAll("[\\p{C}\\u2028\\u2029]", " ");
   }

@@ -1,43 +1,43 @@
 package dev.handoff.pacemaker.importer;
 
 /**
- * What became of a part of the configuration that the spec does not simply repeat.
+ * Describes a part of the configuration that was not copied unchanged.
  *
- * @param line of the configuration, counted from one; zero: none in particular
- * @param what the part, in the words of the configuration
- * @param why the reason, and what takes its place
- * @param subject id of the resource or group that it concerns; empty for the whole cluster
+ * @param line 1-based line in the configuration; 0 if none applies
+ * @param what the part, as the configuration names it
+ * @param why the reason, and its replacement
+ * @param subject id of the affected resource or group; empty for the whole cluster
  */
 public record Remark(Kind kind, String file, int line, String what, String why, String subject) {
 
-  /** How much of it is left, the worst first. */
+  /** The outcome for the part, worst first. */
   public enum Kind {
-    /** Nothing, because Handoff does not support the cloud. */
+    /** Dropped, because Handoff does not support the cloud. */
     UNSUPPORTED_CLOUD("cloud not supported"),
-    /** Nothing: whoever needs it must act. */
+    /** Dropped. The operator must act if it is needed. */
     LEFT_OUT("not carried over"),
     /** It is in the spec in another form or with another value. */
     CHANGED("carried over differently"),
-    /** All; there is something to know. */
+    /** Imported in full, with a note. */
     NOTE("note"),
-    /** Nothing, because it is so anyway. */
+    /** Dropped, because it is redundant. */
     NOT_NEEDED("not needed");
 
-    private final String words;
+    private final String label;
 
-    Kind(String words) {
-      this.words = words;
+    Kind(String label) {
+      this.label = label;
     }
   }
 
-  /** One line for people and editors. */
+  /** Formats one line for users and editors. */
   public String displayName() {
     String place = line == 0 ? file : file + ":" + line;
     return "%s: %s: %s: %s"
-        .formatted(place, kind.words, Quoting.oneLine(what), Quoting.oneLine(why));
+        .formatted(place, kind.label, Quoting.oneLine(what), Quoting.oneLine(why));
   }
 
-  /** Whether the operator has to act before the spec is equivalent. */
+  /** Returns whether the operator must act to make the spec equivalent. */
   boolean isLoss() {
     return kind == Kind.LEFT_OUT || kind == Kind.UNSUPPORTED_CLOUD;
   }

@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Collects findings. */
+/** Collects remarks. */
 final class Remarks {
   private final List<Remark> all = new ArrayList<>();
   private final Map<String, Set<String>> operations = new TreeMap<>();
@@ -25,13 +25,13 @@ final class Remarks {
     this.file = file;
   }
 
-  /** Sets the file of the following findings. */
+  /** Sets the file of the following remarks. */
   Remarks in(String name) {
     file = name;
     return this;
   }
 
-  /** Sets the resource or group that the following findings concern; empty for the cluster. */
+  /** Sets the resource or group of the following remarks; empty for the cluster. */
   Remarks about(String id) {
     subject = id;
     return this;
@@ -75,17 +75,17 @@ final class Remarks {
     return cloud != null;
   }
 
-  /** Records an operation that is not needed. All of them share one finding. */
+  /** Records an operation that is not needed. They all share one remark. */
   void operationNotNeeded(String resource, String operation) {
     operations.computeIfAbsent(resource, _ -> new TreeSet<>()).add(operation);
   }
 
-  /** Records a line that is not needed. All of one file share one finding. */
+  /** Records a line that is not needed. Each file gets one remark. */
   void lineNotNeeded(int line, String what) {
     lines.computeIfAbsent(file, _ -> new TreeMap<>()).put(line, what + " (line " + line + ")");
   }
 
-  /** All, what is lost first; of each kind in the order of the configuration. */
+  /** Returns all remarks, losses first, each kind in configuration order. */
   List<Remark> sorted() {
     List<Remark> sorted = new ArrayList<>(new LinkedHashSet<>(all));
     sorted.sort(
@@ -105,22 +105,22 @@ final class Remarks {
                   + " monitored",
               ""));
     }
-    lines.forEach((name, words) ->
+    lines.forEach((name, byLine) ->
         sorted.add(
             new Remark(
                 Kind.NOT_NEEDED,
                 name,
                 0,
-                String.join(", ", words.values()),
+                String.join(", ", byLine.values()),
                 "Handoff uses no VRRP, and it logs and calls the cloud by itself",
                 "")));
     return sorted;
   }
 
-  /** The refusal of a configuration of which no resource is left, with all reasons. */
+  /** Returns the error, with all reasons, for when no resource can be imported. */
   Malformed nothingToImport() {
     StringBuilder why =
-        new StringBuilder("no resource in it has a counterpart: there is nothing to import");
+        new StringBuilder("none of its resources is supported: there is nothing to import");
     sorted().stream()
         .filter(Remark::isLoss)
         .forEach(loss -> why.append("; ").append(loss.what()).append(": ").append(loss.why()));

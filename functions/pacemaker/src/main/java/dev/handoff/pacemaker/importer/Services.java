@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** Turns primitives that run something into services. */
 final class Services {
 
-  /** Agents that do what Handoff does in another way, or what no service of it does. */
-  private static final Map<String, String> ELSEWHERE =
+  /** Agents that Handoff replaces with another mechanism or does not support. */
+  private static final Map<String, String> UNSUPPORTED =
       Map.ofEntries(
           Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
-          Map.entry("mailto", "people are told through the topic of 'alerts'"),
-          Map.entry("clustermon", "people are told through the topic of 'alerts'"),
-          Map.entry("ipv6addr", "clouds move IPv4 addresses from one interface to another"),
+          Map.entry("mailto", "notifications are sent to the topic in 'alerts'"),
+          Map.entry("clustermon", "notifications are sent to the topic in 'alerts'"),
+          Map.entry("ipv6addr", "only IPv4 addresses can be moved between interfaces"),
           Map.entry("ipsrcaddr", "the source address of a node is not managed"),
           Map.entry("portblock", "ports are not blocked during a move"),
-          Map.entry("aws-vpc-route53", "names are not moved, addresses are: use an elastic-ip"),
+          Map.entry("aws-vpc-route53", "Handoff moves addresses, not DNS names: use an elastic-ip"),
           Map.entry("remote", "every node of a cluster runs a beacon of its own"),
           Map.entry("sysinfo", "only ping publishes node attributes"),
           Map.entry("ethmonitor", "only ping publishes node attributes"),
@@ -41,13 +41,13 @@ final class Services {
     this.monitors = new Monitors(conversion);
   }
 
-  /** The fields of a service, or none if nothing of Handoff is like it. */
+  /** Returns the fields of a service; empty if it is not supported. */
   List<Field> fields(Primitive primitive) throws Malformed {
     String cloud = TargetCloud.unsupported(primitive.agent().type());
     if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
       return List.of();
     }
-    String lost = whyLost(primitive.agent());
+    String lost = unsupportedReason(primitive.agent());
     if (lost != null) {
       remarks.leftOut(primitive.line(), primitive.id() + " (" + primitive.agent() + ")", lost);
       return List.of();
@@ -60,17 +60,15 @@ final class Services {
     return fields;
   }
 
-  private static @Nullable String whyLost(Agent agent) {
+  private static @Nullable String unsupportedReason(Agent agent) {
     return switch (agent.standard().toLowerCase(Locale.ROOT)) {
       case "ocf" -> {
-        String why = ELSEWHERE.get(agent.type().toLowerCase(Locale.ROOT));
+        String why = UNSUPPORTED.get(agent.type().toLowerCase(Locale.ROOT));
         boolean wellFormed = Forms.AGENT.matches(agent.provider() + ":" + agent.type());
-        yield why != null || wellFormed ? why : "an agent of that name cannot be";
+        yield why != null || wellFormed ? why : "invalid agent name";
       }
-      case "systemd", "service" ->
-          Forms.UNIT.matches(agent.type()) ? null : "a unit of that name cannot be";
-      case "lsb" ->
-          agent.type().matches("[A-Za-z0-9@._-]+") ? null : "a script of that name cannot be";
+      case "systemd", "service" -> Forms.UNIT.matches(agent.type()) ? null : "invalid unit name";
+      case "lsb" -> agent.type().matches("[A-Za-z0-9@._-]+") ? null : "invalid script name";
       case "stonith" -> "the controller powers nodes off by itself: fence: stop";
       default -> "agents of this class are not known: write it as a service of type command";
     };
@@ -104,7 +102,7 @@ final class Services {
         }
       }
     }
-    parameters.leaveRest(remarks, name -> "such a service has no parameters");
+    parameters.reportRest(remarks, name -> "such a service has no parameters");
   }
 
   private void actions(Primitive primitive, List<Field> fields) throws Malformed {
@@ -112,11 +110,11 @@ final class Services {
       Setting general = conversion.from().defaults().operations().get("timeout");
       for (Operation operation : primitive.operations()) {
         if (operation.name().equals(action)) {
-          ConsumableSettings claims =
+          ConsumableSettings remaining =
               new ConsumableSettings(primitive.id() + ": " + action, operation.settings());
-          Setting own = claims.take("timeout");
+          Setting own = remaining.take("timeout");
           general = own == null ? general : own;
-          actionRest(action, claims);
+          actionRest(action, remaining);
         }
       }
       if (general != null) {
@@ -131,11 +129,11 @@ final class Services {
     }
   }
 
-  private void actionRest(String action, ConsumableSettings claims) {
-    claims.takeIf("interval", "0");
-    claims.takeIf("interval", "0s");
-    claims.takeIf("on-fail", action.equals("start") ? "restart" : "block");
-    claims.leaveRest(
+  private void actionRest(String action, ConsumableSettings remaining) {
+    remaining.takeIf("interval", "0");
+    remaining.takeIf("interval", "0s");
+    remaining.takeIf("on-fail", action.equals("start") ? "restart" : "block");
+    remaining.reportRest(
         remarks,
         name -> {
           if (!name.equals("on-fail")) {

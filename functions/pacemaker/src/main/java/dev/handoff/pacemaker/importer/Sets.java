@@ -15,10 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Takes a constraint of sets apart into pairs, as Pacemaker itself does. */
+/** Expands a set constraint into pairs, as Pacemaker does. */
 final class Sets {
 
-  private static final int MOST_PAIRS = 2_000;
+  private static final int MAX_PAIRS = 2_000;
 
   private final OfSets constraint;
   private final Remarks remarks;
@@ -39,7 +39,7 @@ final class Sets {
             .leftOut(
                 constraint.line(),
                 what + " of sets " + constraint.id(),
-                "one of several cannot be waited for (require-all=false)");
+                "waiting for one of several is not supported (require-all=false)");
         return List.of();
       }
     }
@@ -66,7 +66,7 @@ final class Sets {
     return set.get("sequential") == null || isTrue(set, "sequential");
   }
 
-  /** With a negative score a member stays apart from all before it, not only from the last. */
+  /** With a negative score, a member avoids all earlier members, not only the last. */
   private void within(ResourceSet set, List<String> before, String member) throws Malformed {
     if (constraint.kind() == Kind.COLOCATION
         && set.settings().orElse(constraint.settings()).value("score", "").startsWith("-")) {
@@ -81,7 +81,7 @@ final class Sets {
     }
   }
 
-  /** Of a set in sequence one member stands for all. */
+  /** One member represents a sequential set. */
   private void between(ResourceSet earlier, ResourceSet later) throws Malformed {
     if (earlier.members().isEmpty() || later.members().isEmpty()) {
       return;
@@ -89,7 +89,7 @@ final class Sets {
     boolean order = constraint.kind() == Kind.ORDER;
     List<String> from = earlier.members();
     List<String> to = later.members();
-    // An order binds all members of a set, unless the set says explicitly that it is sequential.
+    // An order applies to all members of a set, unless the set is explicitly sequential.
     if (order ? isTrue(earlier, "sequential") : isSequential(earlier)) {
       from = List.of(order ? from.getLast() : from.getFirst());
     }
@@ -105,9 +105,9 @@ final class Sets {
 
   private void add(String one, String other, ResourceSet ofOne, ResourceSet ofOther)
       throws Malformed {
-    if (pairs.size() == MOST_PAIRS) {
+    if (pairs.size() == MAX_PAIRS) {
       throw new Malformed(
-          constraint.line(), 0, "a constraint of more than " + MOST_PAIRS + " pairs");
+          constraint.line(), 0, "a constraint of more than " + MAX_PAIRS + " pairs");
     }
     Map<String, Setting> settings = new LinkedHashMap<>(constraint.settings().byName());
     ofOne

@@ -9,7 +9,7 @@ import dev.handoff.pacemaker.model.Settings.Setting;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Values of settings, read as Pacemaker reads them. */
+/** Parses setting values as Pacemaker does. */
 final class SettingValues {
 
   private SettingValues() {}
@@ -22,7 +22,7 @@ final class SettingValues {
     }
   }
 
-  static boolean truth(String what, Setting setting) throws Malformed {
+  static boolean parseBoolean(String what, Setting setting) throws Malformed {
     try {
       return Values.bool(what, setting.value(), false);
     } catch (InvalidCib e) {
@@ -34,14 +34,14 @@ final class SettingValues {
     try {
       Duration interval = Values.interval(what, setting.value());
       if (interval.isNegative() || interval.toDays() > 36_500) {
-        throw new Malformed(setting.line(), 0, what + ": longer than anybody waits");
+        throw new Malformed(setting.line(), 0, what + ": must be from 0 to 36500 days");
       }
       if (!Values.isExactInterval(setting.value())) {
         remarks.changed(
             setting.line(),
             what + "=" + Quoting.shortened(setting.value()),
             "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
-                .formatted(Durations.shown(interval)));
+                .formatted(Durations.format(interval)));
       }
       return interval;
     } catch (InvalidCib e) {
@@ -53,28 +53,28 @@ final class SettingValues {
     return new Malformed(setting.line(), 0, Quoting.shortened(String.valueOf(e.getMessage())));
   }
 
-  /** The interval as the spec writes it, within what the spec allows. */
+  /** Clamps an interval to the range and formats it for the spec. */
   static String within(Range range, String what, Setting setting, Remarks remarks)
       throws Malformed {
-    Duration asked = interval(what, setting, remarks);
-    Duration given =
-        asked.compareTo(range.least()) < 0
+    Duration requested = interval(what, setting, remarks);
+    Duration clamped =
+        requested.compareTo(range.least()) < 0
             ? range.least()
-            : asked.compareTo(range.most()) > 0 ? range.most() : asked;
-    if (!given.equals(asked)) {
+            : requested.compareTo(range.most()) > 0 ? range.most() : requested;
+    if (!clamped.equals(requested)) {
       remarks.changed(
           setting.line(),
           what + "=" + Quoting.shortened(setting.value()),
           "a spec allows from %s to %s: %s"
               .formatted(
-                  Durations.shown(range.least()),
-                  Durations.shown(range.most()),
-                  Durations.shown(given)));
+                  Durations.format(range.least()),
+                  Durations.format(range.most()),
+                  Durations.format(clamped)));
     }
-    return Durations.shown(Duration.ofMillis(given.toMillis()));
+    return Durations.format(Duration.ofMillis(clamped.toMillis()));
   }
 
-  /** The timeout of an operation. If it is absent or zero, it is Pacemaker's default of 20 s. */
+  /** Returns an operation's timeout, or Pacemaker's default of 20 s if it is absent or zero. */
   static String timeout(String what, @Nullable Setting setting, Remarks remarks) throws Malformed {
     return setting == null || interval(what, setting, remarks).isZero()
         ? "20s"

@@ -20,15 +20,15 @@ final class SpecWriter {
   private final List<String> lines = new ArrayList<>();
   private final List<String> placeholders = new ArrayList<>();
 
-  /** The losses by the path of the key below which they are written; empty for the top. */
+  /** Losses by the path of their parent key. The top level has the empty path. */
   private final Map<String, Set<String>> losses = new HashMap<>();
 
   /**
-   * Begins a spec.
+   * Starts a spec.
    *
-   * @param name what messages call the spec
-   * @param tool what it is imported from
-   * @param names gives the place of each finding's subject
+   * @param name the spec's name in messages
+   * @param tool the tool it is imported from
+   * @param names locates the subject of each remark
    */
   SpecWriter(String name, String tool, Remarks collected, Names names) {
     this.name = name;
@@ -40,13 +40,10 @@ final class SpecWriter {
             .add(Quoting.oneLine(finding.what() + ": " + finding.why()));
       }
     }
-    lines.add(
-        "# Imported from "
-            + tool
-            + ". Where its configuration says nothing, Handoff's defaults apply.");
+    lines.add("# Imported from " + tool + ". Handoff's defaults apply to anything it did not set.");
     lines.add("# 'fill in' marks a placeholder, or something that was not carried over.");
     lines.add("# Afterwards: handoff validate FILE");
-    lines.add("# To be told of moves, add: alerts: {topic: …}");
+    lines.add("# To be notified of moves, add: alerts: {topic: …}");
     lines.add("");
     losses(0, "");
   }
@@ -98,7 +95,7 @@ final class SpecWriter {
     field.inner().forEach(inner -> field(depth + 1, path, inner));
   }
 
-  /** The validated spec. Its remarks list the losses, then the placeholders, then the rest. */
+  /** Returns the validated spec. Its remarks list losses, then placeholders, then the rest. */
   ImportResult.Imported result() {
     String spec = String.join("\n", lines) + "\n";
     List<String> problems =

@@ -12,7 +12,7 @@ public enum TargetCloud {
   AWS,
   OCI;
 
-  /** OCI if an agent of OCI is there; all else may be of AWS. */
+  /** Returns OCI if there is an OCI agent, otherwise AWS. */
   static TargetCloud of(List<Entry> resources) {
     boolean oci =
         resources.stream()
@@ -21,7 +21,7 @@ public enum TargetCloud {
     return oci ? OCI : AWS;
   }
 
-  /** The unsupported cloud that an agent or a command line tool belongs to, or null. */
+  /** Returns the unsupported cloud that an agent or CLI tool belongs to, or null. */
   static @Nullable String unsupported(String program) {
     return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
       case "azure", "az" -> "Azure";
@@ -43,7 +43,7 @@ public enum TargetCloud {
     };
   }
 
-  /** The fields of a node that only the operator knows. */
+  /** Returns the node fields that only the operator knows. */
   List<Field> placeholders(String node) {
     return List.of(
         Field.toFillIn("instance", instance(node), "the machine of " + node),

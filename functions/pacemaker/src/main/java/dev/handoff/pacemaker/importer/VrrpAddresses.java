@@ -41,7 +41,7 @@ final class VrrpAddresses {
     return oci;
   }
 
-  /** Whether the group has this address, given with or without a prefix. */
+  /** Returns whether the group has this address. A prefix is optional. */
   boolean has(String address) {
     return privateIps.containsKey(address.split("/", 2)[0]);
   }
@@ -59,9 +59,7 @@ final class VrrpAddresses {
     }
   }
 
-  /**
-   * Adds an address that the owner has on its interface; returns false if it is no IPv4 address.
-   */
+  /** Adds an address on the owner's interface; returns false if it is not IPv4. */
   boolean addLocal(String address) {
     boolean valid = address.matches(IP + "(/([1-9]|[12][0-9]|3[0-2]))?");
     if (valid) {
@@ -137,7 +135,7 @@ final class VrrpAddresses {
     }
   }
 
-  /** The call replaces all rules of a table. Those that lead to a private IP move. */
+  /** The call replaces all rules of a table. Only those that point to a private IP move. */
   private boolean ociRoutes(ShellCommand call) {
     boolean found = false;
     for (String rule : String.join("", call.values("--route-rules")).split("}", -1)) {
@@ -177,7 +175,7 @@ final class VrrpAddresses {
         "its value is not written in the script: add it to the spec");
   }
 
-  /** The fields of each address; the first field is its type. */
+  /** Returns the fields of each address, its type first. */
   List<List<Field>> resources() {
     List<List<Field>> resources = new ArrayList<>();
     privateIps.forEach((ip, prefix) -> {

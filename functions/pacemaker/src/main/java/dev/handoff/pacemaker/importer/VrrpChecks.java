@@ -28,8 +28,8 @@ final class VrrpChecks {
   /**
    * A check.
    *
-   * @param weight what it changes the priority by; 0 if a failure is a fault
-   * @param asks the words of its command, or the name of its process
+   * @param weight the priority change; 0 if a failure is a fault
+   * @param asks its command line, or its process name
    */
   private record Tracked(
       Directive at, int weight, List<String> asks, String monitor, int fall, Duration recovery) {}
@@ -42,7 +42,7 @@ final class VrrpChecks {
     this.remarks = remarks;
   }
 
-  /** Reads what an instance or a sync group of a configuration tracks. */
+  /** Reads the checks that an instance or a sync group tracks. */
   void read(Directive conf, Directive block) throws Malformed {
     for (String kind : List.of("script", "process")) {
       for (Directive use : block.items("track_" + kind)) {
@@ -79,7 +79,7 @@ final class VrrpChecks {
     Matcher process = PROCESS.matcher(kind.equals("script") ? text : "pidof " + text);
     List<String> asks = process.matches() ? List.of(process.group(1)) : command(kind, text);
     int quorum = (int) block.number("quorum", 1);
-    String question =
+    String checkYaml =
         process.matches()
             ? "process: {name: "
                 + Quoting.yaml(asks.getFirst())
@@ -98,7 +98,7 @@ final class VrrpChecks {
     String monitor =
         "{%s, interval: %s, timeout: %s}"
             .formatted(
-                question, Durations.shown(seconds(interval)), Durations.shown(seconds(timeout)));
+                checkYaml, Durations.format(seconds(interval)), Durations.format(seconds(timeout)));
     return new Tracked(
         block,
         (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0)),
@@ -112,7 +112,7 @@ final class VrrpChecks {
     return Duration.ofMillis(Math.clamp(Math.round(seconds * 1000), 100, 3_600_000));
   }
 
-  /** Reports checks that get more effect than they had, given the difference of the priorities. */
+  /** Reports checks that are stricter after the import, given the priority gap. */
   void reportStricter(int gap, boolean preempts, int nodes) {
     checks.forEach((name, check) -> {
       if (check.weight() != 0) {
@@ -153,7 +153,7 @@ final class VrrpChecks {
     return monitors.isEmpty() ? List.of() : List.of(Field.of("monitor", monitors.toString()));
   }
 
-  /** The services of the checks with, or of those without a weight. */
+  /** Returns the services for the weighted or the unweighted checks. */
   Map<String, List<Field>> services(boolean weighted) {
     Map<String, List<Field>> services = new LinkedHashMap<>();
     checks.forEach((name, check) -> {
@@ -165,7 +165,7 @@ final class VrrpChecks {
                 Field.of("runs", "everywhere"),
                 Field.of("monitor", check.monitor()),
                 Field.of("migration-threshold", Integer.toString(check.fall())),
-                Field.of("failure-timeout", Durations.shown(check.recovery()))));
+                Field.of("failure-timeout", Durations.format(check.recovery()))));
       }
     });
     return services;

@@ -76,7 +76,7 @@ final class VrrpGroup {
                 Kind.CHANGED,
                 line,
                 "advert_int",
-                "a node is lost after 8 s of silence; 'beat' changes that"));
+                "a node is lost after 8 s without a beat; 'beat' changes that"));
   }
 
   /** Adds the checks and scripts of an instance or a sync group. */
@@ -86,7 +86,7 @@ final class VrrpGroup {
     scripts.read(block);
   }
 
-  /** The fields of the group; none if it has no resources. */
+  /** Returns the group's fields; empty if it has no resources. */
   List<Field> fields(Names names) {
     remarks.about(name);
     Set<String> units = scripts.convert();
@@ -106,7 +106,8 @@ final class VrrpGroup {
                     checks.monitorsOf(unit).stream())
                 .toList()));
     Map<String, List<Field>> resources = new LinkedHashMap<>();
-    BiConsumer<String, List<Field>> add = (id, fields) -> resources.put(names.free(id, 0), fields);
+    BiConsumer<String, List<Field>> add =
+        (id, fields) -> resources.put(names.allocate(id, 0), fields);
     remarks.in(first.instance().file());
     // A fault takes the address down, so such a check comes before it. A lower priority does not.
     checks.services(false).forEach(add);
@@ -129,7 +130,7 @@ final class VrrpGroup {
   }
 
   /**
-   * The location of the group on a node: its priority there.
+   * Returns the group's location on a node, scored by its priority there.
    *
    * @param configured false for a peer whose configuration was not given
    */

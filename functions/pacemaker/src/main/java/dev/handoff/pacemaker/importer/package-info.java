@@ -1,7 +1,4 @@
-/**
- * Turns a Pacemaker configuration into a cluster spec, and says of everything in it what became of
- * it.
- */
+/** Converts a Pacemaker configuration into a cluster spec and reports the outcome for each part. */
 @NullMarked
 package dev.handoff.pacemaker.importer;
 

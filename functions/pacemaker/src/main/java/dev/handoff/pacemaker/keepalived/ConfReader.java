@@ -16,7 +16,7 @@ public final class ConfReader {
   private static final int MAX_DEPTH = 16;
   private static final int MAX_LINES = 20_000;
   private static final int MAX_LENGTH = 4_096;
-  private static final Pattern SIGN =
+  private static final Pattern SIGNATURE =
       Pattern.compile(
           "(?m)^["
               + " \\t]*+(vrrp_instance|vrrp_script|vrrp_sync_group|global_defs|virtual_server|include)\\b");
@@ -36,9 +36,9 @@ public final class ConfReader {
     this.finder = finder;
   }
 
-  /** Whether a text looks like a keepalived.conf. */
+  /** Returns whether a text resembles a keepalived.conf. */
   public static boolean recognizes(String text) {
-    return SIGN.matcher(text).find();
+    return SIGNATURE.matcher(text).find();
   }
 
   /**

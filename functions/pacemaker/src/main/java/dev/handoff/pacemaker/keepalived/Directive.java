@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A line of a configuration, with the block that it opens. It remembers whether it was taken, so
- * that every line which the import has not used can be reported.
+ * A configuration line and the block it opens. It tracks whether it was taken, so that unused lines
+ * can be reported.
  */
 public final class Directive {
   private final String file;
@@ -31,22 +31,22 @@ public final class Directive {
     return file;
   }
 
-  /** The line, counted from one. */
+  /** Returns the 1-based line number. */
   public int line() {
     return line;
   }
 
-  /** The words without their quotes, the keyword first. */
+  /** Returns the unquoted words, keyword first. */
   public List<String> words() {
     return words;
   }
 
-  /** A word, or an empty text if there are fewer. Word 0 is the keyword. */
+  /** Returns a word, or "" if it is missing. Word 0 is the keyword. */
   public String word(int index) {
     return index < words.size() ? words.get(index) : "";
   }
 
-  /** Takes the lines of this block that begin with these words; without words, all. */
+  /** Takes the lines of this block that begin with these words, or all if none is given. */
   public List<Directive> take(String... start) {
     List<Directive> found =
         children.stream()
@@ -78,7 +78,7 @@ public final class Directive {
   }
 
   /**
-   * A word as a number.
+   * Parses a word as a number.
    *
    * @throws Malformed if it is not a number of at most six digits
    */
@@ -89,7 +89,7 @@ public final class Directive {
     return Double.parseDouble(word(index));
   }
 
-  /** The lines and whole blocks below this one that were not taken. */
+  /** Returns the nested lines and whole blocks that were not taken. */
   public Stream<Directive> rest() {
     return children.stream().flatMap(child -> child.taken ? child.rest() : Stream.of(child));
   }

@@ -14,7 +14,7 @@ record ShellBlock(String file, List<Statement> statements, boolean conditional) 
     return statements.get(index).words();
   }
 
-  /** The index of the next statement on the same level that matches, or the size. */
+  /** Returns the index of the next match on the same level, or the size. */
   int find(int from, String keywords) {
     int level = 0;
     for (int i = from; i < statements.size(); i++) {
@@ -30,7 +30,7 @@ record ShellBlock(String file, List<Statement> statements, boolean conditional) 
     return statements.size();
   }
 
-  /** Cuts a text so that each keyword and each name of a function begins a statement. */
+  /** Splits a text so that each keyword and function name begins a statement. */
   static ShellBlock parse(String file, String text, int firstLine, boolean conditional) {
     List<Statement> statements = new ArrayList<>();
     for (Statement statement : ShellLexer.statements(text)) {

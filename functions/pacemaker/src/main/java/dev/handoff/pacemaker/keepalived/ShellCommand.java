@@ -15,12 +15,12 @@ public record ShellCommand(String file, int line, List<String> words, boolean co
     words = List.copyOf(words);
   }
 
-  /** The program without its directory. */
+  /** Returns the program without its directory. */
   public String program() {
     return words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1);
   }
 
-  /** The values of an option, given as {@code --name a b} or {@code --name=a}. */
+  /** Returns an option's values, given as {@code --name a b} or {@code --name=a}. */
   public List<String> values(String option) {
     return words.stream()
         .flatMap(word -> Stream.of(word.split(word.startsWith("--") ? "=" : " +", -1)))
@@ -30,12 +30,12 @@ public record ShellCommand(String file, int line, List<String> words, boolean co
         .toList();
   }
 
-  /** The first value of an option, or an empty text. */
+  /** Returns the first value of an option, or "". */
   public String value(String option) {
     return values(option).stream().findFirst().orElse("");
   }
 
-  /** The program with its subcommands. Other arguments may be secret and are not shown. */
+  /** Returns the program and its subcommands. Omits other arguments, which may be secret. */
   public String summary() {
     return Stream.concat(
             Stream.of(program()),

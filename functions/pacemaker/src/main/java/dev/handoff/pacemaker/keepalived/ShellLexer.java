@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Cuts a shell script into simple commands. Words keep their quotes and substitutions. */
+/** Splits a shell script into simple commands. Words keep their quotes and substitutions. */
 final class ShellLexer {
   /**
    * A simple command. The word {@code )} ends a label of {@code case}; {@code ;;}, {@code &&} and

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the commands that a notify command would run, without running anything.
  *
  * <p>It follows variables, arguments, functions, {@code for}, {@code case}, comparisons in {@code
- * if}, and other shell scripts. Where it cannot evaluate a condition, it follows every branch. What
- * it does not understand is returned as a command, so that the caller reports it.
+ * if}, and other shell scripts. If it cannot evaluate a condition, it follows every branch. Unknown
+ * syntax is returned as a command for the caller to report.
  */
 public final class ShellTrace {
   private static final int MAX_DEPTH = 24;
@@ -48,8 +48,8 @@ public final class ShellTrace {
   /** Returns false if the body certainly ends with {@code exit} or {@code return}. */
   private boolean run(ShellBlock body) throws Malformed {
     enter(body);
-    boolean goesOn = true;
-    for (int i = 0; goesOn && i < body.statements().size(); i++) {
+    boolean continues = true;
+    for (int i = 0; continues && i < body.statements().size(); i++) {
       List<String> words = body.words(i);
       int start = i;
       switch (words.getFirst()) {
@@ -59,11 +59,11 @@ public final class ShellTrace {
         }
         case "if" -> {
           i = body.find(i + 1, "fi");
-          goesOn = branches(body.part(start, i, false));
+          continues = branches(body.part(start, i, false));
         }
         case "case" -> {
           i = body.find(i + 1, "esac");
-          goesOn = cases(body.part(start, i, false));
+          continues = cases(body.part(start, i, false));
         }
         case "for" -> {
           i = body.find(i + 1, "done");
@@ -74,14 +74,14 @@ public final class ShellTrace {
               i + 1 < body.statements().size() && body.words(i + 1).equals(List.of("{"))
                   ? body.find(i + 2, "}")
                   : i + 1;
-          goesOn = chained(body, start, Math.min(i + 1, body.statements().size()));
+          continues = chained(body, start, Math.min(i + 1, body.statements().size()));
         }
-        case "exit", "return" -> goesOn = body.conditional();
+        case "exit", "return" -> continues = body.conditional();
         default -> pipeline(body, body.statements().get(i));
       }
     }
     depth--;
-    return goesOn;
+    return continues;
   }
 
   private boolean chained(ShellBlock body, int operator, int end) throws Malformed {
@@ -112,7 +112,7 @@ public final class ShellTrace {
     return true;
   }
 
-  /** The result of {@code [ a = b ]} or {@code [ a != b ]}; null for any other test. */
+  /** Evaluates {@code [ a = b ]} or {@code [ a != b ]}; returns null for other tests. */
   private @Nullable Boolean test(List<String> words) {
     List<String> terms =
         words.stream()

@@ -16,7 +16,7 @@ public final class ShellWords {
 
   private ShellWords() {}
 
-  /** The words of a command line without their quotes. */
+  /** Splits a command line into unquoted words. */
   public static List<String> split(String line) {
     return ShellLexer.statements(line).stream()
         .flatMap(s -> s.words().stream())
@@ -24,7 +24,7 @@ public final class ShellWords {
         .toList();
   }
 
-  /** Removes quotes and replaces known variables. What is not known keeps a {@code $}. */
+  /** Removes quotes and replaces known variables. Unknown values keep a {@code $}. */
   static String expand(String word, Map<String, String> variables) {
     if (word.length() > MAX_LENGTH || !substitution(word).isEmpty()) {
       return "$?";
@@ -49,9 +49,7 @@ public final class ShellWords {
     return result.length() > MAX_LENGTH ? "$?" : result.toString();
   }
 
-  /**
-   * The commands between {@code $(} and {@code )}, or between backticks; empty if there are none.
-   */
+  /** Returns the commands inside {@code $(…)} or backticks; empty if there are none. */
   static String substitution(String word) {
     int start = word.indexOf("$(");
     if (start >= 0 && word.lastIndexOf(')') > start) {

@@ -11,10 +11,7 @@ public record Source(String name, String text) {
   /** Finds the files that a configuration names. */
   @FunctionalInterface
   public interface Finder {
-    /**
-     * The files that a path or a pattern in the file {@code from} stands for; empty if there are
-     * none.
-     */
+    /** Returns the files that match a path or pattern in the file {@code from}, if any. */
     List<Source> find(String from, String path);
   }
 }

@@ -3,14 +3,14 @@ package dev.handoff.pacemaker.model;
 import java.util.Set;
 
 /**
- * What a primitive is run by.
+ * The resource agent of a primitive.
  *
  * @param standard {@code ocf}, {@code systemd}, {@code lsb}, {@code service}, {@code stonith} …
- * @param provider of an OCF agent; empty with the others
+ * @param provider the OCF provider; empty for other standards
  */
 public record Agent(String standard, String provider, String type) {
 
-  /** Agents that come with Pacemaker itself, and with nobody else. */
+  /** Agents that only Pacemaker ships. */
   private static final Set<String> OF_PACEMAKER =
       Set.of(
           "ping",
@@ -27,8 +27,8 @@ public record Agent(String standard, String provider, String type) {
           "HealthIOWait");
 
   /**
-   * Reads {@code ocf:heartbeat:apache}, {@code systemd:httpd}, or a bare {@code apache}, for which
-   * crm looks among the agents of heartbeat, then of Pacemaker.
+   * Parses {@code ocf:heartbeat:apache}, {@code systemd:httpd}, or a bare {@code apache}. For a
+   * bare name, crm searches heartbeat's agents, then Pacemaker's.
    */
   public static Agent named(String name) {
     String[] parts = name.replace("::", ":").split(":", 3);
@@ -45,7 +45,7 @@ public record Agent(String standard, String provider, String type) {
     };
   }
 
-  /** As Pacemaker's tools write it. */
+  /** Uses the format of Pacemaker's tools. */
   @Override
   public String toString() {
     return provider.isEmpty() ? standard + ":" + type : standard + ":" + provider + ":" + type;

@@ -26,7 +26,7 @@ public final class ClusterProperties {
           "stop-orphan-actions");
 
   private static final Set<String> INTERNAL =
-      words(
+      nameSet(
           """
           dc-version cluster-infrastructure last-lrm-refresh have-watchdog dc-deadtime
           cluster-recheck-interval election-timeout shutdown-escalation cluster-delay
@@ -39,7 +39,7 @@ public final class ClusterProperties {
           """);
 
   private static final Set<String> BEHAVIOUR =
-      words(
+      nameSet(
           """
           cluster-name no-quorum-policy shutdown-lock shutdown-lock-limit enable-acl
           symmetric-cluster maintenance-mode start-failure-is-fatal enable-startup-probes
@@ -51,21 +51,21 @@ public final class ClusterProperties {
 
   private ClusterProperties() {}
 
-  private static Set<String> words(String text) {
+  private static Set<String> nameSet(String text) {
     return Set.of(text.strip().split("\\s+", -1));
   }
 
-  /** The name that Pacemaker 2.1 has for a property. */
+  /** Returns a property's name in Pacemaker 2.1. */
   public static String oldName(String name) {
     return RENAMED.getOrDefault(name, name);
   }
 
-  /** Whether a property only tunes or describes Pacemaker's own daemons. */
+  /** Returns whether a property only tunes or describes Pacemaker's daemons. */
   public static boolean isInternal(String name) {
     return INTERNAL.contains(oldName(name));
   }
 
-  /** Whether it is a property of Pacemaker, under its old or its new name. */
+  /** Returns whether this is the old or new name of a Pacemaker property. */
   public static boolean isKnown(String name) {
     return isInternal(name) || BEHAVIOUR.contains(oldName(name));
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster was configured to do.
+ * A Pacemaker cluster configuration.
  *
- * @param source what it was read from, for messages: {@code CIB XML}, {@code crm configure show} …
- * @param clusterName null where the text does not tell it
- * @param unread what the text has beyond all this; nothing that was met is left out of both
+ * @param source the input format, for messages: {@code CIB XML}, {@code crm configure show} …
+ * @param clusterName null if the input has none
+ * @param unread everything in the input that the other components do not hold
  */
 public record Configuration(
     String source,
@@ -20,18 +20,18 @@ public record Configuration(
     List<ConfiguredConstraint> constraints,
     List<IgnoredSetting> unread) {
 
-  /** The source that keeps the order in which things were defined. */
+  /** The source that preserves definition order. */
   public static final String CIB = "CIB XML";
 
   /** The source that may lack node attributes. */
   public static final String PCS = "pcs config";
 
   /**
-   * What holds where nothing else is said.
+   * Cluster-wide defaults.
    *
-   * @param meta meta-attributes of resources
-   * @param operations attributes of operations
-   * @param properties of the cluster
+   * @param meta resource meta-attributes
+   * @param operations operation attributes
+   * @param properties cluster properties
    */
   public record Defaults(Settings meta, Settings operations, Settings properties) {}
 

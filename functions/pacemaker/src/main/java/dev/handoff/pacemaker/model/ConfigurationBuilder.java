@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A configuration while it is read. */
+/** Builds a configuration during parsing. */
 public final class ConfigurationBuilder {
 
-  /** More of anything than a cluster has; what is beyond is an attack or another file. */
-  private static final int MOST = 2_000;
+  /** No real cluster has more items of one kind. More means an attack or the wrong file. */
+  private static final int MAX_ITEMS = 2_000;
 
   private final String source;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ public final class ConfigurationBuilder {
   private @Nullable String clusterName;
   private String subject = "";
 
-  /** Where settings of the whole cluster stand. */
+  /** The sections of cluster-wide settings. */
   public enum Section {
     META,
     OPERATIONS,
@@ -40,7 +40,7 @@ public final class ConfigurationBuilder {
     clusterName = name;
   }
 
-  /** Adds a node; one that is there already keeps its place and gets the attributes. */
+  /** Adds a node. An existing node keeps its position and gets the attributes. */
   public void node(Node node) throws Malformed {
     Node known = nodes.get(node.name());
     nodes.put(
@@ -51,7 +51,7 @@ public final class ConfigurationBuilder {
     refuseTooMany(nodes.size(), "nodes", node.line());
   }
 
-  /** Adds an entry of the resources. */
+  /** Adds a resource. */
   public void resource(Entry entry) throws Malformed {
     if (resources.putIfAbsent(entry.id(), entry) != null) {
       throw new Malformed(entry.line(), 0, "two resources are called '" + entry.id() + "'");
@@ -59,8 +59,8 @@ public final class ConfigurationBuilder {
     refuseTooMany(resources.size(), "resources", entry.line());
   }
 
-  /** Takes an entry back, to put it into another; null if it was not there. */
-  public @Nullable Entry removed(String id) {
+  /** Removes and returns an entry, to nest it in another; null if absent. */
+  public @Nullable Entry removeResource(String id) {
     return resources.remove(id);
   }
 
@@ -96,22 +96,22 @@ public final class ConfigurationBuilder {
 
   private void add(IgnoredSetting part) throws Malformed {
     unread.add(part);
-    refuseTooMany(unread.size(), "things that Handoff does not know", part.line());
+    refuseTooMany(unread.size(), "unsupported settings", part.line());
   }
 
-  /** Adds settings of the whole cluster; the first value of a name holds. */
+  /** Adds cluster-wide settings. The first value for a name wins. */
   public void settings(Section section, Settings more) {
     Map<String, Setting> all = settings.computeIfAbsent(section, s -> new LinkedHashMap<>());
     more.byName().forEach(all::putIfAbsent);
   }
 
   private static void refuseTooMany(int size, String what, int line) throws Malformed {
-    if (size > MOST) {
-      throw new Malformed(line, 0, "more than " + MOST + " " + what);
+    if (size > MAX_ITEMS) {
+      throw new Malformed(line, 0, "more than " + MAX_ITEMS + " " + what);
     }
   }
 
-  /** What was read. */
+  /** Builds the configuration. */
   public Configuration configuration() {
     return new Configuration(
         source,

@@ -5,32 +5,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A constraint as it was configured. The settings of each hold all of its attributes but its id and
- * the names of what it binds: score, roles, kind, and whatever else was there.
+ * A constraint as configured. Its settings hold all attributes (score, roles, kind and so on)
+ * except its id and the names of its targets.
  */
 public sealed interface ConfiguredConstraint {
 
-  /** Empty where the text does not tell it. */
+  /** Returns the id; empty if the input has none. */
   String id();
 
   int line();
 
   Settings settings();
 
-  /** Where a resource likes to be. */
+  /** A resource's node preference. */
   record Location(String id, int line, String resource, Where where, Settings settings)
       implements ConfiguredConstraint {}
 
-  /** The nodes that a location means. */
+  /** The nodes that a location applies to. */
   sealed interface Where {
-    /** The one of that name. */
+    /** One named node. */
     record On(String node) implements Where {}
 
-    /** Those for which the rule holds. */
+    /** The nodes that match the rule. */
     record By(Rule rule) implements Where {}
   }
 
-  /** Resources that like to be together, or apart. */
+  /** Keeps resources together or apart. */
   record Colocation(String id, int line, String resource, String with, Settings settings)
       implements ConfiguredConstraint {}
 
@@ -38,7 +38,7 @@ public sealed interface ConfiguredConstraint {
   record Order(String id, int line, String first, String then, Settings settings)
       implements ConfiguredConstraint {}
 
-  /** A colocation or an order of more than two. */
+  /** A colocation or order of more than two resources. */
   record OfSets(String id, int line, Kind kind, List<ResourceSet> sets, Settings settings)
       implements ConfiguredConstraint {
     public OfSets {
@@ -46,7 +46,7 @@ public sealed interface ConfiguredConstraint {
     }
   }
 
-  /** What a constraint of sets is about. */
+  /** The type of a set constraint. */
   enum Kind {
     COLOCATION,
     ORDER
@@ -58,7 +58,7 @@ public sealed interface ConfiguredConstraint {
       members = List.copyOf(members);
     }
 
-    /** An attribute of the set, or null. */
+    /** Returns an attribute of the set, or null. */
     public @Nullable String get(String name) {
       Settings.Setting setting = settings.get(name);
       return setting == null ? null : setting.value();

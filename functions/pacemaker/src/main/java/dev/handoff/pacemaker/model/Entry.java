@@ -3,7 +3,7 @@ package dev.handoff.pacemaker.model;
 import java.util.List;
 import java.util.Map;
 
-/** What the resources section of a configuration lists. */
+/** An entry in the resources section. */
 public sealed interface Entry {
 
   String id();
@@ -25,7 +25,7 @@ public sealed interface Entry {
       operations = List.copyOf(operations);
     }
 
-    /** This primitive with what it leaves to its template. */
+    /** Returns this primitive merged with its template. */
     public Primitive with(Template template) {
       List<Operation> all = new java.util.ArrayList<>(operations);
       template.operations().stream()
@@ -41,13 +41,13 @@ public sealed interface Entry {
     }
   }
 
-  /** What primitives may have in common. */
+  /** Settings that primitives can share. */
   record Template(Agent agent, Settings parameters, Settings meta, List<Operation> operations) {
     public Template {
       operations = List.copyOf(operations);
     }
 
-    /** The template that a primitive would be. */
+    /** Creates a template from a primitive. */
     public static Template of(Primitive shape) {
       return new Template(shape.agent(), shape.parameters(), shape.meta(), shape.operations());
     }
@@ -74,7 +74,7 @@ public sealed interface Entry {
    */
   record Operation(String name, int line, Settings settings) {
 
-    /** Whether an operation of a primitive takes the place of this one of its template. */
+    /** Returns whether a primitive's operation overrides this template operation. */
     boolean isReplacedBy(Operation own) {
       return name.equals(own.name) && role().equals(own.role());
     }
@@ -88,7 +88,7 @@ public sealed interface Entry {
   /** A node of the cluster. */
   record Node(String name, int line, Settings attributes) {}
 
-  /** The entries by their ids. */
+  /** Indexes the entries by id. */
   static Map<String, Entry> byId(List<Entry> entries) {
     Map<String, Entry> byId = new java.util.LinkedHashMap<>();
     entries.forEach(entry -> byId.putIfAbsent(entry.id(), entry));

@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.model;
 
-/** The text is not what it claims to be, or says something that cannot be. */
+/** The input has the wrong format or invalid content. */
 public final class Malformed extends Exception {
 
   private static final long serialVersionUID = 1;
@@ -10,26 +10,26 @@ public final class Malformed extends Exception {
   private final int column;
 
   /**
-   * Says what is wrong.
+   * Creates an error.
    *
-   * @param line counted from one; zero where no line is to blame
-   * @param column counted from one; zero where only the line is known
-   * @param wrong what is wrong, and what would be right
+   * @param line 1-based; 0 if no line applies
+   * @param column 1-based; 0 if only the line is known
+   * @param message the problem, and what is expected
    */
-  public Malformed(int line, int column, String wrong) {
-    this("", line, column, wrong);
+  public Malformed(int line, int column, String message) {
+    this("", line, column, message);
   }
 
-  /** Says what is wrong in one of several files; an empty name means the imported file. */
-  public Malformed(String file, int line, int column, String wrong) {
-    super(wrong);
+  /** Creates an error in one of several files. An empty name means the imported file. */
+  public Malformed(String file, int line, int column, String message) {
+    super(message);
     this.otherFile = file;
     this.line = line;
     this.column = column;
   }
 
-  /** One line for people and editors: {@code file:line:column: what is wrong}. */
-  public String shown(String file) {
+  /** Formats one line for users and editors: {@code file:line:column: message}. */
+  public String describe(String file) {
     String place = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
     return (otherFile.isEmpty() ? file : otherFile) + ":" + place + " " + getMessage();
   }

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The tests of which Pacemaker's rules consist, with its defaults for what they leave open. */
+/** Parses the tests in Pacemaker's rules and applies its defaults. */
 public final class RuleTerms {
 
   private final int line;
 
-  /** Reads tests of that line of the text. */
+  /** Creates a parser for the tests on this line. */
   public RuleTerms(int line) {
     this.line = line;
   }
 
-  /** {@code defined} and {@code not_defined}; null for any other operation. */
+  /** Parses {@code defined} and {@code not_defined}; returns null for other operations. */
   public @Nullable Rule presence(String operation, String attribute) {
     return switch (operation.toLowerCase(Locale.ROOT)) {
       case "defined" -> new Rule.Defined(attribute);
@@ -31,9 +31,9 @@ public final class RuleTerms {
   }
 
   /**
-   * A comparison.
+   * Parses a comparison.
    *
-   * @param type null: text when it is tested for equality, otherwise a number
+   * @param type null means string for equality tests, otherwise number
    */
   public Rule comparison(String attribute, String operation, @Nullable String type, String value)
       throws Malformed, UnsupportedFeature {
@@ -44,13 +44,13 @@ public final class RuleTerms {
         switch (named) {
           case "string" -> Rule.Type.STRING;
           case "number", "integer" ->
-              // Pacemaker compares as text what does not begin with a number.
+              // Pacemaker compares a value as text unless it begins with a number.
               value.matches("\\s*[+-]?\\.?[0-9].*") ? Rule.Type.NUMBER : Rule.Type.STRING;
           case "version" -> Rule.Type.VERSION;
           default -> throw new Malformed(line, 0, "'" + type + "' is not a type of a rule");
         };
     if (value.isEmpty()) {
-      throw new UnsupportedFeature("a comparison of " + attribute + " with nothing");
+      throw new UnsupportedFeature("a comparison of " + attribute + " with an empty value");
     }
     return new Rule.Compare(attribute, operator, value, valueType);
   }
@@ -64,7 +64,7 @@ public final class RuleTerms {
     throw new Malformed(line, 0, "'" + operation + "' is not an operation of a rule");
   }
 
-  /** Pacemaker counts whole seconds, and both ends of a range are part of it. */
+  /** Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive. */
   public Rule date(String operation, @Nullable String start, @Nullable String end)
       throws Malformed, UnsupportedFeature {
     String lower = operation.toLowerCase(Locale.ROOT);
@@ -104,7 +104,7 @@ public final class RuleTerms {
         .replaceFirst("([+-]\\d{2})$", "$1:00");
   }
 
-  /** The tests joined, as {@code boolean-op} says. */
+  /** Combines the tests by {@code boolean-op}. */
   public Rule joined(List<Rule> tests, String booleanOp) throws Malformed {
     if (tests.isEmpty()) {
       throw new Malformed(line, 0, "a rule without a test");

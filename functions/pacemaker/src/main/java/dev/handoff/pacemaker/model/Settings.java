@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Names and their values, each with the line that says so, in the order of the text. */
+/** Name/value pairs with their line numbers, in input order. */
 public record Settings(Map<String, Setting> byName) {
 
   public static final Settings NONE = new Settings(Map.of());
 
-  /** A value, and the line of the text that gives it. */
+  /** A value and its line number. */
   public record Setting(String value, int line) {}
 
   public Settings {
@@ -24,20 +24,20 @@ public record Settings(Map<String, Setting> byName) {
     return byName.isEmpty();
   }
 
-  /** These, and what the others have beyond them. */
+  /** Returns these settings with the others as defaults. */
   public Settings orElse(Settings others) {
     Map<String, Setting> both = new LinkedHashMap<>(byName);
     others.byName.forEach(both::putIfAbsent);
     return new Settings(both);
   }
 
-  /** The value of a setting, or {@code otherwise} if it is not set. */
+  /** Returns a setting's value, or {@code otherwise} if it is not set. */
   public String value(String name, String otherwise) {
     Setting setting = byName.get(name);
     return setting == null ? otherwise : setting.value();
   }
 
-  /** Whether a setting has one of Pacemaker's spellings of true. */
+  /** Returns whether a setting is one of Pacemaker's spellings of true. */
   public boolean isTrue(String name) {
     return value(name, "").matches("(?i)true|on|yes|y|1");
   }

@@ -1,14 +1,14 @@
 package dev.handoff.pacemaker.model;
 
-/** Parts of a text as a message may show them. */
+/** Shortens input text for messages. */
 public final class Texts {
 
-  private static final int LONGEST = 40;
+  private static final int MAX_LENGTH = 40;
 
   private Texts() {}
 
   public static String shortened(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ");
-    return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+    return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.model;
 
-/** Legal in Pacemaker, and nothing that Handoff has. The message names it. */
+/** A Pacemaker feature that Handoff does not support. The message names it. */
 public final class UnsupportedFeature extends Exception {
 
   private static final long serialVersionUID = 1;

@@ -1,6 +1,6 @@
 /**
- * A Pacemaker configuration as its tools show it: what {@code crm configure show} and {@code pcs
- * config} print, and what they and a CIB have in common.
+ * The model of a Pacemaker configuration, common to a CIB and the output of {@code crm configure
+ * show} and {@code pcs config}.
  */
 @NullMarked
 package dev.handoff.pacemaker.model;

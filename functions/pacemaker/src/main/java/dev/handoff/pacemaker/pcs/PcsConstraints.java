@@ -42,19 +42,19 @@ final class PcsConstraints {
       Pattern.compile(
           "(?:(?<action>\\w+) )?(?<first>\\S+) then (?:(?<thenAction>\\w+) )?(?<then>\\S+)");
 
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
   private final PcsSets sets;
 
-  PcsConstraints(ConfigurationBuilder draft) {
-    this.draft = draft;
-    this.sets = new PcsSets(draft);
+  PcsConstraints(ConfigurationBuilder builder) {
+    this.builder = builder;
+    this.sets = new PcsSets(builder);
   }
 
   void read(PcsLine section) throws Malformed {
     for (PcsLine line : section.children()) {
-      draft.about("");
+      builder.about("");
       if (line.label().equals("Resource Sets") && section.label().startsWith("Location")) {
-        draft.unread(
+        builder.unread(
             line.line(), "locations of resource sets", "import the output of 'pcs cluster cib'");
         continue;
       }
@@ -65,7 +65,7 @@ final class PcsConstraints {
       switch (section.label()) {
         case "Location Constraints" -> location(line);
         case "Location Set Constraints" ->
-            draft.unread(line.line(), line.text(), "write a location for each group");
+            builder.unread(line.line(), line.text(), "write a location for each group");
         case "Colocation Constraints" -> colocation(line);
         case "Ordering Constraints", "Order Constraints" -> order(line);
         case "Colocation Set Constraints" -> sets.inBlock(line, Kind.COLOCATION);
@@ -85,14 +85,14 @@ final class PcsConstraints {
     Matcher match = LOCATION.matcher(remarked.text());
     if (line.label().equals("Resource pattern")
         || (match.matches() && match.group("pattern") != null)) {
-      draft.unread(
+      builder.unread(
           line.line(),
           "location of " + Texts.shortened(line.text()),
-          "patterns of names: write a location for each group");
+          "name patterns are not supported: write a location for each group");
       return;
     }
     if (!match.matches()) {
-      throw line.misplaced("resource 'name' prefers node 'name' with score …");
+      throw line.unexpected("resource 'name' prefers node 'name' with score …");
     }
     String id = id(remarked);
     Map<String, Setting> settings = pairsBelow(line);
@@ -109,10 +109,10 @@ final class PcsConstraints {
   private void add(
       String id, PcsLine line, String resource, Where where, Map<String, Setting> settings)
       throws Malformed {
-    draft.constraint(new Location(id, line.line(), resource, where, new Settings(settings)));
+    builder.constraint(new Location(id, line.line(), resource, where, new Settings(settings)));
   }
 
-  /** {@code Enabled on: node (score:50)}, or the nodes on lines of their own. */
+  /** Reads {@code Enabled on: node (score:50)}, or one node per line. */
   private void oldLocation(String resource, PcsLine line) throws Malformed {
     String label = line.label().replaceFirst(" \\(.*", "");
     switch (label) {
@@ -129,14 +129,14 @@ final class PcsConstraints {
         Map<String, Setting> settings = new LinkedHashMap<>(remarked.remarks().byName());
         rules(resource, remarked.text(), line, settings);
       }
-      default -> throw line.misplaced("Enabled on:, Disabled on: or Constraint:");
+      default -> throw line.unexpected("Enabled on:, Disabled on: or Constraint:");
     }
   }
 
   private void onNode(String resource, PcsLine line, String text) throws Malformed {
     Remarked remarked = PcsPairs.remarked(text, line.line());
     if (remarked.text().isEmpty() || remarked.text().indexOf(' ') >= 0) {
-      throw line.misplaced("the name of a node");
+      throw line.unexpected("the name of a node");
     }
     Map<String, Setting> settings = new LinkedHashMap<>(remarked.remarks().byName());
     String id = id(remarked);
@@ -146,7 +146,7 @@ final class PcsConstraints {
 
   private void rules(String resource, String id, PcsLine line, Map<String, Setting> settings)
       throws Malformed {
-    draft.about(resource);
+    builder.about(resource);
     List<PcsLine> rules = new ArrayList<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Rules")) {
@@ -156,7 +156,7 @@ final class PcsConstraints {
       }
     }
     if (rules.isEmpty()) {
-      throw line.misplaced("a rule or a node");
+      throw line.unexpected("a rule or a node");
     }
     for (PcsLine rule : rules) {
       Map<String, Setting> own = new LinkedHashMap<>(settings);
@@ -166,7 +166,7 @@ final class PcsConstraints {
         own.remove("boolean-op");
         add(id, line, resource, new Where.By(read.read()), own);
       } catch (UnsupportedFeature e) {
-        draft.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
+        builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
       }
     }
   }
@@ -183,12 +183,12 @@ final class PcsConstraints {
     }
   }
 
-  /** Lines below that are neither rules nor anything with a colon. */
+  /** Reads the child lines that are not rules and have no colon. */
   private Map<String, Setting> pairsBelow(PcsLine line) throws Malformed {
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Lifetime")) {
-        draft.unread(child.line(), "a lifetime of a constraint", "obsolete in Pacemaker itself");
+        builder.unread(child.line(), "a lifetime of a constraint", "obsolete in Pacemaker itself");
       } else if (!child.text().startsWith("Rule")) {
         PcsPairs.collect(child.text(), child, settings);
       }
@@ -205,12 +205,12 @@ final class PcsConstraints {
       put(settings, "rsc-role", match.group("role"), line);
       put(settings, "with-rsc-role", match.group("withRole"), line);
     } else if (!old.matches()) {
-      throw line.misplaced("name with name");
+      throw line.unexpected("name with name");
     }
     remarked.remarks().byName().forEach(settings::putIfAbsent);
     settings.remove("id");
     Matcher found = match.matches() ? match : old;
-    draft.constraint(
+    builder.constraint(
         new Colocation(
             id(remarked),
             line.line(),
@@ -226,7 +226,7 @@ final class PcsConstraints {
     Matcher match = ORDER.matcher(remarked.text());
     Matcher found = match.matches() ? match : OLD_ORDER.matcher(remarked.text());
     if (!found.matches()) {
-      throw line.misplaced("start name then start name");
+      throw line.unexpected("start name then start name");
     }
     Map<String, Setting> settings = pairsBelow(line);
     remarked.remarks().byName().forEach(settings::putIfAbsent);
@@ -238,7 +238,7 @@ final class PcsConstraints {
     put(settings, "symmetrical", oneWay ? "false" : null, line);
     put(settings, "first-action", found.group("action"), line);
     put(settings, "then-action", found.group("thenAction"), line);
-    draft.constraint(
+    builder.constraint(
         new Order(
             id(remarked),
             line.line(),

@@ -8,17 +8,17 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A line of what {@code pcs config} prints, with the lines that are indented more.
+ * A line of {@code pcs config} output, with the lines nested below it.
  *
- * @param text without the blanks around it
- * @param indent blanks before it
+ * @param text the trimmed line
+ * @param indent the number of leading spaces
  */
 record PcsLine(String text, int indent, int line, List<PcsLine> children) {
 
-  /** Nobody nests rules that deep; a recursion must not be led further. */
-  private static final int DEEPEST = 24;
+  /** Limits recursion. Real rules are never nested this deep. */
+  private static final int MAX_DEPTH = 24;
 
-  /** The lines that are not indented. */
+  /** Returns the top-level lines. */
   static List<PcsLine> outline(String text) throws Malformed {
     List<PcsLine> top = new ArrayList<>();
     Deque<PcsLine> open = new ArrayDeque<>();
@@ -34,8 +34,8 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
       while (!open.isEmpty() && open.element().indent >= indent) {
         open.pop();
       }
-      if (open.size() >= DEEPEST) {
-        throw new Malformed(number, indent + 1, "indented deeper than anything of pcs");
+      if (open.size() >= MAX_DEPTH) {
+        throw new Malformed(number, indent + 1, "nested too deeply for pcs output");
       }
       (open.isEmpty() ? top : open.element().children).add(line);
       open.push(line);
@@ -43,19 +43,19 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
     return top;
   }
 
-  /** What stands before the first colon, or all. */
+  /** Returns the text before the first colon, or all of it. */
   String label() {
     int colon = text.indexOf(':');
     return colon < 0 ? text : text.substring(0, colon);
   }
 
-  /** What stands behind the first colon, or nothing. */
+  /** Returns the text after the first colon, or "". */
   String rest() {
     int colon = text.indexOf(':');
     return colon < 0 ? "" : text.substring(colon + 1).strip();
   }
 
-  Malformed misplaced(String expected) {
+  Malformed unexpected(String expected) {
     return new Malformed(
         line, indent + 1, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The small print of pcs: {@code name=value} and remarks in parentheses. */
+/** Parses pcs's {@code name=value} pairs and remarks in parentheses. */
 final class PcsPairs {
 
   private static final Pattern REMARK =
@@ -25,7 +25,7 @@ final class PcsPairs {
   private static final Pattern SCORE =
       Pattern.compile("[^ =]+ score=([+-]?(?:[0-9]{1,9}|INFINITY))");
 
-  /** A text without its remarks, and these: {@code (score:50) (id:x)}. */
+  /** A text and the remarks removed from it: {@code (score:50) (id:x)}. */
   record Remarked(String text, Settings remarks) {}
 
   private PcsPairs() {}
@@ -42,7 +42,7 @@ final class PcsPairs {
     return new Remarked(rest.toString().strip(), new Settings(remarks));
   }
 
-  /** The words of a text; quotes keep blanks. */
+  /** Splits a text at unquoted whitespace. */
   static List<String> words(String text, PcsLine line) throws Malformed {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
@@ -67,7 +67,7 @@ final class PcsPairs {
       }
     }
     if (quote != 0) {
-      throw new Malformed(line.line(), line.indent() + 1, "a quote that is not closed");
+      throw new Malformed(line.line(), line.indent() + 1, "unclosed quote");
     }
     if (begun || !word.isEmpty()) {
       words.add(word.toString());
@@ -75,7 +75,7 @@ final class PcsPairs {
     return words;
   }
 
-  /** A quote in the middle of a value is a character of it. */
+  /** A quote in the middle of a value is literal. */
   private static boolean isOpening(String text, int index) {
     char c = text.charAt(index);
     if (c != '"' && c != '\'') {
@@ -86,8 +86,8 @@ final class PcsPairs {
   }
 
   /**
-   * The pairs of a text. Older versions print a value with blanks without quotes, so a word that is
-   * no pair belongs to the value before it.
+   * Collects the pairs in a text. Older versions do not quote values with spaces, so a word that is
+   * not a pair belongs to the previous value.
    */
   static void collect(String text, PcsLine line, Map<String, Setting> into) throws Malformed {
     String last = "";
@@ -100,17 +100,17 @@ final class PcsPairs {
       } else if (before != null) {
         into.put(last, new Setting(before.value() + " " + word, before.line()));
       } else {
-        throw line.misplaced("name=value");
+        throw line.unexpected("name=value");
       }
     }
   }
 
   /**
-   * The pairs of {@code Attributes: a=b c=d}, or of the lines below {@code Attributes: id}.
+   * Reads the pairs in {@code Attributes: a=b c=d}, or below {@code Attributes: id}.
    *
-   * @param draft told of what depends on a rule
+   * @param builder records the settings that depend on a rule
    */
-  static Settings settings(PcsLine line, ConfigurationBuilder draft) throws Malformed {
+  static Settings settings(PcsLine line, ConfigurationBuilder builder) throws Malformed {
     Map<String, Setting> settings = new LinkedHashMap<>();
     if (score(line) == null && (line.children().isEmpty() || line.rest().indexOf('=') > 0)) {
       String rest = line.rest();
@@ -125,25 +125,26 @@ final class PcsPairs {
       if (child.label().matches("Rule( \\(.*)?")) {
         conditional = true;
       } else if (child.label().startsWith("Secret ")) {
-        draft.unread(child.line(), child.label(), "they are not in the CIB: add them to the spec");
+        builder.unread(
+            child.line(), child.label(), "they are not in the CIB: add them to the spec");
       } else {
         collect(child.text(), child, settings);
       }
     }
     if (conditional) {
-      draft.conditional(line.line(), settings.keySet());
+      builder.conditional(line.line(), settings.keySet());
       return Settings.NONE;
     }
     return new Settings(settings);
   }
 
-  /** Since 0.11.6 pcs prints the id of a pair behind it. */
+  /** Since 0.11.6, pcs prints the id after a pair. */
   private static String withoutId(String text) {
     int id = text.lastIndexOf(" (id:");
     return id >= 0 && text.endsWith(")") ? text.substring(0, id) : text;
   }
 
-  /** The lines with those sets of pairs first that take precedence: by score, then the later. */
+  /** Sorts attribute sets to the front by precedence: higher score, then the later set. */
   static List<PcsLine> byPrecedence(List<PcsLine> lines) {
     Predicate<PcsLine> isSet = line -> line.label().contains("Attr");
     return Stream.concat(

@@ -34,24 +34,24 @@ public final class PcsReader {
           "Resources Defaults",
           "Cluster Properties");
 
-  private static final Map<String, String> ELSEWHERE =
+  private static final Map<String, String> UNSUPPORTED =
       Map.of(
           "Fencing Levels", "the controller fences by itself: fence: stop",
-          "Ticket Constraints", "a cluster lives in one place",
-          "Ticket Set Constraints", "a cluster lives in one place",
-          "Alerts", "people are told through the topic of 'alerts'",
+          "Ticket Constraints", "multi-site clusters are not supported",
+          "Ticket Set Constraints", "multi-site clusters are not supported",
+          "Alerts", "notifications are sent to the topic in 'alerts'",
           "Tags", "constraints name groups and resources",
-          "Node Utilization", "nodes are not counted by capacity",
+          "Node Utilization", "placement by capacity is not supported",
           "Quorum", "nodes do not vote: the controller decides alone");
 
-  private final ConfigurationBuilder draft = new ConfigurationBuilder(Configuration.PCS);
-  private final PcsResources resources = new PcsResources(draft);
-  private final PcsConstraints constraints = new PcsConstraints(draft);
+  private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.PCS);
+  private final PcsResources resources = new PcsResources(builder);
+  private final PcsConstraints constraints = new PcsConstraints(builder);
   private boolean pacemakerNodes;
 
   private PcsReader() {}
 
-  /** Whether a line is a heading of pcs. */
+  /** Returns whether a line is a pcs heading. */
   public static boolean begins(String line) {
     int colon = line.indexOf(':');
     return colon > 0 && SECTIONS.contains(line.substring(0, colon));
@@ -65,24 +65,24 @@ public final class PcsReader {
         outline.stream()
             .anyMatch(l -> l.label().equals("Pacemaker Nodes") && !l.children().isEmpty());
     for (PcsLine section : outline) {
-      reader.draft.about("");
+      reader.builder.about("");
       reader.section(section);
     }
     if (outline.stream().noneMatch(line -> line.label().equals("Resources"))) {
-      reader.draft.about("");
-      reader.draft.unread(
+      reader.builder.about("");
+      reader.builder.unread(
           0,
           "nodes, constraints and defaults",
           "this text lists only resources: import the output of 'pcs cluster cib'");
     }
-    return reader.draft.configuration();
+    return reader.builder.configuration();
   }
 
   private void section(PcsLine section) throws Malformed {
     switch (section.label()) {
       case "Cluster Name" -> {
         if (!section.rest().isEmpty()) {
-          draft.clusterName(section.rest());
+          builder.clusterName(section.rest());
         }
       }
       case "Corosync Nodes" -> {
@@ -94,7 +94,7 @@ public final class PcsReader {
       case "Resources", "Stonith Devices" -> resources.read(section);
       case "Resource", "Group", "Clone", "Master", "Bundle" ->
           resources.read(new PcsLine("Resources:", 0, section.line(), List.of(section)));
-      case "Cluster UUID" -> draft.notNeeded(section.line(), "Cluster UUID", "it is Corosync's");
+      case "Cluster UUID" -> builder.notNeeded(section.line(), "Cluster UUID", "it is Corosync's");
       case "Resources Defaults" -> defaults(section, Section.META);
       case "Operations Defaults" -> defaults(section, Section.OPERATIONS);
       case "Cluster Properties" -> defaults(section, Section.PROPERTIES);
@@ -107,17 +107,17 @@ public final class PcsReader {
           "Colocation Constraints",
           "Colocation Set Constraints" ->
           constraints.read(section);
-      default -> elsewhere(section);
+      default -> reportUnsupported(section);
     }
   }
 
-  private void elsewhere(PcsLine section) throws Malformed {
-    String why = ELSEWHERE.get(section.label());
+  private void reportUnsupported(PcsLine section) throws Malformed {
+    String why = UNSUPPORTED.get(section.label());
     if (why == null) {
-      draft.unread(
+      builder.unread(
           section.line(),
           "'" + Texts.shortened(section.text()) + "' with " + count(section) + " lines",
-          "not a section of pcs config that is known here");
+          "unknown section of pcs config");
       return;
     }
     for (PcsLine child : section.children()) {
@@ -125,7 +125,7 @@ public final class PcsReader {
       boolean empty = child.text().equals("Options:") && child.children().isEmpty();
       if (!none && !empty) {
         String what = section.label() + ": " + Texts.shortened(child.text());
-        draft.unread(child.line(), what, why);
+        builder.unread(child.line(), what, why);
       }
     }
   }
@@ -137,7 +137,7 @@ public final class PcsReader {
   private void nodes(PcsLine section) throws Malformed {
     for (PcsLine child : section.children()) {
       for (String name : child.text().split("\\s+", -1)) {
-        draft.node(new Node(name, child.line(), Settings.NONE));
+        builder.node(new Node(name, child.line(), Settings.NONE));
       }
     }
   }
@@ -150,19 +150,19 @@ public final class PcsReader {
       if (labelled) {
         attributes = Settings.NONE;
         for (PcsLine set : child.children()) {
-          attributes = attributes.orElse(PcsPairs.settings(set, draft));
+          attributes = attributes.orElse(PcsPairs.settings(set, builder));
         }
       } else {
-        attributes = PcsPairs.settings(child, draft);
+        attributes = PcsPairs.settings(child, builder);
       }
       if (name.isEmpty()) {
-        throw child.misplaced("the name of a node");
+        throw child.unexpected("the name of a node");
       }
-      draft.node(new Node(name, child.line(), attributes));
+      builder.node(new Node(name, child.line(), attributes));
     }
   }
 
-  /** {@code name: value}, {@code name=value}, or a named set with such lines below. */
+  /** Reads {@code name: value}, {@code name=value}, or a named set of such lines. */
   private void defaults(PcsLine section, Section kind) throws Malformed {
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (PcsLine child : PcsPairs.byPrecedence(section.children())) {
@@ -170,17 +170,18 @@ public final class PcsReader {
       int equals = child.text().indexOf('=');
       boolean none = child.text().startsWith("No ") && child.children().isEmpty();
       if (child.text().startsWith("Meta Attr")) {
-        draft.settings(kind, PcsPairs.settings(child, draft));
+        builder.settings(kind, PcsPairs.settings(child, builder));
       } else if (colon > 0 && (equals < 0 || colon < equals) && child.children().isEmpty()) {
         settings.putIfAbsent(child.label(), new Setting(child.rest(), child.line()));
       } else if (child.text().startsWith("Rule")) {
-        draft.unread(child.line(), section.label() + " by a rule", "settings hold always");
+        builder.unread(
+            child.line(), section.label() + " by a rule", "the settings of a spec always apply");
         return;
       } else if (!none) {
-        // pcs marks what is only the default.
+        // pcs marks default values.
         PcsPairs.collect(child.text().replace(" (default)", ""), child, settings);
       }
     }
-    draft.settings(kind, new Settings(settings));
+    builder.settings(kind, new Settings(settings));
   }
 }

@@ -25,10 +25,10 @@ final class PcsResources {
   private static final Pattern PRIMITIVE =
       Pattern.compile("(\\S+) \\(class=(\\S+?)(?: provider=(\\S+?))? type=(\\S+?)\\)");
 
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
 
-  PcsResources(ConfigurationBuilder draft) {
-    this.draft = draft;
+  PcsResources(ConfigurationBuilder builder) {
+    this.builder = builder;
   }
 
   void read(PcsLine section) throws Malformed {
@@ -36,10 +36,10 @@ final class PcsResources {
       if (child.text().toLowerCase(java.util.Locale.ROOT).startsWith("no ")) {
         continue;
       }
-      draft.about(child.rest());
+      builder.about(child.rest());
       Entry entry = entry(child);
       if (entry != null) {
-        draft.resource(entry);
+        builder.resource(entry);
       }
     }
   }
@@ -50,27 +50,29 @@ final class PcsResources {
       case "Group" -> group(line);
       case "Clone", "Master" -> clone(line);
       case "Bundle" -> {
-        draft.unread(line.line(), line.text(), "containers are not managed; a service may run one");
+        builder.unread(
+            line.line(), line.text(), "containers are not managed; a service may run one");
         yield null;
       }
-      default -> throw line.misplaced("Resource:, Group: or Clone:");
+      default -> throw line.unexpected("Resource:, Group: or Clone:");
     };
   }
 
   private Primitive primitive(PcsLine line) throws Malformed {
     Matcher matcher = PRIMITIVE.matcher(line.rest());
     if (!matcher.matches()) {
-      throw line.misplaced("Resource: name (class=… type=…)");
+      throw line.unexpected("Resource: name (class=… type=…)");
     }
-    draft.about(matcher.group(1));
+    builder.about(matcher.group(1));
     String provider = matcher.group(3) == null ? "" : matcher.group(3);
     Settings parameters = Settings.NONE;
     Settings meta = Settings.NONE;
     List<Operation> operations = new ArrayList<>();
     for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
       switch (child.label()) {
-        case "Attributes" -> parameters = parameters.orElse(PcsPairs.settings(child, draft));
-        case "Meta Attrs", "Meta Attributes" -> meta = meta.orElse(PcsPairs.settings(child, draft));
+        case "Attributes" -> parameters = parameters.orElse(PcsPairs.settings(child, builder));
+        case "Meta Attrs", "Meta Attributes" ->
+            meta = meta.orElse(PcsPairs.settings(child, builder));
         case "Operations" -> operations(child, operations);
         default -> other(line, child);
       }
@@ -83,19 +85,19 @@ final class PcsResources {
     String id = owner.rest().split(" ", 2)[0];
     switch (line.label()) {
       case "Utilization" ->
-          draft.unread(
+          builder.unread(
               line.line(),
               id + ": " + Texts.shortened(line.text()),
-              "nodes are not counted by capacity");
+              "placement by capacity is not supported");
       case "Description" ->
-          draft.notNeeded(line.line(), id + ": its description", "write it as a comment");
+          builder.notNeeded(line.line(), id + ": its description", "write it as a comment");
       case "Attributes" ->
-          draft.unread(line.line(), id + ": attributes", "parameters belong to a resource");
-      default -> throw line.misplaced("Attributes:, Meta Attrs: or Operations:");
+          builder.unread(line.line(), id + ": attributes", "parameters belong to a resource");
+      default -> throw line.unexpected("Attributes:, Meta Attrs: or Operations:");
     }
   }
 
-  /** The first operation may stand in the line of the heading, the others below it. */
+  /** The first operation may be on the heading line. The others are below it. */
   private void operations(PcsLine heading, List<Operation> into) throws Malformed {
     if (!heading.rest().isEmpty()) {
       into.add(operation(heading, heading.rest()));
@@ -115,12 +117,12 @@ final class PcsResources {
   }
 
   private static Operation operation(PcsLine line, String text) throws Malformed {
-    // Its id stands in parentheses at the end.
+    // The id is in parentheses at the end.
     int id = text.endsWith(")") ? text.lastIndexOf('(') : -1;
     String bare = id < 0 ? text : text.substring(0, id);
     String[] parts = bare.strip().split("\\s+", 2);
     if (parts[0].indexOf('=') >= 0) {
-      throw line.misplaced("the name of an operation");
+      throw line.unexpected("the name of an operation");
     }
     Map<String, Setting> settings = new LinkedHashMap<>();
     if (parts.length == 2) {
@@ -135,7 +137,8 @@ final class PcsResources {
     for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
       switch (child.label()) {
         case "Resource" -> members.add(primitive(child));
-        case "Meta Attrs", "Meta Attributes" -> meta = meta.orElse(PcsPairs.settings(child, draft));
+        case "Meta Attrs", "Meta Attributes" ->
+            meta = meta.orElse(PcsPairs.settings(child, builder));
         default -> other(line, child);
       }
     }
@@ -152,7 +155,8 @@ final class PcsResources {
       switch (child.label()) {
         case "Resource" -> of = primitive(child);
         case "Group" -> of = group(child);
-        case "Meta Attrs", "Meta Attributes" -> meta = meta.orElse(PcsPairs.settings(child, draft));
+        case "Meta Attrs", "Meta Attributes" ->
+            meta = meta.orElse(PcsPairs.settings(child, builder));
         default -> other(line, child);
       }
     }

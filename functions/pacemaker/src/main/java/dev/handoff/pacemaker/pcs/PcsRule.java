@@ -25,7 +25,7 @@ final class PcsRule {
     this.options = new Settings(pairs);
   }
 
-  /** What the heading says: score, role, how the tests are joined. */
+  /** Returns the heading's options: score, role and boolean-op. */
   Settings options() {
     return options;
   }
@@ -38,11 +38,12 @@ final class PcsRule {
       } else if (child.label().equals("Expression")) {
         tests.add(test(child));
       } else {
-        throw child.misplaced("Expression:");
+        throw child.unexpected("Expression:");
       }
     }
-    Setting joint = options.get("boolean-op");
-    return new RuleTerms(heading.line()).joined(tests, joint == null ? "and" : joint.value());
+    Setting booleanOp = options.get("boolean-op");
+    return new RuleTerms(heading.line())
+        .joined(tests, booleanOp == null ? "and" : booleanOp.value());
   }
 
   private static Rule test(PcsLine line) throws Malformed, UnsupportedFeature {
@@ -50,7 +51,7 @@ final class PcsRule {
     List<String> words = PcsPairs.words(remarked.text(), line);
     RuleTerms terms = new RuleTerms(line.line());
     if (words.isEmpty() || words.getFirst().equals("date-spec")) {
-      throw new UnsupportedFeature("a date that comes again");
+      throw new UnsupportedFeature("a recurring date");
     }
     if (words.getFirst().equals("date") && words.size() > 2) {
       return date(terms, words);
@@ -62,7 +63,7 @@ final class PcsRule {
       }
     }
     if (words.size() < 3 || words.size() > 4) {
-      throw line.misplaced("attribute operation value");
+      throw line.unexpected("attribute operation value");
     }
     String type = words.size() == 4 ? words.get(2) : null;
     return terms.comparison(words.get(0), words.get(1), type, words.getLast());

@@ -13,16 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads constraints of sets as {@code pcs config} prints them. */
+/** Reads set constraints as {@code pcs config} prints them. */
 final class PcsSets {
 
-  private final ConfigurationBuilder draft;
+  private final ConfigurationBuilder builder;
 
-  PcsSets(ConfigurationBuilder draft) {
-    this.draft = draft;
+  PcsSets(ConfigurationBuilder builder) {
+    this.builder = builder;
   }
 
-  /** {@code set A B sequential=false (id:x) set C (id:y) setoptions score=50 (id:z)}. */
+  /** Reads {@code set A B sequential=false (id:x) set C (id:y) setoptions score=50 (id:z)}. */
   void inLines(PcsLine heading, Kind kind) throws Malformed {
     for (PcsLine line : heading.children()) {
       Remarked remarked = PcsPairs.remarked(line.text(), line.line());
@@ -46,7 +46,7 @@ final class PcsSets {
         } else if (ofSet) {
           members.add(word);
         } else {
-          throw line.misplaced("set name … setoptions name=value …");
+          throw line.unexpected("set name … setoptions name=value …");
         }
       }
       // All sets of a line, and the constraint itself, end with their ids.
@@ -57,7 +57,7 @@ final class PcsSets {
     }
   }
 
-  /** A block with a heading and a part for each set. */
+  /** Reads a block with a heading and one part per set. */
   void inBlock(PcsLine heading, Kind kind) throws Malformed {
     List<ResourceSet> sets = new ArrayList<>();
     Map<String, Setting> options = new LinkedHashMap<>();
@@ -90,8 +90,8 @@ final class PcsSets {
       PcsLine line, String id, Kind kind, List<ResourceSet> sets, Map<String, Setting> options)
       throws Malformed {
     if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
-      throw line.misplaced("a constraint of two resources or more");
+      throw line.unexpected("a constraint of two resources or more");
     }
-    draft.constraint(new OfSets(id, line.line(), kind, sets, new Settings(options)));
+    builder.constraint(new OfSets(id, line.line(), kind, sets, new Settings(options)));
   }
 }

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets of name/value pairs: those of higher score count first, among equals the later one. Sets
- * that depend on a rule are not supported.
+ * Reads sets of name/value pairs: higher score first, then the later set. Sets that depend on a
+ * rule are not supported.
  */
 final class Attributes {
 
@@ -28,7 +28,7 @@ final class Attributes {
   }
 
   /**
-   * Adds the pairs of an element's sets to those that are there already.
+   * Adds the pairs of an element's sets to the map.
    *
    * @param overwrite whether a new value replaces an old one
    */

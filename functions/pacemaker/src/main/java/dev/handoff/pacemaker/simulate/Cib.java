@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The document, with what all of its readers need. */
+/** The document and the state that its readers share. */
 final class Cib {
 
   private final Element root;
@@ -33,7 +33,7 @@ final class Cib {
     return root;
   }
 
-  /** A section of the configuration, empty when it is not there. */
+  /** Returns a configuration section; empty if it is missing. */
   Element section(String name) {
     Element section = configuration.child(name);
     return section == null ? new Element(name, java.util.Map.of()) : section;
@@ -77,7 +77,7 @@ final class Cib {
     refusals.add(reason);
   }
 
-  /** Whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
+  /** Returns whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
   boolean fencesLostNodes() {
     return options.fencing()
         && (Values.isTrue(root.get("have-quorum"))

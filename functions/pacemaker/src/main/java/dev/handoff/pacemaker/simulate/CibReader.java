@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Turns a CIB into a placement problem. What it cannot carry over it names and refuses; it never
+ * Converts a CIB into a placement problem. It rejects unsupported features by name and never
  * guesses.
  */
 public final class CibReader {
@@ -29,7 +29,7 @@ public final class CibReader {
   /**
    * Reads a CIB file.
    *
-   * @param now the time to assume where the CIB itself says nothing ({@code execution-date})
+   * @param now the time to use if the CIB has no {@code execution-date}
    */
   public static Reading read(Path file, Instant now) {
     try {
@@ -54,15 +54,14 @@ public final class CibReader {
     Set<String> refusals = new LinkedHashSet<>();
     Reading reading;
     try {
-      reading = understood(root, now, refusals);
+      reading = parse(root, now, refusals);
     } catch (InvalidCib e) {
       reading = new Reading.Invalid(String.valueOf(e.getMessage()));
     }
     return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
   }
 
-  private static Reading understood(Element root, Instant now, Set<String> refusals)
-      throws InvalidCib {
+  private static Reading parse(Element root, Instant now, Set<String> refusals) throws InvalidCib {
     if (!root.is("cib")) {
       throw new InvalidCib("the root element is <%s>, not <cib>".formatted(root.name()));
     }
@@ -75,11 +74,13 @@ public final class CibReader {
     Nodes nodes = new Nodes(cib);
     Resources resources = new Resources(cib);
     List<Unit> units = new Observations(cib, nodes, resources).units();
-    List<PlacementConstraint> wishes = new ArrayList<>(new Health(cib, nodes, resources).wishes());
-    wishes.addAll(new Constraints(cib, nodes, resources).wishes());
-    wishes.addAll(resources.clones().all());
+    List<PlacementConstraint> constraints =
+        new ArrayList<>(new Health(cib, nodes, resources).constraints());
+    constraints.addAll(new Constraints(cib, nodes, resources).placementConstraints());
+    constraints.addAll(resources.clones().all());
     return new Reading.Understood(
-        new PlacementProblem(cib.now(), policy(cib, resources), nodes.candidates(), units, wishes),
+        new PlacementProblem(
+            cib.now(), policy(cib, resources), nodes.candidates(), units, constraints),
         cib.options().unknown());
   }
 
@@ -91,11 +92,11 @@ public final class CibReader {
     if (options.isOn("shutdown-lock", false)) {
       cib.refuse("shutdown-lock");
     }
-    // Where fencing is wanted but nothing can fence, Pacemaker manages nothing.
-    boolean crippled = options.fencing() && !resources.canFence();
+    // If fencing is enabled but nothing can fence, Pacemaker manages nothing.
+    boolean fencingUnavailable = options.fencing() && !resources.canFence();
     return new Policy(
         options.isOn("symmetric-cluster", true),
-        crippled || options.isOn("maintenance-mode", false),
+        fencingUnavailable || options.isOn("maintenance-mode", false),
         options.isOn("stop-all-resources", false),
         quorum(cib));
   }

@@ -93,7 +93,7 @@ final class CloneIndex {
     return copy;
   }
 
-  /** {@code ping} for the instance {@code ping:1}. */
+  /** Returns {@code ping} for the instance {@code ping:1}. */
   static String withoutNumber(String id) {
     return id.replaceFirst(":[0-9]+$", "");
   }

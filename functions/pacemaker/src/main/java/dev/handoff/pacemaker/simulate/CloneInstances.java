@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Makes the units of a clone: one that stands for the clone, then one for each instance. */
+/** Builds the units of a clone: one for the clone, then one per instance. */
 record CloneInstances(
     Observations observations, Resources.Root root, PlacementConstraint.Clone options) {
   List<Unit> units(Nodes nodes) throws InvalidCib, UnsupportedCib {

@@ -16,7 +16,7 @@ final class Colocations {
   private final Resources resources;
   private final Element constraint;
   private final String id;
-  private final List<PlacementConstraint> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> constraints = new ArrayList<>();
 
   Colocations(Cib cib, Resources resources, Element constraint) throws InvalidCib {
     this.cib = cib;
@@ -48,10 +48,12 @@ final class Colocations {
     if (sets.isEmpty()) {
       add(constraint.get("rsc", ""), constraint.get("with-rsc", ""), score);
     }
-    return wishes;
+    return constraints;
   }
 
-  /** Each with the one before; apart from all before when the score is negative. */
+  /**
+   * Colocates each member with the previous one. A negative score applies to all earlier members.
+   */
   private void within(Element set, Score constraintScore) throws InvalidCib {
     String own = set.get("score");
     Score score = own == null ? constraintScore : Values.score("constraint " + id, own);
@@ -73,7 +75,10 @@ final class Colocations {
     }
   }
 
-  /** The first of the earlier set with the last of the later; all of a set without sequence. */
+  /**
+   * Colocates the earlier set's first member with the later set's last. Uses all members of a
+   * non-sequential set.
+   */
   private void between(Element dependents, Element primaries, Score score) throws InvalidCib {
     List<String> from = existing(dependents);
     List<String> to = existing(primaries);
@@ -87,7 +92,7 @@ final class Colocations {
     }
   }
 
-  /** The members up to the first that does not exist. */
+  /** Returns the members before the first unknown one. */
   private List<String> existing(Element set) throws InvalidCib {
     List<String> members = new ArrayList<>();
     for (Element reference : set.children("resource_ref")) {
@@ -105,7 +110,7 @@ final class Colocations {
 
   private void add(String dependent, String primary, Score score) throws InvalidCib {
     if (score.value() != 0 && resources.has(dependent) && resources.has(primary)) {
-      wishes.add(
+      constraints.add(
           new PlacementConstraint.Colocation(id, dependent, primary, score, influence(dependent)));
     }
   }

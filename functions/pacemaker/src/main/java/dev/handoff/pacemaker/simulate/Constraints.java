@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The constraints. Those that name something unknown have no effect in Pacemaker either. */
+/** Reads the constraints. As in Pacemaker, those that name something unknown have no effect. */
 final class Constraints {
 
   private final Cib cib;
   private final Locations locations;
   private final Resources resources;
   private final Set<String> tags;
-  private final List<PlacementConstraint> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> placementConstraints = new ArrayList<>();
 
   Constraints(Cib cib, Nodes nodes, Resources resources) {
     this.cib = cib;
@@ -29,21 +29,21 @@ final class Constraints {
             .collect(Collectors.toSet());
   }
 
-  List<PlacementConstraint> wishes() throws InvalidCib {
+  List<PlacementConstraint> placementConstraints() throws InvalidCib {
     for (Element constraint : cib.section("constraints").children()) {
       cib.attempt(() -> read(resources.clones().redirected(constraint)));
     }
-    return wishes;
+    return placementConstraints;
   }
 
   private void read(Element constraint) throws InvalidCib, UnsupportedCib {
-    // A constraint may be written in a rule of lifetime of its own, long obsolete.
+    // A constraint may have its own lifetime rule, which is long obsolete.
     if (constraint.child("lifetime") != null) {
       throw new UnsupportedCib("<lifetime> in constraint " + constraint.id());
     }
     refuseTags(constraint);
     switch (constraint.name()) {
-      case "rsc_location" -> wishes.addAll(locations.read(constraint));
+      case "rsc_location" -> placementConstraints.addAll(locations.read(constraint));
       case "rsc_colocation" -> colocation(constraint);
       case "rsc_order" -> order(constraint);
       default ->
@@ -74,14 +74,14 @@ final class Constraints {
 
   private void colocation(Element constraint) throws InvalidCib, UnsupportedCib {
     Colocations colocations = new Colocations(cib, resources, constraint);
-    wishes.addAll(colocations.read());
+    placementConstraints.addAll(colocations.read());
   }
 
   private void order(Element constraint) throws InvalidCib, UnsupportedCib {
-    wishes.addAll(new Orders(cib, resources, constraint).read());
+    placementConstraints.addAll(new Orders(cib, resources, constraint).read());
   }
 
-  /** The resources of a set, in order; null when one of them does not exist. */
+  /** Returns the resources of a set in order, or null if one does not exist. */
   static @Nullable List<String> members(Resources resources, Element set) throws InvalidCib {
     List<String> members = new ArrayList<>();
     for (Element reference : set.children("resource_ref")) {

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a recorded operation was carried out with the parameters that are configured now.
- * Pacemaker keeps an MD5 sum of them with each operation.
+ * Checks whether a recorded operation ran with the current parameters. Pacemaker stores their MD5
+ * sum with each operation.
  */
 final class Digests {
 
@@ -30,12 +30,12 @@ final class Digests {
     this.cib = cib;
   }
 
-  /** What has changed since an operation. */
+  /** The kind of change since an operation. */
   enum Change {
     NONE,
-    /** Something that takes a new start. */
+    /** The change requires a restart. */
     RESTART,
-    /** Something that the agent may be able to take over as it runs, or a schedule. */
+    /** A schedule change, or one that the agent may be able to apply while running. */
     OTHER,
     /** The operation carries no digest. */
     UNKNOWN
@@ -71,7 +71,7 @@ final class Digests {
     return "%s_%s_%d".formatted(resource.id(), entry.get("operation", ""), interval);
   }
 
-  /** The timeout of a recurring operation is part of what its digest covers. */
+  /** The digest of a recurring operation covers its timeout. */
   private String timeout(@Nullable Element op) throws InvalidCib, UnsupportedCib {
     Map<String, String> meta = new HashMap<>();
     if (op != null) {
@@ -105,7 +105,7 @@ final class Digests {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(document));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has MD5", e);
+      throw new IllegalStateException("MD5 is not available", e);
     }
   }
 
@@ -123,7 +123,7 @@ final class Digests {
         case '\r' -> into.append("\\r");
         default -> {
           if (c > '~') {
-            throw new UnsupportedCib("a resource parameter beyond ASCII: " + value);
+            throw new UnsupportedCib("a non-ASCII resource parameter: " + value);
           }
           into.append(c < ' ' ? "\\%03o".formatted((int) c) : String.valueOf(c));
         }

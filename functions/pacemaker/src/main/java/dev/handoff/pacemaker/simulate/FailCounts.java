@@ -45,7 +45,7 @@ final class FailCounts {
   List<FailCount> of(String resource) throws InvalidCib {
     Pattern count =
         Pattern.compile("fail-count-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
-    Pattern moment =
+    Pattern lastFailure =
         Pattern.compile("last-failure-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
     List<FailCount> counts = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
@@ -55,7 +55,7 @@ final class FailCounts {
         String name = attribute.getKey();
         if (count.matcher(name).matches()) {
           sum = sum.plus(Values.score(name, attribute.getValue()));
-        } else if (moment.matcher(name).matches()) {
+        } else if (lastFailure.matcher(name).matches()) {
           last = Math.max(last, Values.integer(name, attribute.getValue(), 0));
         }
       }

@@ -23,7 +23,7 @@ final class Health {
     this.resources = resources;
   }
 
-  List<PlacementConstraint> wishes() throws InvalidCib {
+  List<PlacementConstraint> constraints() throws InvalidCib {
     String strategy = cib.options().get("node-health-strategy", "none").toLowerCase(Locale.ROOT);
     Score red = score("node-health-red", Score.MINUS_INFINITY);
     Score yellow = score("node-health-yellow", Score.ZERO);
@@ -48,16 +48,16 @@ final class Health {
       default -> throw new InvalidCib("unknown node-health-strategy '%s'".formatted(strategy));
     }
     Map<String, Score> colors = Map.of("red", red, "yellow", yellow, "green", green);
-    List<PlacementConstraint> wishes = new ArrayList<>();
+    List<PlacementConstraint> constraints = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       Score health = health(node, base, colors);
       for (Resources.Root root : resources.roots()) {
         if (health.value() != 0 && !(health.value() < 0 && resources.runsOnUnhealthy(root.id()))) {
-          wishes.add(new PlacementConstraint.OnNode(strategy, root.id(), node.name(), health));
+          constraints.add(new PlacementConstraint.OnNode(strategy, root.id(), node.name(), health));
         }
       }
     }
-    return wishes;
+    return constraints;
   }
 
   private Score score(String option, Score otherwise) throws InvalidCib {

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays what happened to one resource on one node, operation by operation, to know whether it
- * runs there and what its failures lead to.
+ * Replays the operations of one resource on one node, to find whether it runs there and what effect
+ * its failures have.
  */
 final class History {
 
@@ -35,10 +35,10 @@ final class History {
   private final List<Operation> operations = new ArrayList<>();
 
   private boolean active;
-  private boolean forgiven;
+  private boolean failCountCleared;
   private OnFail onFail = OnFail.IGNORE;
   private @Nullable String lastFailure;
-  private final Set<Reaction> lasting = EnumSet.noneOf(Reaction.class);
+  private final Set<Reaction> persistent = EnumSet.noneOf(Reaction.class);
 
   History(
       Cib cib,
@@ -60,7 +60,7 @@ final class History {
       if (operation.status() == Status.PENDING) {
         refusePending(operation);
       } else {
-        // Of equals the later one comes first, as Pacemaker's list does.
+        // On a tie the later entry comes first, as in Pacemaker's list.
         operations.addFirst(operation);
       }
     }
@@ -85,12 +85,12 @@ final class History {
     return active;
   }
 
-  /** Whether the fail-count is void, because the parameters have changed since. */
-  boolean isForgiven() {
-    return forgiven;
+  /** Returns whether the fail-count is cleared because the parameters have changed. */
+  boolean isFailCountCleared() {
+    return failCountCleared;
   }
 
-  /** Whether a running resource has to be restarted, because its configuration has changed. */
+  /** Returns whether a configuration change requires a restart of the running resource. */
   boolean needsRestart() throws InvalidCib, UnsupportedCib {
     for (Operation operation : operations.subList(lastStart(), operations.size())) {
       boolean comparable =
@@ -116,7 +116,10 @@ final class History {
     };
   }
 
-  /** Where the newest start is; without one, the first sign of life after the newest stop. */
+  /**
+   * Returns the index of the latest start, or else of the first successful monitor after the latest
+   * stop.
+   */
   private int lastStart() {
     int stop = -1;
     int start = -1;
@@ -135,10 +138,10 @@ final class History {
     return start < stop ? operations.size() : Math.max(start, 0);
   }
 
-  /** What the failures of this history lead to, besides a recovery. */
+  /** Returns the reactions to the failures, other than recovery. */
   Set<Reaction> reactions() {
     Set<Reaction> reactions = EnumSet.noneOf(Reaction.class);
-    reactions.addAll(lasting);
+    reactions.addAll(persistent);
     switch (onFail) {
       case IGNORE, RECOVER -> {}
       case MIGRATE -> reactions.add(Reaction.BAN);
@@ -149,7 +152,7 @@ final class History {
     return reactions;
   }
 
-  boolean isToRecover() {
+  boolean needsRecovery() {
     return onFail != OnFail.IGNORE && onFail != OnFail.BLOCK;
   }
 
@@ -166,10 +169,10 @@ final class History {
       throw new UnsupportedCib("resource %s was promoted".formatted(resource.id()));
     }
     boolean expired = op.status() != Status.NOT_INSTALLED && hasExpired(op);
-    if (!expired && op.lastFailure() && isForgiving(op)) {
-      forgiven = true;
+    if (!expired && op.lastFailure() && clearsFailCount(op)) {
+      failCountCleared = true;
     }
-    Outcome outcome = judge(op);
+    Outcome outcome = interpret(op);
     if (expired && op.isMaskable() && op.rc() != op.targetRc()) {
       active = false;
       return;
@@ -179,7 +182,7 @@ final class History {
     }
     if (op.isMaskable()) {
       active = false;
-      lasting.add(Reaction.BAN);
+      persistent.add(Reaction.BAN);
       return;
     }
     if (outcome.status() == Status.DONE) {
@@ -189,7 +192,7 @@ final class History {
     }
   }
 
-  private boolean isForgiving(Operation op) throws InvalidCib, UnsupportedCib {
+  private boolean clearsFailCount(Operation op) throws InvalidCib, UnsupportedCib {
     if (!op.task().equals("start") && !op.task().equals("monitor")) {
       return false;
     }
@@ -201,8 +204,8 @@ final class History {
 
   private record Outcome(int rc, Status status) {}
 
-  /** What the result means, given what was expected. */
-  private Outcome judge(Operation op) throws UnsupportedCib {
+  /** Interprets the result against the expected one. */
+  private Outcome interpret(Operation op) throws UnsupportedCib {
     int rc = op.task().equals("monitor") && op.rc() == DEGRADED ? OK : op.rc();
     if (op.isMaskable()) {
       return new Outcome(NOT_RUNNING, Status.DONE);
@@ -232,11 +235,11 @@ final class History {
     return new Outcome(rc, status);
   }
 
-  /** A stop that can never succeed leaves the resource where it is, whatever comes after. */
+  /** A stop that can never succeed pins the resource, regardless of later operations. */
   private Status hard(Operation op) throws UnsupportedCib {
     if (op.task().equals("stop")) {
       refuseFencing();
-      lasting.add(Reaction.STUCK);
+      persistent.add(Reaction.STUCK);
     }
     return Status.ERROR_HARD;
   }
@@ -263,7 +266,7 @@ final class History {
       clears = op.task().equals("start");
       active = true;
     }
-    if (clears && !onFail.isLasting()) {
+    if (clears && !onFail.isPersistent()) {
       onFail = OnFail.IGNORE;
     }
   }
@@ -273,7 +276,7 @@ final class History {
     boolean absent = outcome.status() == Status.NOT_INSTALLED;
     if (wanted == OnFail.IGNORE && !absent) {
       succeed(op, op.targetRc());
-      lasting.add(Reaction.IGNORE);
+      persistent.add(Reaction.IGNORE);
       return;
     }
     if (wanted == OnFail.IGNORE) {
@@ -282,28 +285,28 @@ final class History {
     lastFailure = op.key();
     onFail = wanted.compareTo(onFail) > 0 ? wanted : onFail;
     if (wanted == OnFail.STOP) {
-      lasting.add(Reaction.STOP);
+      persistent.add(Reaction.STOP);
     }
     if (op.task().equals("stop")) {
       refuseFencing();
-      lasting.add(Reaction.BAN);
+      persistent.add(Reaction.BAN);
     }
     active = !(op.isProbe() && outcome.rc() == NOT_INSTALLED);
     if (absent || outcome.status() == Status.ERROR_HARD) {
-      lasting.add(Reaction.BAN);
+      persistent.add(Reaction.BAN);
     } else if (outcome.status() == Status.ERROR_FATAL) {
-      lasting.add(Reaction.STOP);
+      persistent.add(Reaction.STOP);
     }
   }
 
-  /** The timeout that is left: a failure that blocks ends it for the resource. */
+  /** Returns the effective timeout. A blocking failure disables it for the resource. */
   Duration failureTimeout() {
     return failureTimeout;
   }
 
   /**
-   * Whether the entry is too old to count, and no younger failure keeps it. An old entry also takes
-   * the fail-count away if that is as old, even if a later entry blocks.
+   * Returns whether the entry has expired and no newer failure keeps it. An expired entry also
+   * clears an expired fail-count, even if a later entry blocks.
    */
   private boolean hasExpired(Operation op) throws InvalidCib {
     if (!failureTimeout.isPositive() || op.lastChange() == null) {
@@ -314,12 +317,12 @@ final class History {
       if (OnFail.blocks(resource, op.entry())) {
         failureTimeout = Duration.ZERO;
       }
-      boolean forgotten =
+      boolean failCountExpired =
           failCount.last() != null
               && failureTimeout.isPositive()
               && cib.now().isAfter(failCount.last().plus(failureTimeout));
-      forgiven |= old && forgotten;
-      old &= forgotten;
+      failCountCleared |= old && failCountExpired;
+      old &= failCountExpired;
     }
     boolean probed =
         op.isProbe() && (op.rc() == OK || op.rc() == NOT_RUNNING || op.rc() == DEGRADED);

@@ -38,24 +38,24 @@ final class Locations {
       throw new UnsupportedCib("resource-discovery in constraint " + constraint.id());
     }
     Constraints.refuseRole(constraint, "role");
-    List<PlacementConstraint> wishes = new ArrayList<>();
+    List<PlacementConstraint> constraints = new ArrayList<>();
     List<Element> sets = constraint.children("resource_set");
     for (Element reference : sets) {
       Element set = references.resolve(reference);
       Constraints.refuseRole(set, "role");
       for (Element member : set.children("resource_ref")) {
         if (!resources.has(member.id())) {
-          return wishes;
+          return constraints;
         }
-        wishes.addAll(of(member.id(), constraint, set.get("score")));
+        constraints.addAll(of(member.id(), constraint, set.get("score")));
       }
     }
     if (sets.isEmpty()) {
       for (String subject : subjects(constraint)) {
-        wishes.addAll(of(subject, constraint, null));
+        constraints.addAll(of(subject, constraint, null));
       }
     }
-    return wishes;
+    return constraints;
   }
 
   private List<String> subjects(Element constraint) throws InvalidCib {
@@ -92,16 +92,17 @@ final class Locations {
     String node = constraint.get("node");
     String score = setScore == null ? constraint.get("score") : setScore;
     if (node != null && score != null) {
-      Score worth = Values.score("constraint " + id, score);
+      Score parsedScore = Values.score("constraint " + id, score);
       return nodes.get(node) == null
           ? List.of()
-          : List.of(new PlacementConstraint.OnNode(id, subject, node, worth, origin(id), null));
+          : List.of(
+              new PlacementConstraint.OnNode(id, subject, node, parsedScore, origin(id), null));
     }
-    List<PlacementConstraint> wishes = new ArrayList<>();
+    List<PlacementConstraint> constraints = new ArrayList<>();
     for (Element rule : constraint.children("rule")) {
-      wishes.addAll(byRule(id, subject, references.resolve(rule)));
+      constraints.addAll(byRule(id, subject, references.resolve(rule)));
     }
-    return wishes;
+    return constraints;
   }
 
   private List<PlacementConstraint> byRule(String id, String subject, Element element)
@@ -112,31 +113,32 @@ final class Locations {
     if (score == null && attribute != null) {
       return byAttribute(id, subject, rule, attribute);
     }
-    Score worth = Values.score("constraint " + id, score);
-    PlacementConstraint.OnNode limited = limited(id, subject, rule, worth);
+    Score parsedScore = Values.score("constraint " + id, score);
+    PlacementConstraint.OnNode limited = limited(id, subject, rule, parsedScore);
     return List.of(
-        limited == null ? new PlacementConstraint.ByRule(id, subject, rule, worth) : limited);
+        limited == null ? new PlacementConstraint.ByRule(id, subject, rule, parsedScore) : limited);
   }
 
-  /** Where the score is an attribute of the node; without it the node is banned. */
+  /** Takes the score from a node attribute. A node without it is banned. */
   private List<PlacementConstraint> byAttribute(
       String id, String subject, Rule rule, String attribute) throws InvalidCib {
-    List<PlacementConstraint> wishes = new ArrayList<>();
+    List<PlacementConstraint> constraints = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       String value = node.attributes().get(attribute);
-      Score worth =
+      Score parsedScore =
           value == null
               ? Score.MINUS_INFINITY
               : Values.score("constraint %s, node %s".formatted(id, node.name()), value);
       Rule here = new Rule.Compare("#uname", Rule.Operator.EQ, node.name(), Rule.Type.STRING);
-      wishes.add(
-          new PlacementConstraint.ByRule(id, subject, new Rule.All(List.of(here, rule)), worth));
+      constraints.add(
+          new PlacementConstraint.ByRule(
+              id, subject, new Rule.All(List.of(here, rule)), parsedScore));
     }
-    return wishes;
+    return constraints;
   }
 
   /**
-   * What {@code crm_resource --lifetime} writes: a node's name, and a date until which it holds.
+   * Matches the rule that {@code crm_resource --lifetime} writes: a node name and an expiry date.
    */
   private PlacementConstraint.@Nullable OnNode limited(
       String id, String subject, Rule rule, Score score) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes, their attributes, and whether they are there. */
+/** The nodes with their attributes and availability. */
 final class Nodes {
 
   private final Cib cib;
@@ -69,8 +69,8 @@ final class Nodes {
     }
     cib.attributes().collect(node, "instance_attributes", false, attributes);
     if (state != null) {
-      Element lasting = state.child("transient_attributes");
-      cib.attributes().collect(lasting, "instance_attributes", true, attributes);
+      Element transientAttributes = state.child("transient_attributes");
+      cib.attributes().collect(transientAttributes, "instance_attributes", true, attributes);
     }
     String site = attributes.getOrDefault("site-name", cluster == null ? "" : cluster);
     if (!site.isEmpty()) {
@@ -87,7 +87,7 @@ final class Nodes {
         : isOnline(name, state, leaving))) {
       return Availability.OFFLINE;
     }
-    // Maintenance keeps what is there; standby or a shutdown alone would move it away.
+    // Maintenance keeps resources in place. Standby or a shutdown alone would move them.
     if (Values.isTrue(attributes.get("maintenance"))) {
       return Availability.MAINTENANCE;
     }
@@ -104,8 +104,8 @@ final class Nodes {
     return Values.isTrue(attributes.get("standby")) ? Availability.STANDBY : Availability.ONLINE;
   }
 
-  private static boolean isSet(@Nullable String moment) {
-    return moment != null && !moment.isEmpty() && !moment.equals("0");
+  private static boolean isSet(@Nullable String timestamp) {
+    return timestamp != null && !timestamp.isEmpty() && !timestamp.equals("0");
   }
 
   private static boolean isOnline(String name, @Nullable Element state, boolean leaving)
@@ -122,7 +122,7 @@ final class Nodes {
     return false;
   }
 
-  /** With fencing, a node that is neither clearly there nor clearly gone is fenced. */
+  /** With fencing, a node that is neither clearly online nor offline is fenced. */
   private boolean isOnlineFenced(
       String name, @Nullable Element state, boolean leaving, Map<String, String> attributes)
       throws UnsupportedCib {
@@ -150,12 +150,12 @@ final class Nodes {
     return !state.get("expected", "down").equalsIgnoreCase("down");
   }
 
-  /** Since Pacemaker 2.1.7 the status has the time since when a node is up, or 0. */
+  /** Since Pacemaker 2.1.7, the status has the time when a node came up, or 0. */
   private static boolean isUp(String value) {
     return Values.isTrue(value) || value.matches("(?i)online|[1-9][0-9]*");
   }
 
-  /** The nodes that have a state, in the order of the status section. */
+  /** Returns the nodes that have a state, in status section order. */
   List<Candidate> inOrderOfStatus() {
     return states.keySet().stream().flatMap(name -> Stream.ofNullable(byName.get(name))).toList();
   }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the configured resources with what the status section tells of them. */
+/** Joins the configured resources with their state from the status section. */
 final class Observations {
 
   private final Cib cib;
@@ -32,7 +32,7 @@ final class Observations {
     this.nodes = nodes;
     this.resources = resources;
     this.failCounts = new FailCounts(cib, nodes);
-    cib.attempt(this::refuseManagedStrangers);
+    cib.attempt(this::refuseOrphans);
   }
 
   List<Unit> units() throws InvalidCib {
@@ -48,7 +48,9 @@ final class Observations {
     return units;
   }
 
-  /** A root, or with a suffix such as {@code :0} an instance of a unique clone. */
+  /**
+   * Builds the unit of a root or, with a suffix such as {@code :0}, of a unique clone's instance.
+   */
   Unit unit(Resources.Root root, String suffix) throws InvalidCib, UnsupportedCib {
     List<Member> members = new ArrayList<>();
     for (Resource resource : root.members()) {
@@ -57,7 +59,7 @@ final class Observations {
     return new Unit(root.id() + suffix, root.priority(), members, root.group());
   }
 
-  /** A resource with its history on some nodes. */
+  /** Returns a resource with its history on the given nodes. */
   Member member(Resource resource, List<Candidate> on) throws InvalidCib, UnsupportedCib {
     Settings settings = resource.settings();
     Duration timeout = settings.meta().failureTimeout();
@@ -80,7 +82,7 @@ final class Observations {
       if (history.isActive()) {
         activeOn.add(node.name());
       }
-      if (history.isForgiven()) {
+      if (history.isFailCountCleared()) {
         counts.removeIf(count -> count.node().equals(node.name()));
       }
       failures.addAll(failures(resource, node, history, managed));
@@ -100,7 +102,7 @@ final class Observations {
         meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO);
   }
 
-  /** Whether an operation that is configured to block has failed where there is a fail-count. */
+  /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
   private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws InvalidCib {
     if (!resource.settings().meta().failureTimeout().isPositive()) {
       return false;
@@ -118,8 +120,8 @@ final class Observations {
   }
 
   /**
-   * In maintenance a failed resource is to be recovered once that is over, and what is ordered
-   * after it waits; one that is not managed for good is not waited for.
+   * A failed resource is recovered when maintenance ends, and resources ordered after it wait. They
+   * do not wait for a permanently unmanaged one.
    */
   private boolean isInMaintenance(Resource resource, Candidate node) throws InvalidCib {
     return resource.maintenance()
@@ -149,21 +151,22 @@ final class Observations {
   }
 
   /**
-   * Resources that run but are not configured any more are stopped, which touches nothing else;
-   * where they are to be left alone they would count as load.
+   * Orphans (running but no longer configured) are stopped without side effects. If left running,
+   * they would count as load.
    */
-  private void refuseManagedStrangers() throws InvalidCib, UnsupportedCib {
+  private void refuseOrphans() throws InvalidCib, UnsupportedCib {
     boolean stopped =
         cib.options().isOn("stop-orphan-resources", true)
             && !cib.options().isOn("maintenance-mode", false);
     for (Candidate node : nodes.candidates()) {
       for (Element entry : entries(node.name())) {
         @Nullable String id = entry.get("id");
-        boolean stranger =
+        boolean orphan =
             id != null && resources.get(id) == null && !isConfigured(CloneIndex.withoutNumber(id));
-        if (stranger && !entry.children("lrm_rsc_op").isEmpty()) {
+        if (orphan && !entry.children("lrm_rsc_op").isEmpty()) {
           if (!stopped || (cib.options().fencing() && isFailed(entry))) {
-            throw new UnsupportedCib("resource %s is not configured but known".formatted(id));
+            throw new UnsupportedCib(
+                "resource %s has a history but is not configured".formatted(id));
           }
         }
       }
@@ -186,7 +189,7 @@ final class Observations {
     if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
       failures.add(new Failure(node.name(), Reaction.RESTART));
     }
-    if (history.isToRecover() && (managed || isInMaintenance(resource, node))) {
+    if (history.needsRecovery() && (managed || isInMaintenance(resource, node))) {
       failures.add(new Failure(node.name(), Reaction.RECOVER));
     }
     for (Reaction reaction : history.reactions()) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a failed operation leads to, from the mildest to the most severe. */
+/** The reaction to a failed operation, from mildest to most severe. */
 enum OnFail {
   IGNORE,
   RECOVER,
@@ -17,12 +17,12 @@ enum OnFail {
   STOP,
   STANDBY;
 
-  /** Whether a later success of the resource does not end it. */
-  boolean isLasting() {
+  /** Returns whether it persists after a later success. */
+  boolean isPersistent() {
     return this == MIGRATE || this == STOP || this == STANDBY;
   }
 
-  /** As configured for the operation, else in the defaults of operations, else by its kind. */
+  /** Returns the operation's setting, else the op_defaults value, else the default for its kind. */
   static OnFail of(Cib cib, Resource resource, Operation operation)
       throws InvalidCib, UnsupportedCib {
     Map<String, String> meta = new HashMap<>();
@@ -67,7 +67,7 @@ enum OnFail {
     return stop ? BLOCK : RECOVER;
   }
 
-  /** Pacemaker stops the failure-timeout only for an operation that says block itself. */
+  /** Pacemaker disables the failure-timeout only if the operation itself sets block. */
   private static OnFail block(Resource resource, boolean own) throws UnsupportedCib {
     if (!own && resource.settings().meta().failureTimeout().isPositive()) {
       throw new UnsupportedCib("failure-timeout with on-fail=block as a default");
@@ -75,7 +75,7 @@ enum OnFail {
     return BLOCK;
   }
 
-  /** The {@code op} element that an operation's key stands for. */
+  /** Returns the {@code op} element for an operation key. */
   static @Nullable Element configured(Resource resource, String operationKey) throws InvalidCib {
     for (Element op : resource.operations()) {
       long interval = Values.interval("interval", op.get("interval")).toMillis();
@@ -87,7 +87,7 @@ enum OnFail {
     return null;
   }
 
-  /** Whether a failed entry of the history is of an operation that itself says block. */
+  /** Returns whether a history entry is a failure of an operation that itself sets block. */
   static boolean blocks(Resource resource, Element operation) throws InvalidCib {
     for (Element op : resource.operations()) {
       if (!"block".equals(op.get("on-fail"))) {

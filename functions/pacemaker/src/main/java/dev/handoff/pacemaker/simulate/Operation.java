@@ -24,7 +24,7 @@ record Operation(
 
   private static final Pattern TRANSITION_KEY = Pattern.compile("-?\\d+:-?\\d+:(-?\\d+):.*");
 
-  /** How the execution itself ended. */
+  /** The execution status. */
   enum Status {
     PENDING,
     DONE,
@@ -41,7 +41,7 @@ record Operation(
     if (task == null) {
       throw new InvalidCib("<lrm_rsc_op id=\"%s\"> has no operation".formatted(id));
     }
-    String moment = element.get("last-rc-change");
+    String timestamp = element.get("last-rc-change");
     return new Operation(
         element,
         task,
@@ -52,14 +52,14 @@ record Operation(
         targetRc(element),
         status(element),
         Values.integer(id + ": call-id", element.get("call-id"), -1),
-        Values.epoch(id + ": last-rc-change", moment));
+        Values.epoch(id + ": last-rc-change", timestamp));
   }
 
   static int rc(Element element) throws InvalidCib {
     return (int) Values.integer("rc-code", element.get("rc-code"), 0);
   }
 
-  /** What the operation was expected to return; -1 when it is not known. */
+  /** Returns the expected return code, or -1 if unknown. */
   static int targetRc(Element element) {
     String key = element.get("transition-key");
     if (key == null) {
@@ -88,7 +88,7 @@ record Operation(
     return interval == 0 && task.equals("monitor");
   }
 
-  /** A probe that says that the resource cannot be there at all. */
+  /** Returns whether a probe found that the resource cannot run there. */
   boolean isMaskable() {
     return isProbe() && (rc == 5 || rc == 2 || status == Status.NOT_INSTALLED);
   }

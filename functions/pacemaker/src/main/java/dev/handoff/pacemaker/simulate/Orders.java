@@ -15,7 +15,7 @@ final class Orders {
   private final Resources resources;
   private final Element constraint;
   private final String id;
-  private final List<PlacementConstraint> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> constraints = new ArrayList<>();
 
   Orders(Cib cib, Resources resources, Element constraint) throws InvalidCib {
     this.cib = cib;
@@ -37,7 +37,7 @@ final class Orders {
           constraint.get("then", ""),
           mandatory,
           isSymmetrical(constraint, null));
-      return wishes;
+      return constraints;
     }
     Element last = null;
     for (Element reference : sets) {
@@ -45,7 +45,7 @@ final class Orders {
       refuseActions(set, "action");
       List<String> members = Constraints.members(resources, set);
       if (members == null) {
-        return wishes;
+        return constraints;
       }
       refuseAnyOf(set, members);
       within(set, members, mandatory);
@@ -54,7 +54,7 @@ final class Orders {
       }
       last = set;
     }
-    return wishes;
+    return constraints;
   }
 
   private void refuseAnyOf(Element set, List<String> members) throws InvalidCib, UnsupportedCib {
@@ -83,7 +83,7 @@ final class Orders {
     if (kind.equalsIgnoreCase("Serialize")) {
       throw new UnsupportedCib("kind=Serialize in constraint " + id);
     }
-    // Pacemaker takes any other word for the default.
+    // Pacemaker treats any other value as the default.
     return !kind.equalsIgnoreCase("Optional");
   }
 
@@ -108,7 +108,7 @@ final class Orders {
     }
   }
 
-  /** Only a set that says that it is sequential is waited for by its last member alone. */
+  /** Only an explicitly sequential set is represented by its last member. */
   private void between(Element first, Element then, boolean mandatory) throws InvalidCib {
     List<String> from = Constraints.members(resources, first);
     List<String> to = Constraints.members(resources, then);
@@ -128,7 +128,7 @@ final class Orders {
 
   private void add(String first, String then, boolean mandatory, boolean symmetrical) {
     if (resources.has(first) && resources.has(then)) {
-      wishes.add(new PlacementConstraint.Order(id, first, then, mandatory, symmetrical));
+      constraints.add(new PlacementConstraint.Order(id, first, then, mandatory, symmetrical));
     }
   }
 }

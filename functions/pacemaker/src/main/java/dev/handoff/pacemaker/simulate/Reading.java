@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What became of reading a CIB. */
+/** The result of reading a CIB. */
 public sealed interface Reading {
 
   /**
-   * It can be placed.
+   * The CIB can be placed.
    *
    * @param unknownProperties cluster properties that are not known and so have no effect
    */
@@ -34,9 +34,9 @@ public sealed interface Reading {
     }
   }
 
-  /** It uses something that the controller does not have. */
+  /** The CIB uses a feature that the controller lacks. */
   record Unsupported(String why) implements Reading {}
 
-  /** It is no CIB, or says something that cannot be. */
+  /** The input is not a valid CIB. */
   record Invalid(String why) implements Reading {}
 }

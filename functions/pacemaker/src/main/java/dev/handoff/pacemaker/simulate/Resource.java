@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A primitive of the configuration.
+ * A configured primitive.
  *
- * @param maintenance whether it is taken out of management by {@code maintenance}, and not by
- *     {@code is-managed}
- * @param agent its class, provider and type, as the history names them too
- * @param parameters its instance attributes, resolved
- * @param operations its {@code op} elements, those of its template included
+ * @param maintenance whether it is unmanaged through {@code maintenance} rather than {@code
+ *     is-managed}
+ * @param agent its class, provider and type, as in the history
+ * @param parameters its resolved instance attributes
+ * @param operations its {@code op} elements, including its template's
  */
 record Resource(
     String id,
@@ -22,7 +22,7 @@ record Resource(
     Map<String, String> parameters,
     List<Element> operations) {
 
-  /** Whether a history is that of the same agent. */
+  /** Returns whether a history has the same agent. */
   boolean hasAgentOf(Element entry) {
     return agent.equals(agentOf(entry));
   }
@@ -31,7 +31,7 @@ record Resource(
     return List.of(element.get("class", ""), element.get("provider", ""), element.get("type", ""));
   }
 
-  /** The same under the name of an instance of its clone. */
+  /** Returns a copy with the name of a clone instance. */
   Resource named(String name) {
     return new Resource(name, settings, maintenance, agent, parameters, operations);
   }

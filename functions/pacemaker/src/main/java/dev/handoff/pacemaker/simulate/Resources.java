@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Primitives and groups with their resolved meta-attributes. */
 final class Resources {
 
-  /** A clone, a group, or a primitive of its own. */
+  /** A clone, a group, or a standalone primitive. */
   record Root(String id, int priority, List<Resource> members, boolean group) {}
 
   private final Cib cib;
@@ -204,7 +204,7 @@ final class Resources {
     return operations == null ? List.of() : cib.references().resolve(operations).children("op");
   }
 
-  /** A resource's own operation takes the place of a template's of the same name and role. */
+  /** A resource's operation overrides a template operation with the same name and role. */
   private static boolean sameOperation(Element a, Element b) {
     return a.get("name", "").equals(b.get("name", "")) && role(a).equals(role(b));
   }
@@ -260,7 +260,7 @@ final class Resources {
     return byId.get(id);
   }
 
-  /** Whether there is a group or primitive of that name. */
+  /** Returns whether a group or primitive has this id. */
   boolean has(String id) {
     return metas.containsKey(CloneIndex.withoutNumber(id)) || metas.containsKey(id);
   }

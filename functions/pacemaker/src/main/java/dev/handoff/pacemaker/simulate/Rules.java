@@ -47,17 +47,17 @@ final class Rules {
   }
 
   /**
-   * An expression of type integer takes numbers up to the point only, which the rules of the
-   * controller cannot say: where there is a point, it is decided here for each node.
+   * An integer expression drops fractions, which the controller's rules cannot express. If a value
+   * has a fraction, the test is evaluated here for each node.
    */
   private Rule wholeNumbers(Element element) throws InvalidCib, UnsupportedCib {
     Rule rule = expression(element);
     if (!(rule instanceof Rule.Compare test)
         || !element.get("type", "").equalsIgnoreCase("integer")
-        || !hasPoint(test)) {
+        || !hasFraction(test)) {
       return rule;
     }
-    List<Rule> nodesWhereItHolds = new ArrayList<>();
+    List<Rule> matchingNodes = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       String own = node.attributes().get(test.attribute());
       boolean holds =
@@ -65,16 +65,14 @@ final class Rules {
               ? test.operator() == Rule.Operator.NE
               : holds(Long.compare(whole(own), whole(test.value())), test.operator());
       if (holds) {
-        nodesWhereItHolds.add(
+        matchingNodes.add(
             new Rule.Compare("#uname", Rule.Operator.EQ, node.name(), Rule.Type.STRING));
       }
     }
-    return nodesWhereItHolds.isEmpty()
-        ? new Rule.NotDefined("#uname")
-        : new Rule.Any(nodesWhereItHolds);
+    return matchingNodes.isEmpty() ? new Rule.NotDefined("#uname") : new Rule.Any(matchingNodes);
   }
 
-  private boolean hasPoint(Rule.Compare test) {
+  private boolean hasFraction(Rule.Compare test) {
     return test.value().contains(".")
         || nodes.candidates().stream()
             .anyMatch(n -> n.attributes().getOrDefault(test.attribute(), "").contains("."));
@@ -116,7 +114,7 @@ final class Rules {
       throw new UnsupportedCib("value-source=\"%s\"".formatted(expression.get("value-source")));
     }
     if (value == null || value.isEmpty()) {
-      throw new UnsupportedCib("comparison with nothing");
+      throw new UnsupportedCib("comparison with an empty value");
     }
     Rule.Operator operator = operator(expression, operation);
     return new Rule.Compare(attribute, operator, value, type(expression, operator));
@@ -162,7 +160,7 @@ final class Rules {
     Instant start = instant(expression, "start");
     Instant end = instant(expression, "end");
     return switch (operation) {
-      // Both ends of a range are part of it, and time is counted in seconds.
+      // Ranges are inclusive, and time is counted in seconds.
       case "in_range" -> between(expression, start, end == null ? null : end.plusSeconds(1));
       case "gt" -> between(expression, start == null ? null : start.plusSeconds(1), null);
       case "lt" -> between(expression, null, end);

@@ -25,7 +25,7 @@ public final class Simulate {
   private boolean invalid;
 
   /**
-   * @param now the time to assume where a CIB says nothing
+   * @param now the time to use if a CIB has none
    * @param json whether the lines are JSON objects
    */
   public Simulate(Instant now, boolean json) {
@@ -33,7 +33,7 @@ public final class Simulate {
     this.json = json;
   }
 
-  /** The lines for files and folders; of a folder all {@code .xml} files, in order of name. */
+  /** Returns one line per file. A folder expands to all its {@code .xml} files, sorted by name. */
   public List<String> lines(List<Path> paths) {
     List<String> lines = new ArrayList<>();
     for (Path path : paths) {
@@ -48,7 +48,7 @@ public final class Simulate {
     return lines;
   }
 
-  /** 0, or 2 when a file could not be understood; what is unsupported is no error. */
+  /** Returns 2 if a file was invalid, otherwise 0. An unsupported CIB is not an error. */
   public int exitCode() {
     return invalid ? 2 : 0;
   }
@@ -58,7 +58,7 @@ public final class Simulate {
       return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     } catch (IOException e) {
       invalid = true;
-      lines.add(written(folder, "invalid", new JsonPrimitive("cannot be listed: " + e)));
+      lines.add(formatLine(folder, "invalid", new JsonPrimitive("cannot be listed: " + e)));
       return List.of();
     }
   }
@@ -67,17 +67,17 @@ public final class Simulate {
     return switch (CibReader.read(file, now)) {
       case Reading.Understood r ->
           Placement.obstacle(r.problem())
-              .map(why -> written(file, "unsupported", new JsonPrimitive(why)))
-              .orElseGet(() -> written(file, r));
-      case Reading.Unsupported u -> written(file, "unsupported", new JsonPrimitive(u.why()));
+              .map(why -> formatLine(file, "unsupported", new JsonPrimitive(why)))
+              .orElseGet(() -> formatLine(file, r));
+      case Reading.Unsupported u -> formatLine(file, "unsupported", new JsonPrimitive(u.why()));
       case Reading.Invalid i -> {
         invalid = true;
-        yield written(file, "invalid", new JsonPrimitive(i.why()));
+        yield formatLine(file, "invalid", new JsonPrimitive(i.why()));
       }
     };
   }
 
-  private String written(Path file, Reading.Understood cib) {
+  private String formatLine(Path file, Reading.Understood cib) {
     List<String> unknown = cib.unknownProperties();
     if (json) {
       JsonObject placement = new JsonObject();
@@ -90,16 +90,17 @@ public final class Simulate {
       }
       return line.toString();
     }
-    StringJoiner words = new StringJoiner(", ").setEmptyValue("no resources");
+    StringJoiner summary = new StringJoiner(", ").setEmptyValue("no resources");
     cib.place()
-        .forEach(m -> words.add(m.member() + (m.node() == null ? " stopped" : " on " + m.node())));
+        .forEach(
+            m -> summary.add(m.member() + (m.node() == null ? " stopped" : " on " + m.node())));
     return file
         + ": "
-        + words
+        + summary
         + (unknown.isEmpty() ? "" : "; unknown properties, ignored: " + String.join(", ", unknown));
   }
 
-  private String written(Path file, String kind, JsonElement value) {
+  private String formatLine(Path file, String kind, JsonElement value) {
     if (!json) {
       return "%s: %s: %s".formatted(file, kind, value.getAsString());
     }

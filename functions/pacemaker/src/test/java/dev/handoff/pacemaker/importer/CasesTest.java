@@ -74,7 +74,7 @@ final class CasesTest {
   }
 
   @Test
-  void pcsCommandsAreRefusedWithTheCommandThatHelps() {
+  void rejectsPcsCommandsAndSuggestsAFix() {
     assertTrue(
         Samples.refusal(Samples.text("cases/a8-commands-pcs.txt")).endsWith("'pcs cluster cib'"));
   }

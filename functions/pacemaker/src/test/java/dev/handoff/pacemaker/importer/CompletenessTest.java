@@ -10,9 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever a configuration says is in the spec or in the remarks: every value that begins with
- * {@code mark} is looked for in both. Operations that are not needed are named without their
- * settings.
+ * Checks that every setting appears in the spec or the remarks, by searching both for each value
+ * that begins with {@code mark}. Unneeded operations are listed without their settings.
  */
 final class CompletenessTest {
 

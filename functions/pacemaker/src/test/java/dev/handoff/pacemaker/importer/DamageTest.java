@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Damaged input: a valid spec or one message, never anything else, never for long. */
+/** Corrupt input must yield a valid spec or one message, in bounded time. */
 final class DamageTest {
 
-  /** Far beyond what any of these takes; a hang must not stop the build. */
-  private static final Duration LONG = Duration.ofSeconds(60);
+  /** Much longer than any case takes. A hang must not block the build. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static final int ROUNDS = 150;
 
@@ -59,7 +59,7 @@ final class DamageTest {
 
   @ParameterizedTest
   @MethodSource("dev.handoff.pacemaker.importer.Samples#all")
-  void survivesTheEndOfTheTextAnywhere(String sample) {
+  void survivesTruncationAnywhere(String sample) {
     byte[] whole = Samples.bytes(sample);
     for (int length = 0; length < whole.length; length += 1 + length % 7) {
       check(sample + " cut at " + length, Arrays.copyOf(whole, length));
@@ -75,7 +75,7 @@ final class DamageTest {
     }
   }
 
-  /** One to four pieces are lost, doubled, overwritten, or have something wedged in. */
+  /** Applies one to four deletions, duplications, overwrites or insertions. */
   static byte[] damaged(byte[] whole, SplittableRandom random) {
     byte[] bytes = whole;
     for (int i = random.nextInt(1, 5); i > 0; i--) {
@@ -103,7 +103,7 @@ final class DamageTest {
         case Imported imported -> {
           boolean known =
               imported.problems().stream()
-                  .allMatch(p -> p.contains("have the same") || p.contains("moves what"));
+                  .allMatch(p -> p.contains("have the same") || p.contains("the same address"));
           assertTrue(known, what + ": " + imported.problems() + "\n" + imported.spec());
         }
         case Refused refused -> {
@@ -130,7 +130,7 @@ final class DamageTest {
   void refusesAFileThatIsLargerThanAnyConfiguration() {
     String large = "# " + "x".repeat(10 << 20);
 
-    assertEquals("in: larger than 8 MB: no configuration", Samples.refusal(large));
+    assertEquals("in: larger than 8 MB: too large for a configuration", Samples.refusal(large));
   }
 
   @Test
@@ -153,17 +153,18 @@ final class DamageTest {
             "(id:")) {
       for (String start :
           List.of("", "node a\nproperty x=", "Cluster Name: x\nResources:\n", "<cib>")) {
-        // As large as it may be once; what is not linear shows in a seventh of that, too.
+        // Only one case uses the full size. A seventh of it still reveals non-linear time.
         int length = start.isEmpty() ? 7 << 20 : 1 << 20;
         byte[] bytes =
             (start + piece.repeat(length / piece.length())).getBytes(StandardCharsets.UTF_8);
-        assertTimeoutPreemptively(LONG, () -> check(start + " and " + piece + " repeated", bytes));
+        assertTimeoutPreemptively(
+            TIMEOUT, () -> check(start + " and " + piece + " repeated", bytes));
       }
     }
   }
 
   @Test
-  void boundsWhatSetsMultiplyInto() {
+  void limitsSetExpansion() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < 60; i++) {
       text.append("primitive p").append(i).append(" systemd:u").append(i).append('\n');

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of single parts of a configuration, most of them in the words of crm. */
+/** Imports individual parts of a configuration, mostly in crm syntax. */
 final class ImporterTest {
 
   private static final String WEB =
@@ -30,7 +30,7 @@ final class ImporterTest {
   }
 
   @Test
-  void tellsWhichTextsItReads() {
+  void listsSupportedFormats() {
     assertEquals(
         "in:1:1: neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs"
             + " config' prints",
@@ -38,7 +38,7 @@ final class ImporterTest {
   }
 
   @Test
-  void namesAFileThatIsNotThere() {
+  void reportsMissingFile() {
     Importer importer = new Importer("missing.xml", "spec", null);
 
     assertEquals(
@@ -63,22 +63,22 @@ final class ImporterTest {
         "primitive p lsb:x meta failure-timeout=soon | in:4: p: failure-timeout: 'soon' is not an"
             + " interval",
         "primitive web lsb:x | in:4: two resources are called 'web'",
-        "property a=\"b | in:4:12: a quote that is not closed",
-        "rsc_default a=b | in:4:1: 'rsc_default' where a statement of crm is expected",
+        "property a=\"b | in:4:12: unclosed quote",
+        "rsc_default a=b | in:4:1: 'rsc_default' where a crm statement is expected",
       })
   void refusesWithOnePlaceWhatCannotBe(String statement, String message) {
     assertEquals(message, refusal(WEB + statement));
   }
 
   @Test
-  void refusesXmlThatEndsTooEarly() {
+  void rejectsTruncatedXml() {
     assertEquals("in:3:1: not well-formed XML", refusal("<cib>\n<configuration>\n"));
   }
 
   @Test
-  void refusesAConfigurationWithoutAnythingToKeepAlive() {
+  void rejectsConfigurationWithoutImportableResources() {
     assertEquals(
-        "in: no resource in it has a counterpart: there is nothing to import",
+        "in: none of its resources is supported: there is nothing to import",
         refusal("node n1\nprimitive f stonith:fence_aws\n"));
   }
 
@@ -89,7 +89,7 @@ final class ImporterTest {
 
     assertFalse(String.join("\n", imported.remarks()).contains("s3"));
     assertRemarked(
-        imported, "in:4: not carried over: e: token=(not shown): an address has nothing like it");
+        imported, "in:4: not carried over: e: token=(not shown): an address has no such setting");
   }
 
   @Test
@@ -100,7 +100,7 @@ final class ImporterTest {
   }
 
   @Test
-  void makesOneAddressOfThePairThatMovesIt() {
+  void mergesAgentPairIntoOneAddress() {
     Imported imported =
         imported(
             WEB
@@ -121,8 +121,8 @@ final class ImporterTest {
 
     assertRemarked(
         imported,
-        "in:4: not carried over: six (ocf:heartbeat:IPaddr2) with 2001:db8::1: clouds move IPv4"
-            + " addresses from one interface to another, no others");
+        "in:4: not carried over: six (ocf:heartbeat:IPaddr2) with 2001:db8::1: only IPv4"
+            + " addresses can be moved between interfaces");
   }
 
   @Test
@@ -134,7 +134,7 @@ final class ImporterTest {
   }
 
   @Test
-  void writesPlaceholdersOfOciWhenItIsAskedTo() {
+  void writesOciPlaceholdersOnRequest() {
     ImportResult result =
         new Importer("in", "spec", TargetCloud.OCI).read(WEB.getBytes(StandardCharsets.UTF_8));
 
@@ -142,14 +142,14 @@ final class ImporterTest {
   }
 
   @Test
-  void seesByAnAgentThatTheCloudIsOci() {
+  void detectsOciFromAgent() {
     Imported imported = imported(WEB + "primitive v ocf:heartbeat:oci-vip params ip=10.0.0.9");
 
     assertTrue(imported.spec().contains("instance: ocid1.instance.FILL-IN-n2 "));
   }
 
   @Test
-  void renamesWhatASpecCannotCallSo() {
+  void renamesIdsThatAreInvalidInASpec() {
     Imported imported =
         imported(
             "node n1\nprimitive web.a systemd:a op monitor interval=5s\nlocation l web.a 5: n1");
@@ -159,7 +159,7 @@ final class ImporterTest {
   }
 
   @Test
-  void fillsInWhatAPrimitiveLeavesToItsTemplate() {
+  void primitiveInheritsFromTemplate() {
     Imported imported =
         imported(
             """
@@ -172,7 +172,7 @@ final class ImporterTest {
   }
 
   @Test
-  void takesSetsApartIntoPairs() {
+  void expandsSetsIntoPairs() {
     Imported imported =
         imported(
             WEB
@@ -214,7 +214,7 @@ final class ImporterTest {
   }
 
   @Test
-  void tellsHowToSayWhatAMoveWithALifetimeLeftBehind() {
+  void suggestsCommandForLeftoverMoveWithLifetime() {
     Imported imported =
         imported(
             WEB
@@ -223,12 +223,12 @@ final class ImporterTest {
 
     assertRemarked(
         imported,
-        "in:4: not carried over: location of web (cli-prefer-web): leftover of an operator; if it"
-            + " is still meant: handoff move web n2");
+        "in:4: not carried over: location of web (cli-prefer-web): left by a manual move or ban;"
+            + " to keep it, run: handoff move web n2");
   }
 
   @Test
-  void leavesTheAgentToCheckWhatAUrlAloneDoesNotTell() {
+  void usesAgentCheckWhenUrlIsNotEnough() {
     Imported imported =
         imported(
             WEB
@@ -239,7 +239,7 @@ final class ImporterTest {
   }
 
   @Test
-  void bringsTimesIntoTheRangeOfASpecAndSaysSo() {
+  void clampsDurationsAndReportsIt() {
     Imported imported =
         imported(WEB + "primitive h nginx op monitor interval=5s op start timeout=3h");
 
@@ -250,20 +250,21 @@ final class ImporterTest {
   }
 
   @Test
-  void invitesNodesThatOnlyLocationsName() {
+  void addsNodesNamedOnlyInLocations() {
     Imported imported = imported("primitive w systemd:w\nlocation l w 5: alpha\n");
 
     assertSpecHas(imported, "alpha:");
   }
 
   @Test
-  void printsTheSpecWithWhatIsStillWrong() {
+  void printsSpecWithRemainingProblems() {
     Imported imported =
         imported(
             WEB + "primitive a IPaddr2 params ip=10.0.0.9\nprimitive b IPaddr2 params ip=10.0.0.9");
 
     assertEquals(
-        List.of("spec:31:7: private-ip 'b' moves what 'a' moves; each address once in a cluster"),
+        List.of(
+            "spec:31:7: private-ip 'b' is the same address as 'a'; use each address once per cluster"),
         imported.problems());
   }
 

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Clusters of keepalived, written after the forms that public configurations have. */
+/** Sample keepalived clusters, modelled on public configurations. */
 public final class KeepalivedSamples {
   static final Path FOLDER =
       Path.of("src/test/resources/dev/handoff/pacemaker/importer/keepalived");

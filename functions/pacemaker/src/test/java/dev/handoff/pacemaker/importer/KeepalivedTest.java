@@ -59,7 +59,7 @@ final class KeepalivedTest {
   }
 
   @Test
-  void namesEveryLineThatIsLost() {
+  void reportsEveryDroppedLine() {
     List<String> places =
         KeepalivedSamples.imported("one-node-with-lvs").remarks().stream()
             .filter(r -> r.contains(": not carried over"))

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Options of members, of constraints, and of the cluster come through an import as they were. */
+/** An import preserves member, constraint and cluster options. */
 final class OptionsTest {
 
   private static final String NODES = "node n1\nnode n2\n";
@@ -43,7 +43,7 @@ final class OptionsTest {
   }
 
   @Test
-  void aMemberKeepsWhatItSaysItself() {
+  void memberKeepsItsOwnOptions() {
     String crm =
         TWO.formatted("", "meta migration-threshold=5 failure-timeout=60s resource-stickiness=7")
             + "group g a b meta migration-threshold=2\n";
@@ -66,7 +66,7 @@ final class OptionsTest {
   }
 
   @Test
-  void aPingKeepsItsAttemptsWithinReason() {
+  void pingKeepsItsAttemptsWithinLimits() {
     String crm =
         """
         node a
@@ -82,7 +82,7 @@ final class OptionsTest {
   }
 
   @Test
-  void whatAllMembersSayIsSaidOfTheirGroup() {
+  void optionSharedByAllMembersMovesToGroup() {
     String crm =
         TWO.formatted("meta migration-threshold=3", "meta migration-threshold=3") + "group g a b\n";
 
@@ -131,12 +131,12 @@ final class OptionsTest {
             .remarks()
             .contains(
                 "in:3: not carried over: v: migration-threshold=1: an address does not fail: the"
-                    + " controller tries again until it is moved"),
+                    + " controller retries until it is moved"),
         () -> String.join("\n", imported.remarks()));
   }
 
   @Test
-  void optionsOfTheClusterComeAlong() {
+  void importsClusterOptions() {
     ClusterSpec spec =
         spec(
             NODES
@@ -148,7 +148,7 @@ final class OptionsTest {
   }
 
   @Test
-  void influenceAndOneWayOrdersComeAlong() {
+  void importsInfluenceAndOneWayOrders() {
     ClusterSpec spec =
         spec(
             TWO.formatted("", "")

@@ -83,10 +83,7 @@ final class RealToolsTest {
     return text;
   }
 
-  /**
-   * The spec without comments, and with its nodes, groups and constraints sorted: the tools sort
-   * them, too.
-   */
+  /** Returns the spec without comments. Sorts nodes, groups and constraints, as the tools do. */
   private static String comparable(String text) {
     return Stream.of(
             Samples.withoutComments(Samples.imported(text).spec()).split("\n+(?=( {2})?\\S)", -1))

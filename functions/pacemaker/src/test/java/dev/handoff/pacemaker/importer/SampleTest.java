@@ -10,12 +10,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The systems of our users, in every form: the same spec, and a valid one. */
+/** Our users' systems yield the same valid spec in every format. */
 final class SampleTest {
 
   @ParameterizedTest
   @MethodSource("dev.handoff.pacemaker.importer.Samples#all")
-  void givesTheSpecThatStandsBesideIt(String sample) {
+  void producesExpectedSpec(String sample) {
     String golden = Samples.text(sample.replaceFirst("/.*", "/cluster.yaml"));
 
     Imported imported = Samples.imported(Samples.text(sample));
@@ -34,7 +34,7 @@ final class SampleTest {
 
   @ParameterizedTest
   @MethodSource("dev.handoff.pacemaker.importer.Samples#systems")
-  void saysOfEverythingElseWhatBecameOfIt(String system) {
+  void reportsEverythingNotCopiedUnchanged(String system) {
     Imported imported = Samples.imported(Samples.text(system + "/cib.xml"));
 
     assertEquals(Samples.text(system + "/cluster.yaml"), imported.spec());

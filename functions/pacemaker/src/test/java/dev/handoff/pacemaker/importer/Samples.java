@@ -37,7 +37,7 @@ final class Samples {
     return FORMS.keySet().stream().sorted();
   }
 
-  /** All configurations, as {@code system/form}. */
+  /** Returns all configurations as {@code system/form}. */
   static Stream<String> all() {
     return systems()
         .flatMap(system ->
@@ -84,7 +84,7 @@ final class Samples {
     return ((SpecResult.Valid) SpecReader.read("spec", imported.spec())).spec();
   }
 
-  /** The spec is valid and has this part, with single blanks in the place of line breaks. */
+  /** Asserts that the spec is valid and contains this part, with line breaks as single spaces. */
   static void assertSpecContains(Imported imported, String part) {
     assertEquals(List.of(), imported.problems());
     assertTrue(imported.spec().replaceAll("\\s+", " ").contains(part), imported.spec());

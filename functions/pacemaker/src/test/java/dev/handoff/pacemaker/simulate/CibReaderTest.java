@@ -91,14 +91,14 @@ class CibReaderTest {
   }
 
   @Test
-  void aFileOfAnotherMachineIsNotFetched() {
+  void doesNotFetchExternalFiles() {
     String external = "<!DOCTYPE cib SYSTEM \"file:///etc/passwd\"><cib><configuration/></cib>";
 
     assertTrue(invalid(external).contains("a document type is not allowed"));
   }
 
   @Test
-  void tenMegabytesAreTooMuch() {
+  void rejectsTenMegabyteFile() {
     String huge = HEALTHY.replace("</cib>", " ".repeat(10 << 20) + "</cib>");
 
     assertEquals("the file is larger than 8 MB", invalid(huge));
@@ -108,7 +108,7 @@ class CibReaderTest {
   void endlessNestingIsRefused() {
     String deep = "<cib>" + "<x>".repeat(1000) + "</x>".repeat(1000) + "</cib>";
 
-    assertTrue(invalid(deep).contains("deeper, than any CIB"), invalid(deep));
+    assertTrue(invalid(deep).contains("nested too deeply"), invalid(deep));
   }
 
   @ParameterizedTest
@@ -120,7 +120,7 @@ class CibReaderTest {
         "<node id=\"1\" uname=\"n1\"/>|<node id=\"1\"/>|<node id=\"1\"> has no uname",
         "id=\"l\" rsc|rsc|<rsc_location> has no id"
       })
-  void aWrongValueIsNamed(String right, String wrong, String message) {
+  void reportsInvalidValue(String right, String wrong, String message) {
     assertEquals(message, invalid(HEALTHY.replaceFirst(right, wrong)));
   }
 
@@ -132,7 +132,7 @@ class CibReaderTest {
         "<bundle id=\"b\"/>|<bundle id=\"b\">",
         "<primitive id=\"x\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>|remote node x"
       })
-  void aResourceOfAKindThatWeDoNotHaveIsNamed(String resource, String why) {
+  void reportsUnsupportedResourceKind(String resource, String why) {
     assertEquals(why, unsupported(HEALTHY.replace("</resources>", resource + "</resources>")));
   }
 
@@ -160,7 +160,7 @@ class CibReaderTest {
     "placement-strategy, utilization, placement-strategy utilization",
     "shutdown-lock, true, shutdown-lock"
   })
-  void anOptionThatWeDoNotHaveIsNamed(String option, String value, String why) {
+  void reportsUnsupportedOption(String option, String value, String why) {
     String pair = "<nvpair id=\"x\" name=\"%s\" value=\"%s\"/>".formatted(option, value);
     String document = HEALTHY.replace("</cluster_property_set>", pair + "</cluster_property_set>");
 
@@ -168,7 +168,7 @@ class CibReaderTest {
   }
 
   @Test
-  void aResourceThatRunsTwiceIsNamed() {
+  void reportsResourceActiveOnTwoNodes() {
     String history =
         """
         <lrm><lrm_resources><lrm_resource id="r" class="ocf" provider="heartbeat" type="Dummy">
@@ -183,7 +183,7 @@ class CibReaderTest {
   }
 
   @Test
-  void fencingIsNamedWhereANodeWouldHaveToBeFenced() {
+  void reportsNodeThatNeedsFencing() {
     String document =
         HEALTHY
             .replace("value=\"false\"", "value=\"true\"")

@@ -25,8 +25,8 @@ public final class Corpus {
   /**
    * One cluster.
    *
-   * @param seed it was made from; the document is what counts
-   * @param answer node by resource, "-" for what is stopped
+   * @param seed the generator seed; the document is authoritative
+   * @param answer node by resource, "-" if stopped
    */
   record Case(long seed, Map<String, String> answer, String document) {
     @Override
@@ -38,7 +38,7 @@ public final class Corpus {
   private Corpus() {}
 
   /**
-   * Writes the corpus anew.
+   * Regenerates the corpus.
    *
    * @param arguments the file, and ranges of seeds, as in {@code 0-499}
    */

@@ -45,7 +45,7 @@ class CorpusTest {
   }
 
   @Test
-  void explainsTheVeryPlacementThatItMakes() {
+  void explanationMatchesPlacement() {
     for (Corpus.Case saved : CASES) {
       Map<String, String> explained = new TreeMap<>();
       for (Explanation unit : Placement.explain(problem(saved))) {
@@ -60,7 +60,7 @@ class CorpusTest {
   }
 
   @Test
-  void theTermsOfEveryScoreAddUpToIt() {
+  void scoreTermsAddUp() {
     for (Corpus.Case saved : CASES) {
       for (Explanation unit : Placement.explain(problem(saved))) {
         for (MemberExplanation member : unit.members()) {

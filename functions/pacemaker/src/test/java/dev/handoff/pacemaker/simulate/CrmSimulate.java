@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Pacemaker's own scheduler, run on a CIB file, as the judge of ours. */
+/** Runs Pacemaker's scheduler on a CIB file, as the reference for ours. */
 final class CrmSimulate {
 
   private CrmSimulate() {}
 
-  /** Its version, or empty when it is not installed. */
+  /** Returns its version; empty if it is not installed. */
   static Optional<String> version() {
     try {
       Process process = new ProcessBuilder("crm_simulate", "--version").start();
@@ -39,7 +39,7 @@ final class CrmSimulate {
     }
   }
 
-  /** Where each resource is after the simulated transition, in the form of {@link #summary}. */
+  /** Returns the placement after the simulated transition, in the form of {@link #summary}. */
   static Map<String, String> placement(Path file) throws IOException {
     Process process =
         new ProcessBuilder("crm_simulate", "-x", file.toString(), "-S", "--output-as=xml")
@@ -73,9 +73,7 @@ final class CrmSimulate {
     return summary(members);
   }
 
-  /**
-   * The node of each resource, "-" if it is stopped; for a clone the sorted nodes of its instances.
-   */
+  /** Returns each resource's node, "-" if stopped, or the sorted nodes of a clone's instances. */
   static Map<String, String> summary(List<MemberPlacement> members) {
     Map<String, String> summary = new TreeMap<>();
     members.stream()

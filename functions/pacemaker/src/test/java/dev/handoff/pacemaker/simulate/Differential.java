@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Compares our placement of random clusters with crm_simulate's. */
 public final class Differential {
 
-  /** One cluster that came out differently. */
+  /** A cluster whose placements differ. */
   record Difference(long seed, Map<String, String> ours, Map<String, String> theirs) {}
 
   private Differential() {}
@@ -58,7 +58,7 @@ public final class Differential {
     return differences;
   }
 
-  /** Our placement, "-" for what is stopped. */
+  /** Returns our placement; "-" means stopped. */
   static Map<String, String> ours(String document) {
     Reading reading = CibReader.read(document.getBytes(StandardCharsets.UTF_8), RandomCib.NOW);
     return switch (reading) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Places random clusters and lets Pacemaker's own scheduler judge. More of them: {@code
+ * Compares the placement of random clusters with Pacemaker's. To run more: {@code
  * -Dhandoff.differential=FIRST:COUNT}.
  */
 class DifferentialTest {

@@ -43,7 +43,7 @@ public final class ImportableCib {
     nodes = List.of("node9", "Bravo", "alpha", "node10").subList(0, 2 + random.nextInt(3));
   }
 
-  /** The CIB of a seed, always the same. */
+  /** Returns the deterministic CIB for a seed. */
   public static String of(long seed) {
     return new ImportableCib(seed).document();
   }
@@ -52,12 +52,12 @@ public final class ImportableCib {
     return random.nextInt(100) < percent;
   }
 
-  /** In so many percent of the calls {@code name=value} with one of the values, else nothing. */
+  /** Returns {@code name=value} with one of the values in this percentage of calls, else "". */
   private String maybe(int percent, String name, String... values) {
     return chance(percent) ? " " + name + "=" + values[random.nextInt(values.length)] : "";
   }
 
-  /** Appends a line, with a new id in the place of each {@code @}. */
+  /** Appends a line, replacing each {@code @} with a new id. */
   private void line(String text) {
     xml.append(Pattern.compile("@").matcher(text).replaceAll(_ -> "id='i" + ids++ + "'"))
         .append('\n');

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A small random cluster as a CIB: one to four nodes, a few groups and resources, and any mixture
- * of what placement has to consider. The same seed gives the same cluster, always.
+ * A small random cluster as a CIB: one to four nodes, a few groups and resources, and any mix of
+ * placement inputs. A seed always gives the same cluster.
  */
 final class RandomCib {
 
@@ -30,7 +30,7 @@ final class RandomCib {
     nodes = NAMES.subList(0, 1 + random.nextInt(10) % 4);
   }
 
-  /** The document for a seed. */
+  /** Returns the document for a seed. */
   static String of(long seed) {
     return new RandomCib(seed).document();
   }

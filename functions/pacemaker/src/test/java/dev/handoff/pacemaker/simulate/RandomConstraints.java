@@ -18,7 +18,7 @@ final class RandomConstraints {
   private int ids;
 
   /**
-   * @param ends what constraints can be put on: groups, their members, and lone resources
+   * @param ends constraint targets: groups, their members, and lone resources
    */
   RandomConstraints(Random random, StringBuilder xml, List<String> nodes, List<String> ends) {
     this.random = random;
@@ -74,8 +74,8 @@ final class RandomConstraints {
   }
 
   /**
-   * Writes only what a spec can express, without the enclosing element: no circles of colocations,
-   * no score-attribute, and no leftovers of an operator.
+   * Writes only what a spec can express, without the enclosing element: no colocation cycles, no
+   * score-attribute, and no manual moves or bans.
    */
   void writeImportable() {
     importable = true;
@@ -195,7 +195,7 @@ final class RandomConstraints {
                 id("col"), dependent, primary, score, chance(5) ? " influence=\"false\"" : ""));
   }
 
-  /** Orders only ever lead one way, up or down: Pacemaker cannot carry out a circle of them. */
+  /** All orders point one way, up or down, because Pacemaker cannot execute a cycle. */
   private void order() {
     String one = oneOf(ends);
     String other = oneOf(ends);
@@ -215,7 +215,7 @@ final class RandomConstraints {
                 chance(8) ? " symmetrical=\"false\"" : ""));
   }
 
-  /** Different units in the one direction that orders may have, each by one of its ends. */
+  /** Picks distinct units in the direction allowed for orders, and returns one end of each. */
   private List<String> some(int count) {
     List<String> chosen = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** The status section of a random cluster: who is there, what runs where, what has failed. */
+/** The status section of a random cluster: online nodes, running resources and failures. */
 final class RandomStatus {
 
   private static final int NONE = -1;
@@ -17,7 +17,7 @@ final class RandomStatus {
   private final Map<String, Integer> home = new HashMap<>();
   private int ids;
 
-  /** Whether the digests of the resource at hand are wrong. */
+  /** Whether the current resource's digests are wrong. */
   private boolean changed;
 
   RandomStatus(
@@ -135,7 +135,7 @@ final class RandomStatus {
     }
   }
 
-  /** How an operation ended, expected and real, in which turn, and how many seconds ago. */
+  /** An operation's actual and expected result, call number, and age in seconds. */
   private record Result(int rc, int expected, int call, long age) {}
 
   private void failure(StringBuilder history, RandomResource resource, Result result) {
@@ -149,7 +149,7 @@ final class RandomStatus {
     entry(history, unique, resource, task, interval, result);
   }
 
-  /** MD5 of no parameters, and of nothing but the default timeout. */
+  /** Returns the MD5 of no parameters, or of the default timeout only. */
   private String digest(int interval) {
     if (changed) {
       return chance(50) ? "" : " op-digest=\"00000000000000000000000000000000\"";

@@ -29,9 +29,9 @@ class SimulateTest {
             .formatted(resources));
   }
 
-  /** Each layer of two follows both of the layer before: two paths more with each. */
+  /** Both resources of a layer follow both of the previous one, so each layer adds paths. */
   @Test
-  void colocationsThatWouldKeepItBusyForYearsAreUnsupported() throws IOException {
+  void overlyComplexColocationsAreUnsupported() throws IOException {
     StringBuilder resources = new StringBuilder();
     StringBuilder colocations = new StringBuilder();
     for (int i = 0; i < 120; i++) {
@@ -66,7 +66,7 @@ class SimulateTest {
   }
 
   @Test
-  void writesOneLineForEachFileAndTellsWhatIsStopped() throws IOException {
+  void writesOneLinePerFileAndShowsStoppedResources() throws IOException {
     Path good = file("a.xml", primitive("httpd", "Started") + primitive("spare", "Stopped"));
     Path strange = file("b.xml", "<bundle id=\"c\"/>");
     Path broken = Files.writeString(folder.resolve("c.xml"), "<cib");
@@ -97,7 +97,7 @@ class SimulateTest {
   }
 
   @Test
-  void aFileThatIsNotThereIsInvalid() {
+  void missingFileIsInvalid() {
     Simulate simulate = new Simulate(RandomCib.NOW, true);
 
     List<String> lines = simulate.lines(List.of(folder.resolve("nowhere.xml")));

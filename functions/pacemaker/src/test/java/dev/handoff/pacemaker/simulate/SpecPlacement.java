@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 final class SpecPlacement {
   private SpecPlacement() {}
 
-  /** The node of each resource, without the services that run everywhere. */
+  /** Returns each resource's node, except for services that run everywhere. */
   static Map<String, String> of(ClusterSpec spec, PlacementProblem cib) {
     ClusterRecord record = Operations.create(spec, 1, cib.now(), null);
     PlacementProblem configured =
@@ -41,7 +41,7 @@ final class SpecPlacement {
             .mapToObj(i -> configured.nodes().get(i).in(cib.nodes().get(i).availability()))
             .toList();
     // The beats report no services; those that run everywhere count as healthy.
-    List<PlacementConstraint> wishes =
+    List<PlacementConstraint> placementConstraints =
         configured.constraints().stream()
             .filter(w ->
                 !(w instanceof PlacementConstraint.OnNode on
@@ -50,7 +50,8 @@ final class SpecPlacement {
     Map<String, String> placement =
         Differential.nodes(
             Placement.place(
-                new PlacementProblem(cib.now(), configured.policy(), nodes, units, wishes)));
+                new PlacementProblem(
+                    cib.now(), configured.policy(), nodes, units, placementConstraints)));
     spec.groups().stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> spec.addresses().noneMatch(a -> a.name().equals(service.name())))
@@ -69,7 +70,7 @@ final class SpecPlacement {
         unit.group());
   }
 
-  /** A beat of each node, with the attributes for which the spec has a probe. */
+  /** Returns one beat per node, with the attributes that the spec has probes for. */
   private static Map<String, NodeReading> readings(ClusterSpec spec, PlacementProblem cib) {
     Map<String, NodeReading> readings = new TreeMap<>();
     for (Candidate node : cib.nodes()) {

@@ -33,7 +33,7 @@ public final class Chaos {
   private final int workers;
 
   /** Limits the number of concurrent simulations. */
-  private final Semaphore places;
+  private final Semaphore permits;
 
   /**
    * Prepares runs on simulated AWS.
@@ -53,7 +53,7 @@ public final class Chaos {
     }
     this.bugs = bugs.isEmpty() ? Set.of() : EnumSet.copyOf(bugs);
     this.workers = workers;
-    this.places = new Semaphore(workers);
+    this.permits = new Semaphore(workers);
   }
 
   /** Runs so many seeds sequentially, without planted bugs. */
@@ -63,33 +63,33 @@ public final class Chaos {
 
   /** Receives each result, in the order of the seeds. */
   @FunctionalInterface
-  public interface Audience {
+  public interface Listener {
 
     /** Receives one result. Returns false to stop the run. */
-    boolean hear(Result result);
+    boolean onResult(Result result);
   }
 
   /** Runs the seeds from {@code first} on. */
-  public Report run(long first, int seeds, Audience audience) {
-    return run(LongStream.range(first, first + seeds).iterator(), audience);
+  public Report run(long first, int seeds, Listener listener) {
+    return run(LongStream.range(first, first + seeds).iterator(), listener);
   }
 
   /** Runs these seeds, in their order. */
-  public Report run(Iterator<Long> seeds, Audience audience) {
+  public Report run(Iterator<Long> seeds, Listener listener) {
     Report.Builder report = new Report.Builder();
-    Deque<CompletableFuture<Result>> underWay = new ArrayDeque<>();
+    Deque<CompletableFuture<Result>> pending = new ArrayDeque<>();
     boolean wanted = true;
-    while (wanted && (seeds.hasNext() || !underWay.isEmpty())) {
-      while (seeds.hasNext() && underWay.size() < workers * AHEAD) {
-        underWay.add(begin(Scenes.draw(seeds.next(), provider), false));
+    while (wanted && (seeds.hasNext() || !pending.isEmpty())) {
+      while (seeds.hasNext() && pending.size() < workers * AHEAD) {
+        pending.add(begin(Scenes.draw(seeds.next(), provider), false));
       }
-      Result result = result(underWay.remove());
+      Result result = result(pending.remove());
       report.add(result);
-      wanted = audience.hear(result);
+      wanted = listener.onResult(result);
     }
-    underWay.forEach(unheard -> unheard.cancel(false));
-    places.acquireUninterruptibly(workers); // waits for the running simulations
-    places.release(workers);
+    pending.forEach(remaining -> remaining.cancel(false));
+    permits.acquireUninterruptibly(workers); // waits for the running simulations
+    permits.release(workers);
     return report.build();
   }
 
@@ -98,7 +98,7 @@ public final class Chaos {
    *
    * @param recording whether the result has a timeline
    */
-  public Result play(Scene scene, boolean recording) {
+  public Result simulate(Scene scene, boolean recording) {
     return result(begin(scene, recording));
   }
 
@@ -107,29 +107,29 @@ public final class Chaos {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Consumer<CompletableFuture<Result>> body =
         into -> {
-          places.acquireUninterruptibly();
+          permits.acquireUninterruptibly();
           try {
             if (into.isCancelled()) {
               return;
             }
-            into.complete(World.play(scene, recording, bugs));
+            into.complete(World.run(scene, recording, bugs));
           } catch (RuntimeException e) {
             into.complete(crashed(scene, e));
           } catch (Error e) {
             into.completeExceptionally(e);
           } finally {
-            places.release();
+            permits.release();
           }
         };
     Thread.ofVirtual().start(() -> body.accept(result));
     return result;
   }
 
-  private static Result result(CompletableFuture<Result> underWay) {
+  private static Result result(CompletableFuture<Result> pending) {
     try {
-      return underWay.join();
+      return pending.join();
     } catch (CompletionException e) {
-      throw new IllegalStateException("a world ended with " + e.getCause(), e.getCause());
+      throw new IllegalStateException("a simulation ended with " + e.getCause(), e.getCause());
     }
   }
 

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** Injects the faults of a scenario into its simulation, and ends them. */
 final class FaultInjector {
 
-  private static final Duration CREATED_ANEW_WITHIN = Duration.ofSeconds(90);
+  private static final Duration RECREATE_WITHIN = Duration.ofSeconds(90);
 
   /** A fault in force, and how it is ended. */
   private record Active(Fault fault, Runnable end) {}
@@ -59,9 +59,9 @@ final class FaultInjector {
       return;
     }
     ClusterSpec spec = scene.specs().get(fault.cluster());
-    String words = words(fault, spec);
-    cloud.history().tell(new Fact.FaultBegan(spec.cluster(), fault, words));
-    Active begun = new Active(fault, carryOut(fault, spec));
+    String description = description(fault, spec);
+    cloud.history().emit(new Fact.FaultBegan(spec.cluster(), fault, description));
+    Active begun = new Active(fault, inject(fault, spec));
     active.add(begun);
     cloud.queue().at(fault.until(), () -> end(begun));
   }
@@ -73,7 +73,7 @@ final class FaultInjector {
       if (one.fault.lasting() > 0 && lasts(one.fault.kind())) {
         cloud
             .history()
-            .tell(new Fact.FaultEnded(spec.cluster(), one.fault, words(one.fault, spec)));
+            .emit(new Fact.FaultEnded(spec.cluster(), one.fault, description(one.fault, spec)));
       }
     }
   }
@@ -96,14 +96,14 @@ final class FaultInjector {
     };
   }
 
-  private static String words(Fault fault, ClusterSpec spec) {
-    return fault.kind().isOfNode()
-        ? node(fault, spec).name() + " " + fault.kind().words()
-        : fault.kind().words() + strength(fault);
+  private static String description(Fault fault, ClusterSpec spec) {
+    return fault.kind().isNodeFault()
+        ? node(fault, spec).name() + " " + fault.kind().phrase()
+        : fault.kind().phrase() + strength(fault);
   }
 
   private static String strength(Fault fault) {
-    return fault.kind().isOfAll() ? " (%d %%)".formatted(Math.round(fault.strength() * 100)) : "";
+    return fault.kind().isGlobal() ? " (%d %%)".formatted(Math.round(fault.strength() * 100)) : "";
   }
 
   private static NodeSpec node(Fault fault, ClusterSpec spec) {
@@ -111,7 +111,7 @@ final class FaultInjector {
   }
 
   /** Injects a fault, and returns the action that ends it. */
-  private Runnable carryOut(Fault fault, ClusterSpec spec) {
+  private Runnable inject(Fault fault, ClusterSpec spec) {
     return switch (fault.kind()) {
       case ZONE_LOSS -> ofNodes(fault, spec, node -> zone(node).equals(zone(node(fault, spec))));
       case SHARED_DEPENDENCY -> ofNodes(fault, spec, _ -> true);
@@ -119,7 +119,7 @@ final class FaultInjector {
         SeededRandom random = new SeededRandom(fault.choice());
         List<OperatorCommand> setAndUndo = Operators.endless(spec, random);
         operate(spec, setAndUndo.getFirst());
-        // Somebody notices in the end. Otherwise a long run would do nothing from here on.
+        // An operator undoes it eventually. Otherwise a long run would be idle from here on.
         cloud
             .queue()
             .after(
@@ -151,11 +151,11 @@ final class FaultInjector {
       case RECREATE -> {
         SeededRandom random = new SeededRandom(fault.choice());
         operate(spec, Operators.destroy(spec, random));
-        Duration gap = random.between(Duration.ofSeconds(1), CREATED_ANEW_WITHIN);
+        Duration gap = random.between(Duration.ofSeconds(1), RECREATE_WITHIN);
         cloud.queue().after(gap, () -> operate(spec, new OperatorCommand.Apply(spec)));
         yield () -> {};
       }
-      default -> fault.kind().isOfNode() ? ofNode(fault, spec) : ofWeather(fault);
+      default -> fault.kind().isNodeFault() ? ofNode(fault, spec) : ofCloud(fault);
     };
   }
 
@@ -187,7 +187,7 @@ final class FaultInjector {
     return () -> ends.forEach(Runnable::run);
   }
 
-  private Runnable ofWeather(Fault fault) {
+  private Runnable ofCloud(Fault fault) {
     cloud.faults().begin(fault);
     return () -> cloud.faults().end(fault);
   }
@@ -198,7 +198,7 @@ final class FaultInjector {
       SeededRandom random = new SeededRandom(fault.choice());
       List<String> places = new ArrayList<>(List.of("", "eni-stranger"));
       spec.nodes().forEach(node -> places.add(String.valueOf(node.networkInterface())));
-      cloud.addresses().lead(spec.cluster(), random.pick(addresses), random.pick(places));
+      cloud.addresses().assign(spec.cluster(), random.pick(addresses), random.pick(places));
     }
   }
 
@@ -207,13 +207,13 @@ final class FaultInjector {
         spec.cluster(),
         command,
         reply -> {
-          String words =
+          String description =
               switch (reply) {
                 case Operator.Reply.Done done -> done.message();
                 case Operator.Reply.Refused refused -> "refused: " + refused.why();
                 case Operator.Reply.Unavailable unavailable -> unavailable.why();
               };
-          cloud.history().tell(new Fact.Answered(spec.cluster(), 0, words));
+          cloud.history().emit(new Fact.Answered(spec.cluster(), 0, description));
         });
   }
 }

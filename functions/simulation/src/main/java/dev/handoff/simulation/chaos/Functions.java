@@ -38,15 +38,15 @@ public final class Functions implements Machine.Controller {
   private static final Duration LATE = Duration.ofMinutes(2);
 
   /** How long Monitoring takes to detect absent beats. */
-  private static final Duration ALARM_AT_FIRST = Duration.ofSeconds(5);
+  private static final Duration MIN_ALARM_DELAY = Duration.ofSeconds(5);
 
-  private static final Duration ALARM_AT_LAST = Duration.ofMinutes(2);
+  private static final Duration MAX_ALARM_DELAY = Duration.ofMinutes(2);
 
   private final Cloud cloud;
   private final SeededRandom random;
   private final UnaryOperator<Ports> tampered;
   private final PlanCache plans = new PlanCache();
-  private final Set<String> coming = new HashSet<>();
+  private final Set<String> pending = new HashSet<>();
   private final List<Fiber> fibers = new ArrayList<>();
   private long invocations;
 
@@ -67,9 +67,9 @@ public final class Functions implements Machine.Controller {
     if (cloud.faults().strikes(FaultKind.TRIGGERS_LOST, random)) {
       return;
     }
-    if (coming.add(beat.cluster())) {
+    if (pending.add(beat.cluster())) {
       trigger(() -> {
-        coming.remove(beat.cluster());
+        pending.remove(beat.cluster());
         evaluate(beat.cluster(), Trigger.BEAT);
       });
     }
@@ -93,7 +93,7 @@ public final class Functions implements Machine.Controller {
       cloud
           .queue()
           .after(
-              random.between(ALARM_AT_FIRST, ALARM_AT_LAST),
+              random.between(MIN_ALARM_DELAY, MAX_ALARM_DELAY),
               () -> evaluate(cluster, Trigger.SCHEDULE));
     }
   }
@@ -142,7 +142,7 @@ public final class Functions implements Machine.Controller {
     String text = Json.write(command, OperatorCommand.class);
     cloud
         .history()
-        .tell(
+        .emit(
             new Fact.Commanded(
                 cluster,
                 command,
@@ -176,7 +176,7 @@ public final class Functions implements Machine.Controller {
       String cluster, Trigger trigger, Function<Ports, String> body, Consumer<String> died) {
     long number = ++invocations;
     fibers.removeIf(Fiber::isFinished);
-    cloud.history().tell(new Fact.FunctionBegan(cluster, number, trigger));
+    cloud.history().emit(new Fact.FunctionBegan(cluster, number, trigger));
     Fiber fiber =
         new Fiber(
             cloud.queue(),
@@ -184,13 +184,13 @@ public final class Functions implements Machine.Controller {
               Invocation invocation =
                   new Invocation(cloud, cluster, number, self, random.fork("function" + number));
               try {
-                String strange = body.apply(tampered.apply(invocation.ports()));
+                String anomaly = body.apply(tampered.apply(invocation.ports()));
                 cloud
                     .history()
-                    .tell(new Fact.FunctionEnded(cluster, number, strange, !strange.isEmpty()));
+                    .emit(new Fact.FunctionEnded(cluster, number, anomaly, !anomaly.isEmpty()));
               } catch (Invocation.Killed e) {
                 String how = String.valueOf(e.getMessage());
-                cloud.history().tell(new Fact.FunctionEnded(cluster, number, how, true));
+                cloud.history().emit(new Fact.FunctionEnded(cluster, number, how, true));
                 died.accept(how);
               } catch (RuntimeException e) {
                 crashed(cluster, number, e);

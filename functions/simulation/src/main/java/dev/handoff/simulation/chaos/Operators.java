@@ -99,7 +99,7 @@ final class Operators {
     GroupSpec group = random.pick(spec.groups());
     return switch (random.below(7)) {
       case 0 -> withNodes(spec, node -> new NodeSpec(node.name(), null, null, node.attributes()));
-      case 1 -> withGroups(spec, g -> with(g, Operators::astray));
+      case 1 -> withGroups(spec, g -> with(g, Operators::withMissingTarget));
       case 2 ->
           withGroups(
               spec,
@@ -130,7 +130,7 @@ final class Operators {
   }
 
   /** Allocations and tables that do not exist. */
-  private static Resource astray(Resource resource) {
+  private static Resource withMissingTarget(Resource resource) {
     return switch (resource) {
       case Address.ElasticIp eip ->
           new Address.ElasticIp(eip.name(), eip.allocation() + "-gone", eip.privateIp());

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class PlantedBugs {
 
   private final Set<PlantedBug> bugs;
-  private final Map<String, String> lastLed = new HashMap<>();
-  private long looks;
+  private final Map<String, String> lastTargets = new HashMap<>();
+  private long reads;
 
   PlantedBugs(Set<PlantedBug> bugs) {
     this.bugs = bugs;
@@ -77,9 +77,12 @@ final class PlantedBugs {
     @Override
     public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
       List<Located> located = new ArrayList<>();
-      for (Located truly : real.locate(spec, addresses)) {
-        String led = lastLed.get(spec.cluster() + truly.address().name());
-        located.add(led == null ? truly : new Located(truly.address(), new Place.AtNode(led)));
+      for (Located actual : real.locate(spec, addresses)) {
+        String lastTarget = lastTargets.get(spec.cluster() + actual.address().name());
+        located.add(
+            lastTarget == null
+                ? actual
+                : new Located(actual.address(), new Place.AtNode(lastTarget)));
       }
       return located;
     }
@@ -87,13 +90,13 @@ final class PlantedBugs {
     @Override
     public List<Moved> move(
         ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-      addresses.forEach(address -> lastLed.put(spec.cluster() + address.name(), target.name()));
+      addresses.forEach(address -> lastTargets.put(spec.cluster() + address.name(), target.name()));
       return real.move(spec, addresses, target, current);
     }
 
     @Override
     public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-      addresses.forEach(address -> lastLed.remove(spec.cluster() + address.name()));
+      addresses.forEach(address -> lastTargets.remove(spec.cluster() + address.name()));
       return real.release(spec, addresses, current);
     }
 
@@ -113,21 +116,21 @@ final class PlantedBugs {
 
     @Override
     public Map<String, NodeReading> read(ClusterSpec spec) {
-      Map<String, NodeReading> lies = new LinkedHashMap<>();
+      Map<String, NodeReading> falsified = new LinkedHashMap<>();
       real.read(spec)
           .forEach((node, reading) ->
-              lies.put(
+              falsified.put(
                   node,
                   reading instanceof NodeReading.Heard heard
-                      ? new NodeReading.Heard(lie(heard), heard.orders())
+                      ? new NodeReading.Heard(falsify(heard), heard.orders())
                       : reading));
-      return lies;
+      return falsified;
     }
 
-    private Beat lie(NodeReading.Heard heard) {
+    private Beat falsify(NodeReading.Heard heard) {
       Beat beat = heard.beat();
       return has(PlantedBug.DEAD_LOOK_ALIVE)
-          ? with(beat, beat.sequence() + ++looks, beat.groups(), beat.resources())
+          ? with(beat, beat.sequence() + ++reads, beat.groups(), beat.resources())
           : obedient(beat, heard.orders());
     }
 

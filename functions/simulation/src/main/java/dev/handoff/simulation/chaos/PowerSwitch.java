@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** Switches machines off for the fence; somebody switches them on again later. */
+/** Powers machines off for the fence, and on again later. */
 final class PowerSwitch implements Cloud.Power {
 
   private final Map<String, Map<String, Machine>> machines;

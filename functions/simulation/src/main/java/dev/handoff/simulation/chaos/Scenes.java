@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
  */
 public final class Scenes {
 
-  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Duration MAX_DURATION = Duration.ofHours(24);
 
   /** Some simulations last for weeks with hours between faults, like most real clusters. */
   private static final double CALM = 0.06;
 
-  private static final Duration LEAST_CALM = Duration.ofDays(10);
-  private static final Duration MOST_CALM = Duration.ofDays(40);
+  private static final Duration MIN_CALM = Duration.ofDays(10);
+  private static final Duration MAX_CALM = Duration.ofDays(40);
 
   /** A few simulations have as many clusters as a company. */
   private static final double CROWDED = 0.001;
@@ -76,9 +76,9 @@ public final class Scenes {
   private Scene calm() {
     List<ClusterSpec> specs =
         List.of(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1")));
-    long safety = random.between(LEAST_CALM, MOST_CALM).toNanos();
-    long pace = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
-    return scene(specs, safety, pace, true);
+    long safety = random.between(MIN_CALM, MAX_CALM).toNanos();
+    long meanGap = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
+    return scene(specs, safety, meanGap, true);
   }
 
   private Scene crowded() {
@@ -88,8 +88,8 @@ public final class Scenes {
                 i -> Specs.calm("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
             .toList();
     long safety = random.between(Duration.ofMinutes(15), Duration.ofMinutes(30)).toNanos();
-    long pace = random.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
-    return scene(specs, safety, pace, true);
+    long meanGap = random.between(Duration.ofMillis(500), Duration.ofSeconds(5)).toNanos();
+    return scene(specs, safety, meanGap, true);
   }
 
   private Scene dense() {
@@ -102,20 +102,20 @@ public final class Scenes {
     long interval =
         specs.stream().mapToLong(spec -> spec.beat().interval().toNanos()).min().orElseThrow();
     // Frequent beats cost more, so the duration is scaled to the beat interval.
-    Duration most = Duration.ofNanos(interval).multipliedBy(1_500L / clusters + 1);
+    Duration longest = Duration.ofNanos(interval).multipliedBy(1_500L / clusters + 1);
     long safety =
         Math.clamp(
-            random.between(most.dividedBy(2), most).toNanos(),
+            random.between(longest.dividedBy(2), longest).toNanos(),
             Duration.ofMinutes(15).toNanos(),
-            LONGEST.toNanos());
-    long pace = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
-    List<Fault> faults = faults(specs, safety, pace);
+            MAX_DURATION.toNanos());
+    long meanGap = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
+    List<Fault> faults = faults(specs, safety, meanGap);
     Set<String> lost = lost(specs);
     return new Scene(seed, provider, specs, faults, safety, lost, random.chance(0.6));
   }
 
-  private Scene scene(List<ClusterSpec> specs, long safety, long pace, boolean repaired) {
-    List<Fault> faults = faults(specs, safety, pace);
+  private Scene scene(List<ClusterSpec> specs, long safety, long meanGap, boolean repaired) {
+    List<Fault> faults = faults(specs, safety, meanGap);
     return new Scene(seed, provider, specs, faults, safety, lost(specs), repaired);
   }
 
@@ -139,7 +139,7 @@ public final class Scenes {
     return lost;
   }
 
-  private List<Fault> faults(List<ClusterSpec> specs, long safety, long pace) {
+  private List<Fault> faults(List<ClusterSpec> specs, long safety, long meanGap) {
     List<FaultKind> kinds = new ArrayList<>();
     double share = 0.1 + 0.5 * random.fraction();
     for (FaultKind kind : FaultKind.values()) {
@@ -159,7 +159,7 @@ public final class Scenes {
     long at = Duration.ofMinutes(2).toNanos();
     while (at < safety) {
       faults.add(fault(random.pick(kinds), at, safety, specs));
-      at += random.chance(0.2) ? random.between(0, 3_000_000_000L) : random.between(0, 2 * pace);
+      at += random.chance(0.2) ? random.between(0, 3_000_000_000L) : random.between(0, 2 * meanGap);
     }
     faults.sort(Comparator.comparingLong(Fault::at));
     return faults;
@@ -167,9 +167,9 @@ public final class Scenes {
 
   private Fault fault(FaultKind kind, long at, long safety, List<ClusterSpec> specs) {
     int cluster = random.below(specs.size());
-    long most =
+    long longest =
         random.chance(0.7) ? Duration.ofSeconds(90).toNanos() : Duration.ofMinutes(12).toNanos();
-    long lasting = Math.min(random.between(Duration.ofSeconds(1).toNanos(), most), safety - at);
+    long lasting = Math.min(random.between(Duration.ofSeconds(1).toNanos(), longest), safety - at);
     double strength =
         switch (kind) {
           case FUNCTION_KILLED -> 0.02 + 0.3 * random.fraction();

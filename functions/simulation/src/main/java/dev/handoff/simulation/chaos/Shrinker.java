@@ -16,16 +16,16 @@ import java.util.function.UnaryOperator;
 final class Shrinker {
 
   /** Maximum number of reruns of a scenario. */
-  private static final int MOST_PLAYS = 800;
+  private static final int MAX_RUNS = 800;
 
   private static final long SETTLING = Duration.ofMinutes(5).toNanos();
-  private static final long SHORTEST = Duration.ofSeconds(1).toNanos();
+  private static final long MIN_FAULT_DURATION = Duration.ofSeconds(1).toNanos();
 
   private final Chaos chaos;
   private final Violation violation;
   private final String promise;
   private Scene best;
-  private int plays;
+  private int runs;
 
   private Shrinker(Chaos chaos, Scene scene, Violation violation) {
     this.chaos = chaos;
@@ -102,7 +102,7 @@ final class Shrinker {
     for (int i = 0; i < best.faults().size(); i++) {
       int index = i;
       boolean shorter = true;
-      while (shorter && best.faults().get(i).lasting() > SHORTEST) {
+      while (shorter && best.faults().get(i).lasting() > MIN_FAULT_DURATION) {
         shorter = tryScene(changed(index, f -> f.lasting(f.lasting() / 2)));
       }
     }
@@ -115,12 +115,13 @@ final class Shrinker {
   }
 
   private boolean tryScene(Scene smaller) {
-    if (smaller.equals(best) || plays >= MOST_PLAYS) {
+    if (smaller.equals(best) || runs >= MAX_RUNS) {
       return false;
     }
-    plays++;
+    runs++;
     boolean still =
-        chaos.play(smaller, false).violations().stream().anyMatch(v -> v.promise().equals(promise));
+        chaos.simulate(smaller, false).violations().stream()
+            .anyMatch(v -> v.promise().equals(promise));
     if (still) {
       best = smaller;
     }

@@ -19,7 +19,7 @@ public final class Summary {
     lines.add(
         String.format(
             Locale.ROOT,
-            "worlds      %,d, seeds %d to %d",
+            "runs        %,d, seeds %d to %d",
             report.worlds(),
             report.first(),
             report.last()));
@@ -29,7 +29,7 @@ public final class Summary {
             "simulated   %,.1f hours (%,.1f hours of clusters)",
             report.hours(),
             Report.hours(report.clusterTime())));
-    lines.add("histories   %s; who plays the same ones gets the same".formatted(digest(report)));
+    lines.add("histories   %s; the same seeds give the same digest".formatted(digest(report)));
     lines.add(
         String.format(
             Locale.ROOT,
@@ -39,7 +39,7 @@ public final class Summary {
     lines.add(
         String.format(
             Locale.ROOT,
-            "functions   %,d runs, %.0f an hour; %,d of them died or were turned away",
+            "functions   %,d runs, %.0f an hour; %,d of them died or were rejected",
             tally.evaluations(),
             tally.evaluations() / hours(report),
             tally.killed()));

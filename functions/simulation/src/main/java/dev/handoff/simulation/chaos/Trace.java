@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 public final class Trace {
 
   /** So many lines before the violation are shown in full. */
-  private static final int CLOSE = 80;
+  private static final int CONTEXT_LINES = 80;
 
-  private static final int LONGEST_LINE = 600;
+  private static final int MAX_LINE_LENGTH = 600;
 
   private Trace() {}
 
   /** Shrinks the scenario of a violation, and returns its timeline. */
   public static List<String> of(Chaos chaos, Result result, Violation violation) {
     Scene smallest = Shrinker.shrink(chaos, result.scene(), violation);
-    Result again = chaos.play(smallest, true);
+    Result again = chaos.simulate(smallest, true);
     Violation found =
         again.violations().stream()
             .filter(v -> v.promise().equals(violation.promise()))
@@ -81,23 +81,23 @@ public final class Trace {
 
   private static List<String> timeline(List<History.Line> all, Violation violation) {
     List<History.Line> lines = all.stream().filter(line -> line.at() <= violation.at()).toList();
-    int close = Math.max(0, lines.size() - CLOSE);
-    List<String> told = new ArrayList<>();
+    int close = Math.max(0, lines.size() - CONTEXT_LINES);
+    List<String> output = new ArrayList<>();
     int leftOut = 0;
     for (int i = 0; i < lines.size(); i++) {
       History.Line line = lines.get(i);
       boolean ours = line.cluster().equals(violation.cluster());
       if (i >= close ? ours || isHeadline(line) : isHeadline(line)) {
         if (leftOut > 0) {
-          told.add("              (%,d lines left out)".formatted(leftOut));
+          output.add("              (%,d lines left out)".formatted(leftOut));
         }
         leftOut = 0;
-        told.add("%12s  %s".formatted(time(line.at()), cut(line.words())));
+        output.add("%12s  %s".formatted(time(line.at()), cut(line.words())));
       } else {
         leftOut++;
       }
     }
-    return told;
+    return output;
   }
 
   private static boolean isHeadline(History.Line line) {
@@ -107,8 +107,8 @@ public final class Trace {
         || line.words().startsWith("BROKEN");
   }
 
-  private static String cut(String words) {
-    return words.length() > LONGEST_LINE ? words.substring(0, LONGEST_LINE) + " …" : words;
+  private static String cut(String text) {
+    return text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + " …" : text;
   }
 
   /** Formats virtual time as hours, minutes, seconds and milliseconds. */

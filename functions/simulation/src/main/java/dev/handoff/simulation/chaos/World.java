@@ -39,17 +39,17 @@ import java.util.TreeSet;
 final class World {
 
   private static final Duration STARTS_WITHIN = Duration.ofSeconds(20);
-  private static final Duration PERSON_TRIES_AGAIN = Duration.ofSeconds(5);
+  private static final Duration OPERATOR_RETRY = Duration.ofSeconds(5);
 
   /** How long machines that were off take to be back after the faults. */
   private static final Duration BOOT = Duration.ofSeconds(70);
 
   /** The largest error of a function's wall clock, and so of the times that it stored. */
-  private static final Duration MOST_SKEW = Duration.ofMinutes(10);
+  private static final Duration MAX_SKEW = Duration.ofMinutes(10);
 
   private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
 
-  private static final Duration STAYS_STILL = Duration.ofMinutes(3);
+  private static final Duration STABLE_FOR = Duration.ofMinutes(3);
 
   private final Scene scene;
   private final EventQueue queue = new EventQueue();
@@ -78,12 +78,12 @@ final class World {
   }
 
   /** Runs a scenario from beginning to end. */
-  static Result play(Scene scene, boolean recording, Set<PlantedBug> bugs) {
+  static Result run(Scene scene, boolean recording, Set<PlantedBug> bugs) {
     World world = new World(scene, recording, new PlantedBugs(bugs));
     world.begin();
     world.queue.runUntil(scene.safety());
     world.heal();
-    world.live();
+    world.checkConvergence();
     world.functions.end();
     return new Result(
         scene,
@@ -109,7 +109,9 @@ final class World {
       SeededRandom its = random.fork(spec.cluster());
       queue.after(
           its.between(Duration.ZERO, STARTS_WITHIN),
-          () -> insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec)))));
+          () ->
+              runWithRetry(
+                  spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec)))));
       queue.after(its.between(Duration.ZERO, Bounds.SCHEDULE), () -> schedule(spec, ofCluster));
     }
     injector.begin();
@@ -127,7 +129,7 @@ final class World {
   }
 
   /** Simulates an operator who retries until all commands are done. */
-  private void insist(String cluster, Deque<OperatorCommand> commands) {
+  private void runWithRetry(String cluster, Deque<OperatorCommand> commands) {
     OperatorCommand command = commands.peek();
     if (command == null) {
       return;
@@ -141,9 +143,9 @@ final class World {
                 if (!(reply instanceof Reply.Unavailable)) {
                   commands.remove();
                 }
-                insist(cluster, commands);
+                runWithRetry(cluster, commands);
               };
-          queue.after(reply instanceof Reply.Done ? Duration.ZERO : PERSON_TRIES_AGAIN, next);
+          queue.after(reply instanceof Reply.Done ? Duration.ZERO : OPERATOR_RETRY, next);
         });
   }
 
@@ -159,18 +161,18 @@ final class World {
           }
         }));
     for (ClusterSpec spec : scene.specs()) {
-      history.tell(
+      history.emit(
           new Fact.Healed(
               spec.cluster(),
               "faults have stopped; lost for good: "
                   + scene.lost()
                   + (scene.repaired() ? "; an operator cleans up" : "")));
-      insist(spec.cluster(), new ArrayDeque<>(Operators.repairs(spec, scene.repaired())));
+      runWithRetry(spec.cluster(), new ArrayDeque<>(Operators.repairs(spec, scene.repaired())));
     }
   }
 
   /** The clusters must converge within the bound, and then stay converged. */
-  private void live() {
+  private void checkConvergence() {
     long healed = queue.now();
     Set<String> open = new TreeSet<>();
     scene.specs().forEach(spec -> open.add(spec.cluster()));
@@ -182,7 +184,8 @@ final class World {
         if (open.contains(spec.cluster())) {
           if (!isInForce(spec)) {
             // An earlier destroy or wrong spec landed late. The operator applies the spec again.
-            insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
+            runWithRetry(
+                spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
           }
           List<String> problems = problems(spec);
           boolean late = passed.compareTo(bound(spec)) > 0;
@@ -198,11 +201,11 @@ final class World {
         }
       }
     }
-    queue.runUntil(queue.now() + STAYS_STILL.toNanos());
+    queue.runUntil(queue.now() + STABLE_FOR.toNanos());
     for (ClusterSpec spec : scene.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
         // A command landed after the cluster had converged. The operator applies the spec again.
-        insist(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
+        runWithRetry(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
         queue.runUntil(queue.now() + bound(spec).toNanos());
       }
       boolean changes = forgetsFailures(spec) || undecided.contains(spec.cluster());
@@ -212,12 +215,12 @@ final class World {
       }
       List<String> problems = problems(spec);
       if (!problems.isEmpty()) {
-        broken(spec, "in order, and then no more: " + String.join("; ", problems));
+        broken(spec, "converged, then diverged: " + String.join("; ", problems));
       }
     }
-    if (history.owes()) {
+    if (history.hasPending()) {
       // Committed a moment ago.
-      queue.runUntil(queue.now() + Bounds.TELLING.toNanos());
+      queue.runUntil(queue.now() + Bounds.DELIVERY.toNanos());
     }
     history.end();
   }
@@ -240,7 +243,7 @@ final class World {
   private boolean isUndecided(ClusterSpec spec) {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     return row != null
-        && (row.record().constraints().stream().anyMatch(wish -> wish.until() != null)
+        && (row.record().constraints().stream().anyMatch(constraint -> constraint.until() != null)
             || anyIsParked(row.record())
             || anyIsMistaken(row.record()));
   }
@@ -269,7 +272,7 @@ final class World {
     boolean skewed =
         scene.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_CLOCK);
     Duration bound = BOOT.plus(Bounds.convergence(spec));
-    return skewed ? bound.plus(MOST_SKEW) : bound;
+    return skewed ? bound.plus(MAX_SKEW) : bound;
   }
 
   private List<String> problems(ClusterSpec spec) {
@@ -291,7 +294,7 @@ final class World {
     return cloud.addresses().place(spec, address);
   }
 
-  private void broken(ClusterSpec spec, String words) {
-    history.note(new Violation(Invariants.ACTIVE_IN_TIME, queue.now(), spec.cluster(), words));
+  private void broken(ClusterSpec spec, String message) {
+    history.note(new Violation(Invariants.ACTIVE_IN_TIME, queue.now(), spec.cluster(), message));
   }
 }

@@ -6,21 +6,21 @@ public enum FaultKind {
   NODE_CRASH("loses power, and boots again later"),
   NODE_REBOOT("reboots at once"),
   NODE_LEAVE("shuts down cleanly, and boots again later"),
-  NODE_FREEZE("stands still, clock running"),
-  NODE_PAUSE("stands still, clock and all"),
-  BEACON_CRASH("loses its beacon, services go on; another beacon starts later"),
+  NODE_FREEZE("is paused while its clock runs"),
+  NODE_PAUSE("is paused, and so is its clock"),
+  BEACON_CRASH("loses its beacon while services keep running; a new beacon starts later"),
   ZONE_LOSS("and its whole zone lose power, and boot again later"),
   NODE_CLOCK_JUMP("has its wall clock set wrong"),
   NODE_CLOCK_DRIFT("has a monotonic clock that runs too fast or too slow"),
-  GARBLED_BEAT("writes nonsense, or another's name, where its beat should be"),
+  GARBLED_BEAT("writes a malformed beat, or one with another node's name"),
 
   // The network of a node.
   CUT("cannot reach the store"),
-  REPLIES_LOST("is heard by the store, but no reply comes back"),
+  REPLIES_LOST("reaches the store, but gets no replies"),
   PEERS_UNREADABLE("cannot read its peers' beats"),
-  SLOW_NETWORK("has a network that takes seconds, and overtakes itself"),
-  GATEWAY_LOST("cannot reach what its probe asks for"),
-  PROBE_BLIND("has a probe that cannot be made"),
+  SLOW_NETWORK("has a network that takes seconds and reorders messages"),
+  GATEWAY_LOST("cannot reach the target of its probe"),
+  PROBE_BLIND("has a probe that cannot run"),
   PEERS_LATE("sees its peers' beats late, by a cursor that lags behind"),
 
   // Services.
@@ -33,68 +33,68 @@ public enum FaultKind {
   STOP_HANGS("has a service that only stops when it is killed"),
   STOP_FAILS("has a service that cannot even be killed"),
   CHECK_UNKNOWN("has a monitor that cannot make its check"),
-  FOREIGN_START("has a stopped service that somebody else starts"),
-  FOREIGN_RESTART("has a unit that somebody restarts on purpose"),
+  FOREIGN_START("has a stopped service that is started externally"),
+  FOREIGN_RESTART("has a unit that is restarted externally"),
   DISK_FAILS("has a disk that loses the beacon's files and accepts no new ones"),
   SHARED_DEPENDENCY("and all other nodes lose a database that a service needs"),
 
   // The store, as the functions see it.
-  STORE_DOWN("the store answers no function"),
-  STORE_LOSES_REPLIES("the store loses replies: what was asked may or may not have happened"),
+  STORE_DOWN("the store is down for functions"),
+  STORE_LOSES_REPLIES("the store loses replies: a write may or may not have happened"),
   STORE_THROTTLES("the store leaves some beats unread"),
   STORE_SLOW("the store takes up to a second"),
   INDEX_LAGS("the index of clusters lags behind"),
   CURSORS_EXPIRE("cursors expire before some beats are read"),
 
   // The cloud's addresses.
-  CLOUD_THROTTLES("the cloud refuses calls for the moment"),
+  CLOUD_THROTTLES("the cloud throttles calls"),
   CLOUD_SLOW("the cloud takes seconds"),
-  CLOUD_LOSES_REPLIES("the cloud does what it was asked, and its reply is lost"),
-  CLOUD_LATE("the cloud does what it was asked when nobody expects it any more"),
+  CLOUD_LOSES_REPLIES("the cloud applies a call, but its reply is lost"),
+  CLOUD_LATE("the cloud applies a call after it has timed out"),
   CLOUD_PARTIAL("the cloud switches one of several tables"),
   CLOUD_STALE("the cloud shows addresses where they were a while ago"),
   CLOUD_REFUSES("the cloud refuses to move addresses"),
   CLOUD_DOWN("the cloud does not answer"),
-  CLOUD_UNASSIGNS("the cloud takes a move, and leaves the public IP unassigned"),
-  ETAGS_CHANGE("somebody changes what is about to be changed"),
-  ADDRESS_STRAYS("somebody leads an address elsewhere"),
+  CLOUD_UNASSIGNS("the cloud accepts a move, but leaves the public IP unassigned"),
+  ETAGS_CHANGE("a concurrent change invalidates an ETag"),
+  ADDRESS_STRAYS("an address is moved externally"),
 
   // Functions.
   FUNCTION_KILLED("functions die at an await"),
-  FUNCTION_FROZEN("functions stand still at an await, and go on later"),
+  FUNCTION_FROZEN("functions are paused at an await, and resume later"),
   FUNCTION_DOUBLED("every trigger runs twice"),
   FUNCTION_LATE("triggers come late and out of order"),
   FUNCTION_CLOCK("functions have wrong wall clocks"),
   TRIGGERS_LOST("urgent beats trigger nothing: only the schedule remains"),
-  SCHEDULE_LOST("the schedule does not come"),
+  SCHEDULE_LOST("the schedule does not fire"),
 
-  // What else the controller needs.
+  // Other dependencies of the controller.
   NOTIFIER_FAILS("alerts cannot be sent"),
   JOURNAL_DOWN("the journal does not answer"),
-  FLEET_DOWN("it cannot be known what other clusters lose"),
-  FENCE_FAILS("the cloud powers no machine off"),
+  FLEET_DOWN("the node losses of other clusters cannot be read"),
+  FENCE_FAILS("the cloud fails to power machines off"),
 
-  // People.
+  // Operators.
   OPERATOR("an operator gives a command"),
   FORGOTTEN("an operator sets maintenance, standby or a ban without an end, and forgets it"),
   WRONG_SPEC("an operator applies a spec that is wrong"),
   RESTORE("the record is restored from a backup"),
-  RECREATE("an operator destroys the cluster and creates it anew");
+  RECREATE("an operator destroys and recreates the cluster");
 
-  private final String words;
+  private final String phrase;
 
-  FaultKind(String words) {
-    this.words = words;
+  FaultKind(String phrase) {
+    this.phrase = phrase;
   }
 
-  /** What happens, in words that follow the name of the node if it is about one. */
-  public String words() {
-    return words;
+  /** Returns the description. For a node fault, it follows the node's name. */
+  public String phrase() {
+    return phrase;
   }
 
-  /** What happens, in words that stand alone. */
+  /** Returns the description as a full sentence. */
   public String describe() {
-    return isOfNode() ? "a node " + words : words;
+    return isNodeFault() ? "a node " + phrase : phrase;
   }
 
   /** Whether it happens in a cloud of this provider. */
@@ -107,12 +107,12 @@ public enum FaultKind {
   }
 
   /** Whether it affects all clusters, which share the functions, the store and the cloud. */
-  public boolean isOfAll() {
-    return !isOfNode() && this != ADDRESS_STRAYS && compareTo(OPERATOR) < 0;
+  public boolean isGlobal() {
+    return !isNodeFault() && this != ADDRESS_STRAYS && compareTo(OPERATOR) < 0;
   }
 
   /** Whether it affects one node. */
-  public boolean isOfNode() {
+  public boolean isNodeFault() {
     return compareTo(STORE_DOWN) < 0;
   }
 }

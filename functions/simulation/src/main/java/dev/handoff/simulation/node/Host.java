@@ -77,9 +77,7 @@ final class Host {
           InspectionResult seen =
               service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
           InspectionResult found =
-              service.unknown > 0
-                  ? new InspectionResult.Unclear("simulated: cannot be told")
-                  : seen;
+              service.unknown > 0 ? new InspectionResult.Unclear("simulated: state unknown") : seen;
           machine.feed(new Event.Inspected(action.task(), found));
         },
         () -> {});
@@ -99,7 +97,7 @@ final class Host {
           machine.feed(new Event.StartEnded(task, new TaskResult.Failed("killed by SIGKILL")));
         };
     if (service.startHangs > 0) {
-      machine.truth().spoiled(service.name);
+      machine.truth().markFaulted(service.name);
       tasks.put(task, killed);
       return;
     }
@@ -109,7 +107,7 @@ final class Host {
         () -> {
           service.starts = false;
           if (service.startFails > 0) {
-            machine.truth().spoiled(service.name);
+            machine.truth().markFaulted(service.name);
             runs(service, random.chance(0.3));
             machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
           } else {
@@ -171,10 +169,10 @@ final class Host {
       return;
     }
     Duration timeout = action.monitor().timeout();
-    Duration most = SHORT.compareTo(timeout.dividedBy(2)) < 0 ? SHORT : timeout.dividedBy(2);
+    Duration max = SHORT.compareTo(timeout.dividedBy(2)) < 0 ? SHORT : timeout.dividedBy(2);
     begin(
         task,
-        random.between(1_000_000, most.toNanos()),
+        random.between(1_000_000, max.toNanos()),
         () -> machine.feed(new Event.Monitored(task, outcome(service))),
         () -> {});
   }
@@ -236,7 +234,7 @@ final class Host {
   void crash(Service spec) {
     SimulatedService service = service(spec.name());
     if (service.runs) {
-      machine.truth().spoiled(spec.name());
+      machine.truth().markFaulted(spec.name());
       long instance = service.instance;
       runs(service, false);
       if (spec.kind() instanceof Kind.Supervised) {
@@ -266,10 +264,10 @@ final class Host {
     }
   }
 
-  void spoil(Service spec, Health health) {
+  void degrade(Service spec, Health health) {
     SimulatedService service = service(spec.name());
     if (service.runs) {
-      machine.truth().spoiled(spec.name());
+      machine.truth().markFaulted(spec.name());
       service.health = health;
     }
   }

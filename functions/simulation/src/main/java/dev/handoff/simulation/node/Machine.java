@@ -57,9 +57,9 @@ public final class Machine {
   private int boots;
 
   /** Counts boots and beacons: work that was begun under another number is void. */
-  private long life;
+  private long generation;
 
-  private long beaconLife;
+  private long beaconGeneration;
   private String boot = "";
   private @Nullable BeaconLoop loop;
   private Map<String, FailureRecord> disk = Map.of();
@@ -132,12 +132,12 @@ public final class Machine {
       return;
     }
     on = true;
-    life++;
+    generation++;
     boot = name + "-boot-" + ++boots;
     truth.booted(boot);
     disk = Map.of();
     clock.boot(queue.now(), random.between(1_000_000_000L, 20_000_000_000L));
-    say("boots as " + boot);
+    log("boots as " + boot);
     later(random.between(100_000_000L, 5_000_000_000L), this::startBeacon);
   }
 
@@ -152,8 +152,8 @@ public final class Machine {
     if (on) {
       on = false;
       thawWithoutWork();
-      life++;
-      say(why);
+      generation++;
+      log(why);
       endBeacon();
       host.powerOff();
     }
@@ -169,7 +169,7 @@ public final class Machine {
 
   void startBeacon() {
     if (on && loop == null) {
-      beaconLife++;
+      beaconGeneration++;
       loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
       Plan plan = planOnDisk ? keptPlan : null;
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
@@ -179,7 +179,7 @@ public final class Machine {
   /** Ends the beacon. Its services keep running. */
   void endBeacon() {
     loop = null;
-    beaconLife++;
+    beaconGeneration++;
     alarm = Long.MAX_VALUE;
     host.orphan();
   }
@@ -198,7 +198,7 @@ public final class Machine {
       if (clockToo) {
         clock.stop(queue.now());
       }
-      say("stands still");
+      log("is paused");
     }
   }
 
@@ -206,8 +206,8 @@ public final class Machine {
     if (frozen) {
       frozen = false;
       truth.endUnresponsive(queue.now());
-      clock.goOn(queue.now());
-      say("goes on");
+      clock.resume(queue.now());
+      log("resumes");
       List<Runnable> work = List.copyOf(frozenWork);
       frozenWork.clear();
       work.forEach(Runnable::run);
@@ -224,16 +224,16 @@ public final class Machine {
 
   /** Schedules an action. A power loss cancels it, and a pause delays it. */
   void later(long nanos, Runnable what) {
-    long bornIn = life;
-    queue.after(nanos, () -> arrive(bornIn, what));
+    long startedIn = generation;
+    queue.after(nanos, () -> arrive(startedIn, what));
   }
 
-  private void arrive(long bornIn, Runnable what) {
-    if (life != bornIn) {
+  private void arrive(long startedIn, Runnable what) {
+    if (generation != startedIn) {
       return;
     }
     if (frozen) {
-      frozenWork.add(() -> arrive(bornIn, what));
+      frozenWork.add(() -> arrive(startedIn, what));
     } else {
       what.run();
     }
@@ -246,9 +246,9 @@ public final class Machine {
       return;
     }
     if (frozen) {
-      long bornIn = beaconLife;
+      long startedIn = beaconGeneration;
       frozenWork.add(() -> {
-        if (beaconLife == bornIn) {
+        if (beaconGeneration == startedIn) {
           feed(event);
         }
       });
@@ -268,17 +268,17 @@ public final class Machine {
     if (wake == Long.MAX_VALUE) {
       return;
     }
-    long due = Math.max(clock.worldTime(wake), queue.now());
+    long due = Math.max(clock.virtualTime(wake), queue.now());
     if (due < alarm) {
       alarm = due;
-      long bornIn = beaconLife;
-      long bornAt = due;
-      queue.at(due + random.between(0, TIMER_SLACK), () -> ring(bornIn, bornAt));
+      long startedIn = beaconGeneration;
+      long dueAt = due;
+      queue.at(due + random.between(0, TIMER_SLACK), () -> ring(startedIn, dueAt));
     }
   }
 
-  private void ring(long bornIn, long set) {
-    if (beaconLife != bornIn || alarm != set) {
+  private void ring(long startedIn, long set) {
+    if (beaconGeneration != startedIn || alarm != set) {
       return;
     }
     alarm = Long.MAX_VALUE;
@@ -307,7 +307,7 @@ public final class Machine {
       case Action.RunProbe a -> host.probe(a);
       case Action.Remember a -> disk = diskFaults > 0 ? Map.of() : a.failures();
       case Action.Reboot a -> {
-        say("reboots by itself: " + a.why());
+        log("reboots by itself: " + a.why());
         later(
             random.between(0, 500_000_000L),
             () -> {
@@ -317,16 +317,16 @@ public final class Machine {
       }
       // The invariants concern services, which no lease stops. Interfaces are not simulated.
       case Action.RenewLease _ -> {}
-      case Action.Log a -> say(a.text());
+      case Action.Log a -> log(a.text());
       case Action.Exit _ -> {
-        say("its beacon ends");
+        log("its beacon ends");
         endBeacon();
       }
     }
   }
 
   /** Whether its plan says of a group that it is not managed, as in maintenance. */
-  public boolean isLeftAlone() {
+  public boolean hasUnmanagedGroup() {
     Plan plan = keptPlan;
     return plan != null && !plan.groups().stream().allMatch(GroupSpec::isManaged);
   }
@@ -343,12 +343,12 @@ public final class Machine {
 
   /** Whether that beacon still runs. */
   boolean isBeacon(long number) {
-    return beaconLife == number;
+    return beaconGeneration == number;
   }
 
   /** Returns the number of the current beacon process. Work of an earlier one is void. */
   long beacon() {
-    return beaconLife;
+    return beaconGeneration;
   }
 
   /** Returns the time since the store last accepted a beat of this machine. */
@@ -383,10 +383,10 @@ public final class Machine {
 
   void serviceChanged(String service, boolean runs) {
     truth.runs(service, runs);
-    cloud.history().tell(new Fact.ServiceChanged(cluster, name, service, runs));
+    cloud.history().emit(new Fact.ServiceChanged(cluster, name, service, runs));
   }
 
-  void say(String words) {
-    cloud.history().tell(new Fact.MachineSaid(cluster, name, words));
+  void log(String message) {
+    cloud.history().emit(new Fact.MachineSaid(cluster, name, message));
   }
 }

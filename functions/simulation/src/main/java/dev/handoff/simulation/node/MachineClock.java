@@ -25,7 +25,7 @@ final class MachineClock {
   }
 
   /** Returns the first virtual time at which the machine reads at least this uptime. */
-  long worldTime(long wanted) {
+  long virtualTime(long wanted) {
     double left = (wanted - uptime) / rate;
     return left <= 0 ? anchor : anchor + (long) Math.ceil(left) + 1;
   }
@@ -40,7 +40,7 @@ final class MachineClock {
     stopped = true;
   }
 
-  void goOn(long now) {
+  void resume(long now) {
     settle(now);
     stopped = false;
   }
@@ -50,7 +50,7 @@ final class MachineClock {
     return wallError;
   }
 
-  void setWrong(long millis) {
+  void setWallError(long millis) {
     wallError = millis;
   }
 

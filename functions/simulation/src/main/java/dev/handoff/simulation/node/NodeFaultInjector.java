@@ -15,9 +15,9 @@ import java.util.List;
 public final class NodeFaultInjector {
 
   /** Drift stays within what the spec of isolation allows for. */
-  private static final double MOST_DRIFT = 0.04;
+  private static final double MAX_DRIFT = 0.04;
 
-  private static final long MOST_WRONG = Duration.ofMinutes(15).toMillis();
+  private static final long MAX_CLOCK_ERROR = Duration.ofMinutes(15).toMillis();
 
   private final Machine machine;
   private final Cloud cloud;
@@ -50,13 +50,13 @@ public final class NodeFaultInjector {
         machine.endBeacon();
       }
       case NODE_CLOCK_JUMP ->
-          machine.clock().setWrong((long) ((fault.strength() * 2 - 1) * MOST_WRONG));
+          machine.clock().setWallError((long) ((fault.strength() * 2 - 1) * MAX_CLOCK_ERROR));
       case NODE_CLOCK_DRIFT ->
-          machine.clock().rate(1 + (fault.strength() * 2 - 1) * MOST_DRIFT, queue.now());
+          machine.clock().rate(1 + (fault.strength() * 2 - 1) * MAX_DRIFT, queue.now());
       case GARBLED_BEAT -> {
         cloud.mailbox(machine.key()).garble();
         boolean poweredOff = spec.fence() == Fencing.STOP;
-        if (machine.isLeftAlone() || (machine.hasNoBeacon() && !poweredOff)) {
+        if (machine.hasUnmanagedGroup() || (machine.hasNoBeacon() && !poweredOff)) {
           machine.truth().forget(); // The report of unmanaged or unstoppable services is lost.
         }
       }
@@ -85,7 +85,7 @@ public final class NodeFaultInjector {
         machine.truth().endUnresponsive(queue.now());
         machine.startBeacon();
       }
-      case NODE_CLOCK_JUMP -> machine.clock().setWrong(0);
+      case NODE_CLOCK_JUMP -> machine.clock().setWallError(0);
       case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.now());
       case CUT -> machine.uplink().cut--;
       case DISK_FAILS -> machine.failDisk(-1);
@@ -116,12 +116,12 @@ public final class NodeFaultInjector {
       }
       case SERVICE_HANGS -> {
         if (step > 0) {
-          machine.host().spoil(service, Health.MUTE);
+          machine.host().degrade(service, Health.MUTE);
         }
       }
       case SERVICE_FAILS -> {
         if (step > 0) {
-          machine.host().spoil(service, Health.BAD);
+          machine.host().degrade(service, Health.BAD);
         }
       }
       case SERVICE_FLAPS -> {
@@ -141,7 +141,7 @@ public final class NodeFaultInjector {
         }
       }
       case SHARED_DEPENDENCY -> {
-        machine.truth().spoiled(service.name());
+        machine.truth().markFaulted(service.name());
         state.dependencyLost += step;
       }
       case START_FAILS -> state.startFails += step;
@@ -152,7 +152,7 @@ public final class NodeFaultInjector {
         unresponsive(step);
       }
       case CHECK_UNKNOWN -> state.unknown += step;
-      default -> throw new IllegalArgumentException(fault.kind() + " is of no machine");
+      default -> throw new IllegalArgumentException(fault.kind() + " is not a node fault");
     }
   }
 

@@ -34,7 +34,7 @@ final class SimulatedService {
   int unknown;
   int dependencyLost;
 
-  /** Whether somebody else is restarting it. */
+  /** Whether it is being restarted externally. */
   boolean restarting;
 
   SimulatedService(String name) {

@@ -21,7 +21,7 @@ import java.util.Map;
 final class StoreLink {
 
   /** The interval at which a beacon calls the function, where it must do so itself. */
-  private static final long BETWEEN_CALLS = Duration.ofSeconds(50).toNanos();
+  private static final long CALL_INTERVAL = Duration.ofSeconds(50).toNanos();
 
   private final Machine machine;
   private final Cloud cloud;
@@ -32,9 +32,9 @@ final class StoreLink {
   private final Map<String, PeerBeat> seen = new HashMap<>();
 
   /** When the store last accepted a beat, and when this machine last called the function. */
-  private long heardAt;
+  private long acceptedAt;
 
-  private long calledAt = -BETWEEN_CALLS;
+  private long calledAt = -CALL_INTERVAL;
 
   StoreLink(Machine machine, Cloud cloud, Machine.Controller controller, SeededRandom random) {
     this.machine = machine;
@@ -50,7 +50,7 @@ final class StoreLink {
 
   /** Returns the time since the store last accepted a beat. */
   long quietFor() {
-    return queue.now() - heardAt;
+    return queue.now() - acceptedAt;
   }
 
   void publish(Action.Publish action) {
@@ -58,54 +58,54 @@ final class StoreLink {
         action
             .draft()
             .sentAt(Cloud.BEGINNING.plusNanos(queue.now()).plusMillis(machine.clock().wallError()));
-    long bornIn = machine.beacon();
+    long generation = machine.beacon();
     long sequence = beat.sequence();
     queue.after(
         uplink.delay(),
         () -> {
           if (!uplink.reaches()) {
             if (uplink.noticesLoss()) {
-              answer(bornIn, new Event.BeatFailed(sequence, "simulated: no route"));
+              answer(generation, new Event.BeatFailed(sequence, "simulated: no route"));
             }
             return;
           }
           Mailbox mailbox = cloud.mailbox(machine.key());
           mailbox.put(beat);
           machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.now());
-          heardAt = queue.now();
+          acceptedAt = queue.now();
           if (cloud.provider() != Provider.OCI && beat.urgent()) {
             controller.urgent(beat);
           }
-          taken(bornIn, beat);
+          taken(generation, beat);
         });
   }
 
-  private void acknowledge(long bornIn, long sequence) {
+  private void acknowledge(long generation, long sequence) {
     if (uplink.returns()) {
       Orders orders = cloud.mailbox(machine.key()).orders();
       if (orders != null) {
         machine.truth().hasOrders();
-        orderedBeacon = bornIn;
-      } else if (orderedBeacon == bornIn) {
+        orderedBeacon = generation;
+      } else if (orderedBeacon == generation) {
         machine.truth().forget();
       }
-      answer(bornIn, new Event.BeatAcknowledged(sequence, orders));
+      answer(generation, new Event.BeatAcknowledged(sequence, orders));
     }
   }
 
   /** The store answers; then the beacon reads its orders, and calls the function on OCI. */
-  private void taken(long bornIn, Beat beat) {
+  private void taken(long generation, Beat beat) {
     if (!uplink.returns()) {
       return;
     }
     machine.later(
         uplink.delay(),
         () -> {
-          if (!machine.isBeacon(bornIn)) {
+          if (!machine.isBeacon(generation)) {
             return;
           }
           if (cloud.provider() == Provider.OCI
-              && (beat.urgent() || queue.now() - calledAt >= BETWEEN_CALLS)) {
+              && (beat.urgent() || queue.now() - calledAt >= CALL_INTERVAL)) {
             calledAt = queue.now();
             queue.after(uplink.delay(), () -> call(beat));
           }
@@ -113,9 +113,9 @@ final class StoreLink {
               uplink.delay(),
               () -> {
                 if (uplink.reaches()) {
-                  acknowledge(bornIn, beat.sequence());
+                  acknowledge(generation, beat.sequence());
                 } else if (uplink.noticesLoss()) {
-                  answer(bornIn, new Event.BeatFailed(beat.sequence(), "simulated: no route"));
+                  answer(generation, new Event.BeatFailed(beat.sequence(), "simulated: no route"));
                 }
               });
         });
@@ -132,11 +132,11 @@ final class StoreLink {
     }
   }
 
-  private void answer(long bornIn, Event event) {
+  private void answer(long generation, Event event) {
     machine.later(
         uplink.delay(),
         () -> {
-          if (machine.isBeacon(bornIn)) {
+          if (machine.isBeacon(generation)) {
             machine.feed(event);
           }
         });

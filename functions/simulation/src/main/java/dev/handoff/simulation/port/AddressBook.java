@@ -50,17 +50,17 @@ public final class AddressBook {
   }
 
   /** Points an address directly to an interface; empty: unassigns it. */
-  public void lead(String cluster, Address address, String networkInterface) {
-    slots(address).forEach(slot -> lead(cluster, address, slot, networkInterface));
+  public void assign(String cluster, Address address, String networkInterface) {
+    slots(address).forEach(slot -> assign(cluster, address, slot, networkInterface));
   }
 
-  void lead(String cluster, Address address, String slot, String networkInterface) {
+  void assign(String cluster, Address address, String slot, String networkInterface) {
     Entry old = entries.get(slot);
     String before = old == null ? "" : old.where;
     if (!before.equals(networkInterface)) {
       entries.put(slot, new Entry(networkInterface, before, queue.now()));
       history.truth(cluster).strayed(address.name(), queue.now());
-      history.tell(new Fact.Led(cluster, slot, networkInterface));
+      history.emit(new Fact.Led(cluster, slot, networkInterface));
     }
   }
 

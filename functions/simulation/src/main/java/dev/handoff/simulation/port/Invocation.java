@@ -29,7 +29,7 @@ public final class Invocation {
     }
   }
 
-  private static final long MOST_SKEW = Duration.ofMinutes(10).toMillis();
+  private static final long MAX_SKEW = Duration.ofMinutes(10).toMillis();
 
   private final Cloud cloud;
   private final String cluster;
@@ -51,12 +51,12 @@ public final class Invocation {
     this.begun = cloud.queue().now();
     boolean wrong = cloud.faults().strikes(FaultKind.FUNCTION_CLOCK, random);
     if (wrong) {
-      truth().clocksWrong(begun + Duration.ofMillis(MOST_SKEW).toNanos());
+      truth().clocksWrong(begun + Duration.ofMillis(MAX_SKEW).toNanos());
     }
-    this.skewMillis = wrong ? random.between(-MOST_SKEW, MOST_SKEW) : random.between(-20, 20);
+    this.skewMillis = wrong ? random.between(-MAX_SKEW, MAX_SKEW) : random.between(-20, 20);
   }
 
-  /** What the production code runs on. */
+  /** Returns the ports for the production code. */
   public Ports ports() {
     return new Ports(
         new SimulatedStore(this),
@@ -98,11 +98,11 @@ public final class Invocation {
     return new View(number, begun, record, readings);
   }
 
-  void knows(@Nullable ClusterRecord newest) {
+  void observe(@Nullable ClusterRecord newest) {
     record = newest;
   }
 
-  void knows(Map<String, NodeReading> newest) {
+  void observe(Map<String, NodeReading> newest) {
     readings = newest;
   }
 
@@ -111,23 +111,23 @@ public final class Invocation {
   }
 
   /** A suspension point: the request is in transit. */
-  void enter(String call, long least, long most) {
+  void enter(String call, long min, long max) {
     calls++;
-    perish("before " + call);
-    sleep(random.between(least, most) / 2);
+    maybeKillOrPause("before " + call);
+    sleep(random.between(min, max) / 2);
   }
 
   /** A suspension point: the reply is in transit. */
-  void leave(String call, long least, long most) {
-    sleep(random.between(least, most) / 2);
-    perish("after " + call);
+  void leave(String call, long min, long max) {
+    sleep(random.between(min, max) / 2);
+    maybeKillOrPause("after " + call);
   }
 
   int calls() {
     return calls;
   }
 
-  private void perish(String where) {
+  private void maybeKillOrPause(String where) {
     if (strikes(FaultKind.FUNCTION_KILLED)) {
       throw new Killed(where);
     }
@@ -141,11 +141,11 @@ public final class Invocation {
   }
 
   /** Schedules an action that runs even if this function dies. */
-  void later(Duration least, Duration most, Runnable what) {
-    cloud.queue().after(random.between(least, most), what);
+  void later(Duration min, Duration max, Runnable what) {
+    cloud.queue().after(random.between(min, max), what);
   }
 
-  ActiveFaults weather() {
+  ActiveFaults activeFaults() {
     return cloud.faults();
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Mailbox {
 
   /** One in so many routine beats passes through JSON. */
-  private static final int WRITTEN_OUT = 16;
+  private static final int JSON_SAMPLE_RATE = 16;
 
   private @Nullable Beat beat;
   private @Nullable Beat parsed;
@@ -49,13 +49,13 @@ public final class Mailbox {
     return plan;
   }
 
-  /** What a peer sees of the beat; null: nothing that it could read. */
+  /** Returns the beat as a peer sees it; null: none is readable. */
   public @Nullable PeerBeat peerBeat(String key) {
     return beat == null || garbage != null ? null : new PeerBeat(key, beat.boot(), beat.sequence());
   }
 
   /**
-   * What the controller reads of the node.
+   * Returns the node's state as the controller reads it.
    *
    * @param orders as they were read. Beat and orders are two items, so they may be of two moments
    */
@@ -73,14 +73,14 @@ public final class Mailbox {
     return parsed.cluster().equals(spec.cluster()) && parsed.node().equals(node)
         ? new NodeReading.Heard(parsed, orders)
         : new NodeReading.Malformed(
-            Json.write(parsed), "its beat speaks for " + parsed.node(), orders);
+            Json.write(parsed), "its beat names node " + parsed.node(), orders);
   }
 
   /** Whether the beat reports nothing new since the last one that the controller read. */
   private boolean isRoutine(Beat next) {
     Beat last = writtenOut;
     return last != null
-        && ++routines % WRITTEN_OUT != 0
+        && ++routines % JSON_SAMPLE_RATE != 0
         && next.boot().equals(last.boot())
         && next.urgent() == last.urgent()
         && next.leaving() == last.leaving()
@@ -124,7 +124,8 @@ public final class Mailbox {
     try {
       T read = Json.read(Json.write(value), type);
       if (!read.equals(value)) {
-        throw new IllegalStateException(type + " changes in its text: " + Json.write(value));
+        throw new IllegalStateException(
+            type + " changes in a JSON round trip: " + Json.write(value));
       }
       return read;
     } catch (MalformedEvent e) {

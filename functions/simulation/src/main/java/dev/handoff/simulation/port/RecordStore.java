@@ -22,7 +22,7 @@ public final class RecordStore {
   private static final int BACKUPS = 200;
 
   /** One in so many records that differ only in their last beats passes through JSON. */
-  private static final int WRITTEN_OUT = 64;
+  private static final int JSON_SAMPLE_RATE = 64;
 
   private final Map<String, Row> rows = new TreeMap<>();
   private final Map<String, List<Row>> backups = new TreeMap<>();
@@ -61,7 +61,7 @@ public final class RecordStore {
     Row row = new Row(version, next);
     rows.put(cluster, row);
     backUp(cluster, row);
-    history.tell(
+    history.emit(
         new Fact.Committed(
             cluster, row.version, before == null ? null : before.record, row.record, function));
     return true;
@@ -74,7 +74,7 @@ public final class RecordStore {
     }
     rows.remove(cluster);
     backups.remove(cluster); // A destroyed cluster is never restored.
-    history.tell(new Fact.Committed(cluster, expected, before.record, null, function));
+    history.emit(new Fact.Committed(cluster, expected, before.record, null, function));
     return true;
   }
 
@@ -91,13 +91,13 @@ public final class RecordStore {
     }
     Row old = kept.get((int) (back * (kept.size() - 1)));
     rows.put(cluster, old);
-    history.tell(new Fact.Committed(cluster, old.version, before.record, old.record, 0));
+    history.emit(new Fact.Committed(cluster, old.version, before.record, old.record, 0));
   }
 
   /** Checks that a record survives its JSON. Parts that repeat are checked only now and then. */
   private void checkJson(ClusterRecord next, @Nullable ClusterRecord before) {
     boolean routine = before != null && next.equalsIgnoringBeats(before);
-    if (routine && ++routines % WRITTEN_OUT != 0) {
+    if (routine && ++routines % JSON_SAMPLE_RATE != 0) {
       return;
     }
     boolean sameSpec = before != null && before.spec().equals(next.spec());
@@ -105,7 +105,7 @@ public final class RecordStore {
     String text = Json.write(written);
     queue.note(text.hashCode());
     if (!parsed(text).equals(written)) {
-      throw new IllegalStateException("a record changes in its text: " + text);
+      throw new IllegalStateException("a record changes in a JSON round trip: " + text);
     }
   }
 

@@ -27,12 +27,12 @@ import java.util.function.BooleanSupplier;
 final class SimulatedAddresses implements Addresses {
 
   private static final Duration LATE = Duration.ofSeconds(12);
-  private static final long PATIENCE = Duration.ofSeconds(8).toNanos();
+  private static final long TIMEOUT = Duration.ofSeconds(8).toNanos();
   private static final long QUICK = Duration.ofMillis(40).toNanos();
   private static final long USUAL = Duration.ofMillis(400).toNanos();
   private static final long SLOW = Duration.ofSeconds(3).toNanos();
   private static final long BACKOFF = Duration.ofMillis(100).toNanos();
-  private static final long MOST_BACKOFF = Duration.ofSeconds(2).toNanos();
+  private static final long MAX_BACKOFF = Duration.ofSeconds(2).toNanos();
 
   private final Invocation function;
   private final AddressBook book;
@@ -44,7 +44,7 @@ final class SimulatedAddresses implements Addresses {
 
   @Override
   public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    function.enter("locate", QUICK, most());
+    function.enter("locate", QUICK, maxLatency());
     boolean down = function.strikes(FaultKind.CLOUD_DOWN);
     List<Located> located = new ArrayList<>();
     for (Address address : addresses) {
@@ -60,7 +60,7 @@ final class SimulatedAddresses implements Addresses {
     return located;
   }
 
-  private long most() {
+  private long maxLatency() {
     return function.strikes(FaultKind.CLOUD_SLOW) ? SLOW : USUAL;
   }
 
@@ -114,10 +114,10 @@ final class SimulatedAddresses implements Addresses {
     }
     long start = function.cloud().queue().now();
     long backoff = BACKOFF;
-    boolean doubtful = false;
+    boolean indeterminate = false;
     View permitted = first;
     while (true) {
-      function.enter("move", QUICK, most());
+      function.enter("move", QUICK, maxLatency());
       Attempt attempt = attempt(spec, address, target, permitted);
       function.leave("move", QUICK, USUAL);
       switch (attempt) {
@@ -127,19 +127,19 @@ final class SimulatedAddresses implements Addresses {
         case REFUSED -> {
           return new Moved.Refused(address, "simulated: refused");
         }
-        case SILENT -> doubtful = true;
+        case SILENT -> indeterminate = true;
         case TURNED_AWAY -> {}
       }
       long pause = function.random().between(backoff / 2, backoff);
-      if (function.cloud().queue().now() - start + pause >= PATIENCE) {
-        return new Moved.Unknown(address, "simulated: given up, doubtful " + doubtful);
+      if (function.cloud().queue().now() - start + pause >= TIMEOUT) {
+        return new Moved.Unknown(address, "simulated: timed out, indeterminate: " + indeterminate);
       }
       function.sleep(pause);
-      backoff = Math.min(backoff * 2, MOST_BACKOFF);
+      backoff = Math.min(backoff * 2, MAX_BACKOFF);
       Optional<View> still = permission(current);
       if (still.isEmpty()) {
-        return doubtful
-            ? new Moved.Unknown(address, "simulated: overtaken in doubt")
+        return indeterminate
+            ? new Moved.Unknown(address, "simulated: superseded, result unknown")
             : new Moved.NotCurrent(address);
       }
       permitted = still.get();
@@ -162,11 +162,11 @@ final class SimulatedAddresses implements Addresses {
     function
         .cloud()
         .history()
-        .tell(new Fact.Asked(spec.cluster(), group, address.name(), target.name(), permitted));
+        .emit(new Fact.Asked(spec.cluster(), group, address.name(), target.name(), permitted));
     if (!book.exists(address)) {
       return Attempt.REFUSED;
     }
-    Runnable lead = change(spec, address, networkInterface);
+    Runnable effect = change(spec, address, networkInterface);
     if (function.strikes(FaultKind.CLOUD_THROTTLES)) {
       return Attempt.TURNED_AWAY;
     }
@@ -180,50 +180,50 @@ final class SimulatedAddresses implements Addresses {
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_LOSES_REPLIES)) {
-      lead.run();
+      effect.run();
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_LATE)) {
-      function.later(Duration.ofMillis(100), Duration.ofSeconds(45), lead);
+      function.later(Duration.ofMillis(100), Duration.ofSeconds(45), effect);
       return Attempt.SILENT;
     }
     if (function.strikes(FaultKind.CLOUD_PARTIAL)) {
       String slot = AddressBook.slots(address).getFirst();
-      book.lead(spec.cluster(), address, slot, networkInterface);
+      book.assign(spec.cluster(), address, slot, networkInterface);
       return Attempt.SILENT;
     }
-    if (isOracles() && address instanceof Address.PublicIp) {
-      return throughNowhere(spec, address, networkInterface);
+    if (isOci() && address instanceof Address.PublicIp) {
+      return unassignThenAssign(spec, address, networkInterface);
     }
     if (function.random().chance(0.5)) {
-      lead.run();
+      effect.run();
     } else {
       // Accepted at once, effective a little later.
-      function.later(Duration.ofMillis(100), Duration.ofSeconds(5), lead);
+      function.later(Duration.ofMillis(100), Duration.ofSeconds(5), effect);
     }
     return Attempt.DONE;
   }
 
-  private boolean isOracles() {
+  private boolean isOci() {
     return function.cloud().provider() == Provider.OCI;
   }
 
   /** Returns the effect of a call. A conditional call has none if another change came first. */
   private Runnable change(ClusterSpec spec, Address address, String networkInterface) {
-    if (!isOracles()) {
-      return () -> book.lead(spec.cluster(), address, networkInterface);
+    if (!isOci()) {
+      return () -> book.assign(spec.cluster(), address, networkInterface);
     }
     List<Long> tag = book.tag(address);
     return () -> {
       if (book.tag(address).equals(tag)) {
-        book.lead(spec.cluster(), address, networkInterface);
+        book.assign(spec.cluster(), address, networkInterface);
       }
     };
   }
 
   /** Unassigns a public IP and assigns it later. The second step may fail silently. */
-  private Attempt throughNowhere(ClusterSpec spec, Address address, String networkInterface) {
-    book.lead(spec.cluster(), address, "");
+  private Attempt unassignThenAssign(ClusterSpec spec, Address address, String networkInterface) {
+    book.assign(spec.cluster(), address, "");
     if (function.strikes(FaultKind.CLOUD_UNASSIGNS)) {
       function.leave("poll", QUICK, USUAL);
       return Attempt.TURNED_AWAY;
@@ -247,7 +247,7 @@ final class SimulatedAddresses implements Addresses {
   }
 
   private Moved released(ClusterSpec spec, Address address) {
-    function.enter("release", QUICK, most());
+    function.enter("release", QUICK, maxLatency());
     if (!book.exists(address) || function.strikes(FaultKind.CLOUD_REFUSES)) {
       return new Moved.Refused(address, "simulated: refused");
     }
@@ -255,7 +255,7 @@ final class SimulatedAddresses implements Addresses {
       return new Moved.Unknown(address, "simulated: no reply");
     }
     if (book.place(spec, address) instanceof Place.AtNode) {
-      book.lead(spec.cluster(), address, "");
+      book.assign(spec.cluster(), address, "");
     }
     boolean lost = function.strikes(FaultKind.CLOUD_LOSES_REPLIES);
     function.leave("release", QUICK, USUAL);

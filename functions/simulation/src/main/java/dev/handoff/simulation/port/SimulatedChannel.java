@@ -44,7 +44,7 @@ final class SimulatedChannel implements NodeChannel {
               ? new NodeReading.Unreadable("simulated: the store does not answer")
               : mailbox(spec, node).reading(spec, node.name(), orders.get(node.name())));
     }
-    function.knows(readings);
+    function.observe(readings);
     SimulatedStore.leave(function, "read-beats");
     return readings;
   }

@@ -20,21 +20,21 @@ final class SimulatedJournal implements Journal {
   @Override
   public List<JournalEntry> append(List<JournalEntry> entries) {
     SimulatedStore.enter(function, "append");
-    List<JournalEntry> news = new ArrayList<>();
+    List<JournalEntry> added = new ArrayList<>();
     for (JournalEntry entry : entries) {
       if (function.strikes(FaultKind.JOURNAL_DOWN)) {
         throw unavailable();
       }
       if (function.cloud().journal(entry.cluster()).add(entry)) {
-        news.add(entry);
-        function.cloud().history().tell(new Fact.Appended(entry.cluster(), entry));
+        added.add(entry);
+        function.cloud().history().emit(new Fact.Appended(entry.cluster(), entry));
       }
     }
     if (function.strikes(FaultKind.JOURNAL_DOWN)) {
       throw unavailable();
     }
     SimulatedStore.leave(function, "append");
-    return news;
+    return added;
   }
 
   @Override

@@ -37,6 +37,6 @@ final class SimulatedNotifier implements Notifier {
   }
 
   private void receive(Alert alert) {
-    function.cloud().history().tell(new Fact.Received(alert.cluster(), alert));
+    function.cloud().history().emit(new Fact.Received(alert.cluster(), alert));
   }
 }

@@ -27,12 +27,12 @@ final class SimulatedStore implements ClusterStore {
   }
 
   /** Returns the current maximum duration of a store call. */
-  static long most(Invocation function) {
+  static long maxLatency(Invocation function) {
     return function.strikes(FaultKind.STORE_SLOW) ? SLOW : USUAL;
   }
 
   static void enter(Invocation function, String call) {
-    function.enter(call, QUICK, most(function));
+    function.enter(call, QUICK, maxLatency(function));
   }
 
   static void leave(Invocation function, String call) {
@@ -46,10 +46,10 @@ final class SimulatedStore implements ClusterStore {
     boolean down = function.strikes(FaultKind.STORE_DOWN);
     leave(function, "read");
     if (down) {
-      function.knows((ClusterRecord) null);
+      function.observe((ClusterRecord) null);
       return new Reading.Unreadable("simulated: the store does not answer");
     }
-    function.knows(row == null ? null : row.record());
+    function.observe(row == null ? null : row.record());
     return row == null ? new Reading.Absent() : new Reading.Found(row.version(), row.record());
   }
 
@@ -68,7 +68,7 @@ final class SimulatedStore implements ClusterStore {
     }
     boolean done = records.swap(cluster, expected, version, next, function.number());
     if (done) {
-      function.knows(next);
+      function.observe(next);
     }
     leave(function, "commit");
     return done ? new Commit.Committed(version) : new Commit.Conflict();

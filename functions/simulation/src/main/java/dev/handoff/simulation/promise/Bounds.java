@@ -14,7 +14,7 @@ public final class Bounds {
   private static final Duration EVALUATION = Duration.ofSeconds(20).plusSeconds(11);
 
   /** The time from a commit to its delivery, by the committing function or the next one. */
-  public static final Duration TELLING = SCHEDULE.plus(EVALUATION);
+  public static final Duration DELIVERY = SCHEDULE.plus(EVALUATION);
 
   /** What the controller gives a node beyond its own timeouts. */
   private static final Duration GRACE = Duration.ofSeconds(2);
@@ -38,16 +38,16 @@ public final class Bounds {
 
   /** One handover, with the schedule as the only trigger between its phases. */
   static Duration handover(ClusterSpec spec, GroupSpec group) {
-    Duration told = spec.beat().interval().multipliedBy(2).plus(GRACE);
+    Duration reportTime = spec.beat().interval().multipliedBy(2).plus(GRACE);
     return group
         .stopTime()
-        .plus(told)
+        .plus(reportTime)
         .plus(SCHEDULE)
         .plus(LATE)
         .plus(EVALUATION)
         .plus(SCHEDULE)
         .plus(group.startTime())
-        .plus(told)
+        .plus(reportTime)
         .plus(SCHEDULE);
   }
 

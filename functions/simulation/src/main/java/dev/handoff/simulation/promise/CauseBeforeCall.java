@@ -22,7 +22,7 @@ final class CauseBeforeCall implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     switch (fact) {
       case Fact.Committed committed ->
           committed
@@ -52,7 +52,7 @@ final class CauseBeforeCall implements Invariant {
     if (group.phase() instanceof Phase.Moving moving
         && moving.handover().cause() instanceof Cause.Drift
         && !drifted.contains(asked.group())) {
-      verdicts.broken(asked.line() + " because of a drift that no entry tells of");
+      verdicts.broken(asked.line() + " because of a drift that no entry records");
     }
   }
 }

@@ -55,12 +55,12 @@ public final class Convergence {
       convergence.problems.add("the cluster is held: " + record.hold().describe());
     }
     if (anyAlive) {
-      spec.groups().forEach(convergence::look);
+      spec.groups().forEach(convergence::check);
     }
     return convergence.problems;
   }
 
-  private void look(GroupSpec group) {
+  private void check(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     List<String> eligible =
         record.spec().nodes().stream()
@@ -73,10 +73,10 @@ public final class Convergence {
       return;
     }
     if (isToStayStopped(group)
-        || isHeldByOneThatIsNoMore(assignment)
-        || isHeldByWhatIsBlocked(group, assignment)
-        || isLeftAloneForAnother(assignment)
-        || missesAnother(group)
+        || isHeldByLostNode(assignment)
+        || isHeldByBlockedService(group, assignment)
+        || awaitsOtherNode(assignment)
+        || lacksColocationPrimary(group)
         || (owner != null && isBlocked(group, owner))) {
       return;
     }
@@ -113,7 +113,7 @@ public final class Convergence {
    * Whether the group waits for a person: a node last reported it running and shut down, or a lost
    * node last reported it unmanaged, so that isolation has not stopped it.
    */
-  private boolean isHeldByOneThatIsNoMore(Assignment assignment) {
+  private boolean isHeldByLostNode(Assignment assignment) {
     return record.spec().fence() == Fencing.NONE
         && assignment.hold() instanceof Hold.StopFailed(String node)
         && (record.node(node).presence() == NodeRecord.Presence.LEFT
@@ -122,7 +122,7 @@ public final class Convergence {
   }
 
   /** A service that a spec has added runs on another node, which is lost, or has it blocked. */
-  private boolean isLeftAloneForAnother(Assignment assignment) {
+  private boolean awaitsOtherNode(Assignment assignment) {
     return assignment.awaitingProbes().stream()
         .anyMatch(service ->
             record.spec().nodes().stream()
@@ -138,7 +138,7 @@ public final class Convergence {
    * Whether the group's colocation primary runs nowhere, which lowers every node's score. As in
    * Pacemaker, a part of the group may then score higher elsewhere than the whole.
    */
-  private boolean missesAnother(GroupSpec group) {
+  private boolean lacksColocationPrimary(GroupSpec group) {
     return record.spec().constraints().stream()
         .anyMatch(constraint ->
             constraint instanceof Constraint.Colocation beside
@@ -148,7 +148,7 @@ public final class Convergence {
   }
 
   /** A blocked service may still run on another node. A person must act, and is alerted. */
-  private boolean isHeldByWhatIsBlocked(GroupSpec group, Assignment assignment) {
+  private boolean isHeldByBlockedService(GroupSpec group, Assignment assignment) {
     return assignment.hold() instanceof Hold.StopFailed(String node) && isBlocked(group, node);
   }
 

@@ -137,7 +137,7 @@ public sealed interface Fact {
   record Led(String cluster, String slot, String where) implements Fact {
     @Override
     public String line() {
-      return "cloud  " + slot + " leads to " + (where.isEmpty() ? "nothing" : where);
+      return "cloud  " + slot + " points to " + (where.isEmpty() ? "nothing" : where);
     }
   }
 

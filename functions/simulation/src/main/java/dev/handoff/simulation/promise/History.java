@@ -46,7 +46,7 @@ public final class History {
   }
 
   /** Records a fact. */
-  public void tell(Fact fact) {
+  public void emit(Fact fact) {
     String line = fact.line();
     if (line != null) {
       queue.note(line.hashCode());
@@ -55,7 +55,7 @@ public final class History {
       }
     }
     tally.see(fact);
-    if (fact instanceof Fact.Trouble trouble && trouble.fault().kind().isOfAll()) {
+    if (fact instanceof Fact.Trouble trouble && trouble.fault().kind().isGlobal()) {
       checkers.keySet().forEach(cluster -> show(fact, cluster));
     } else {
       show(fact, fact.cluster());
@@ -70,13 +70,13 @@ public final class History {
 
   private void show(Fact fact, String cluster) {
     for (Invariant invariant : checkers.getOrDefault(cluster, List.of())) {
-      invariant.see(fact, truth(cluster), verdicts(invariant.name(), cluster));
+      invariant.observe(fact, truth(cluster), verdicts(invariant.name(), cluster));
     }
   }
 
   /** Whether a checker still waits for something that may be in flight. */
-  public boolean owes() {
-    return checkers.values().stream().flatMap(List::stream).anyMatch(Invariant::owes);
+  public boolean hasPending() {
+    return checkers.values().stream().flatMap(List::stream).anyMatch(Invariant::hasPending);
   }
 
   /** Runs the final checks at the end of the simulation. */

@@ -7,10 +7,10 @@ public interface Invariant {
   String name();
 
   /** Checks a fact. */
-  void see(Fact fact, Truth truth, Verdicts verdicts);
+  void observe(Fact fact, Truth truth, Verdicts verdicts);
 
   /** Whether this checker still waits for something that may be in flight. */
-  default boolean owes() {
+  default boolean hasPending() {
     return false;
   }
 
@@ -23,6 +23,6 @@ public interface Invariant {
     /** The moment of the fact, in nanoseconds. */
     long now();
 
-    void broken(String words);
+    void broken(String message);
   }
 }

@@ -25,7 +25,7 @@ final class NeverTwice implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     ClusterRecord record = truth.record();
     if (!(fact instanceof Fact.ServiceChanged changed) || !changed.running() || record == null) {
       return;

@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 final class NoAlertLost implements Invariant {
 
   /** Beyond so many the outbox gives up on a topic that refuses. */
-  private static final int CROWDED = 100;
+  private static final int OUTBOX_LIMIT = 100;
 
   /** The undelivered alerts and the unwritten journal entries, by id. */
-  private final Map<String, JournalEntry> owed = new TreeMap<>();
+  private final Map<String, JournalEntry> undelivered = new TreeMap<>();
 
   private final Map<String, JournalEntry> unwritten = new TreeMap<>();
   private final Map<String, String> received = new HashMap<>();
@@ -34,7 +34,7 @@ final class NoAlertLost implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     switch (fact) {
       case Fact.Committed committed -> committed(committed);
       case Fact.Appended appended -> appended(appended.entry(), verdicts);
@@ -47,29 +47,29 @@ final class NoAlertLost implements Invariant {
     ClusterRecord after = committed.after();
     if (after == null) {
       // A destroyed cluster has delivered everything, except what the topic refused.
-      owed.clear();
+      undelivered.clear();
       unwritten.clear();
       return;
     }
     if (committed.isRestore()) {
       // A restore loses the pending entries that are newer than the backup.
       Set<String> kept = ids(after);
-      owed.keySet().retainAll(kept);
+      undelivered.keySet().retainAll(kept);
       unwritten.keySet().retainAll(kept);
       return;
     }
-    if (after.outbox().size() > CROWDED) {
-      owed.clear();
+    if (after.outbox().size() > OUTBOX_LIMIT) {
+      undelivered.clear();
     }
     if (after.deletion() != null && after.deletion().done()) {
       // Alerts that the topic refuses during a deletion are dropped, even if the deletion is
       // cancelled afterwards.
-      owed.keySet().retainAll(ids(after));
+      undelivered.keySet().retainAll(ids(after));
     }
     for (JournalEntry entry : committed.entries()) {
       unwritten.put(entry.id(), entry);
-      if (after.spec().topic() != null && Alerts.isTold(entry)) {
-        owed.put(entry.id(), entry);
+      if (after.spec().topic() != null && Alerts.needsAlert(entry)) {
+        undelivered.put(entry.id(), entry);
       }
     }
   }
@@ -90,11 +90,11 @@ final class NoAlertLost implements Invariant {
     if (before != null && !before.equals(alert.json())) {
       verdicts.broken("alert " + alert.id() + " means two things: " + before + alert.json());
     }
-    owed.remove(alert.id());
+    undelivered.remove(alert.id());
     if ("true".equals(alert.attributes().get("resolves"))) {
       // The alert that resolves an incident also covers its unsent beginning.
       String incident = alert.attributes().getOrDefault("incident", "");
-      owed.values().removeIf(entry -> isBeginningOf(incident, entry));
+      undelivered.values().removeIf(entry -> isBeginningOf(incident, entry));
     }
   }
 
@@ -107,15 +107,15 @@ final class NoAlertLost implements Invariant {
   }
 
   @Override
-  public boolean owes() {
-    return !owed.isEmpty() || !unwritten.isEmpty();
+  public boolean hasPending() {
+    return !undelivered.isEmpty() || !unwritten.isEmpty();
   }
 
   @Override
   public void end(Truth truth, Verdicts verdicts) {
-    Optional<JournalEntry> lost = owed.values().stream().findFirst();
+    Optional<JournalEntry> lost = undelivered.values().stream().findFirst();
     lost.ifPresent(
-        entry -> verdicts.broken(owed.size() + " alerts never came, the first: " + entry));
+        entry -> verdicts.broken(undelivered.size() + " alerts never came, the first: " + entry));
     if (!unwritten.isEmpty()) {
       verdicts.broken("never in the journal: " + String.join(" ", unwritten.keySet()));
     }

@@ -19,7 +19,7 @@ final class NoMoveWithoutReason implements Invariant {
 
   private static final long QUIET = Duration.ofMinutes(10).toNanos();
 
-  private long lastTrouble;
+  private long lastDisturbance;
 
   @Override
   public String name() {
@@ -27,10 +27,10 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     switch (fact) {
       case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Commanded _ ->
-          lastTrouble = verdicts.now();
+          lastDisturbance = verdicts.now();
       case Fact.Committed committed when committed.after() != null && !committed.isRestore() ->
           committed.entries().forEach(entry -> check(entry, committed, truth, verdicts));
       default -> {}
@@ -49,7 +49,7 @@ final class NoMoveWithoutReason implements Invariant {
     }
     if (entry.happening() instanceof ClusterEvent.NodeSilent silent
         && !wasSilent(silent.node(), committed.after(), truth, verdicts.now())) {
-      verdicts.broken(silent.node() + " was called silent, but its beats came");
+      verdicts.broken(silent.node() + " was declared unreachable, but its beats came");
     }
   }
 
@@ -65,11 +65,11 @@ final class NoMoveWithoutReason implements Invariant {
       case Cause.NodeLeft c when truth.node(c.node()).left() < 0 -> Optional.of("it never left");
       case Cause.NodeRebooted c when !hasRebooted(truth.node(c.node()), begun.group(), committed) ->
           Optional.of("it has not");
-      case Cause.ServiceFailed c when !truth.node(c.node()).wasSpoiled(c.resource()) ->
+      case Cause.ServiceFailed c when !truth.node(c.node()).wasFaulted(c.resource()) ->
           Optional.of("nothing was wrong with it");
       case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.StartFailed _
           when isQuiet(begun.group(), record, now) ->
-          Optional.of("nothing had happened for " + Duration.ofNanos(now - lastTrouble));
+          Optional.of("nothing had happened for " + Duration.ofNanos(now - lastDisturbance));
       default -> Optional.empty();
     };
   }
@@ -108,6 +108,6 @@ final class NoMoveWithoutReason implements Invariant {
         record.spec().groups().stream()
             .flatMap(g -> g.services().stream())
             .anyMatch(s -> s.runs() == Service.Runs.EVERYWHERE);
-    return !runsOut && !external && now - lastTrouble > QUIET + 2 * startTime.toNanos();
+    return !runsOut && !external && now - lastDisturbance > QUIET + 2 * startTime.toNanos();
   }
 }

@@ -9,10 +9,10 @@ import java.util.Map;
 final class NoRunningInCircles implements Invariant {
 
   /** An action may be undone externally during one evaluation, but not this often. */
-  private static final int OFTEN = 4;
+  private static final int REPEAT_LIMIT = 4;
 
   private long function;
-  private final Map<ClusterEvent, Integer> told = new HashMap<>();
+  private final Map<ClusterEvent, Integer> counts = new HashMap<>();
 
   @Override
   public String name() {
@@ -20,19 +20,20 @@ final class NoRunningInCircles implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     // The entries of a restored backup are not new decisions.
     if (!(fact instanceof Fact.Committed committed) || committed.isRestore()) {
       return;
     }
     if (committed.function() != function) {
-      told.clear();
+      counts.clear();
       function = committed.function();
     }
     for (JournalEntry entry : committed.entries()) {
-      if (told.merge(entry.happening(), 1, Integer::sum) == OFTEN) {
+      if (counts.merge(entry.happening(), 1, Integer::sum) == REPEAT_LIMIT) {
         verdicts.broken(
-            "function %d decided %d times: %s".formatted(function, OFTEN, entry.happening()));
+            "function %d decided %d times: %s"
+                .formatted(function, REPEAT_LIMIT, entry.happening()));
       }
     }
   }

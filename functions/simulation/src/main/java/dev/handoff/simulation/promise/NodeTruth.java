@@ -12,19 +12,19 @@ import java.util.TreeSet;
 public final class NodeTruth {
 
   /** So many long silences are remembered. */
-  private static final int REMEMBERED = 16;
+  private static final int MAX_SILENCES = 16;
 
   /** A time in which the store got no beat of the node. */
   record Silence(long from, long to) {}
 
-  private final long worthNoting;
+  private final long minSilence;
   private final Deque<Silence> silences = new ArrayDeque<>();
   private final Map<String, Integer> faults = new HashMap<>();
   private final Set<String> running = new TreeSet<>();
   private final Set<String> disowned = new HashSet<>();
   private final Set<String> foreign = new HashSet<>();
   private final Set<String> doubled = new HashSet<>();
-  private final Set<String> heardOf = new HashSet<>();
+  private final Set<String> seenBoots = new HashSet<>();
   private final Set<String> overtaken = new HashSet<>();
   private String lastBoot = "";
   private String boot = "";
@@ -36,8 +36,8 @@ public final class NodeTruth {
   private long lastUnresponsive = Long.MIN_VALUE / 2;
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
-  NodeTruth(long worthNoting) {
-    this.worthNoting = worthNoting;
+  NodeTruth(long minSilence) {
+    this.minSilence = minSilence;
   }
 
   /** The machine is switched on. */
@@ -60,19 +60,19 @@ public final class NodeTruth {
 
   /** Notes that the record was restored from a backup. */
   void restored() {
-    overtaken.addAll(heardOf);
+    overtaken.addAll(seenBoots);
   }
 
   /** A beat has arrived in the store. */
   public void arrived(String ofBoot, long ofSequence, boolean leaving, long at) {
-    if (lastArrival >= 0 && at - lastArrival >= worthNoting) {
+    if (lastArrival >= 0 && at - lastArrival >= minSilence) {
       silences.addLast(new Silence(lastArrival, at));
-      if (silences.size() > REMEMBERED) {
+      if (silences.size() > MAX_SILENCES) {
         silences.removeFirst();
       }
     }
     lastArrival = at;
-    if (heardOf.add(ofBoot) && !ofBoot.equals(lastBoot)) {
+    if (seenBoots.add(ofBoot) && !ofBoot.equals(lastBoot)) {
       overtaken.add(ofBoot);
     }
     boot = ofBoot;
@@ -108,11 +108,11 @@ public final class NodeTruth {
   }
 
   /** A service was made to fail, by the plan or as a consequence of it. */
-  public void spoiled(String service) {
+  public void markFaulted(String service) {
     faults.merge(service, 1, Integer::sum);
   }
 
-  boolean wasSpoiled(String service) {
+  boolean wasFaulted(String service) {
     return faults.containsKey(service);
   }
 
@@ -127,7 +127,7 @@ public final class NodeTruth {
     }
   }
 
-  /** Records whether the running instance was started by somebody other than the beacon. */
+  /** Records whether the running instance was started externally. */
   public void startedFromOutside(String service, boolean outside) {
     if (outside) {
       foreign.add(service);

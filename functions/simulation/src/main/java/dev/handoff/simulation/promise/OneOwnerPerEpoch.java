@@ -21,7 +21,7 @@ final class OneOwnerPerEpoch implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     if (!(fact instanceof Fact.Committed committed)) {
       return;
     }

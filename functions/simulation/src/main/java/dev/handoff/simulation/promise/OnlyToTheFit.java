@@ -21,7 +21,7 @@ final class OnlyToTheFit implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     if (!(fact instanceof Fact.Asked asked)) {
       return;
     }
@@ -31,7 +31,7 @@ final class OnlyToTheFit implements Invariant {
       return;
     }
     Optional<String> unfit =
-        isHeldFast(record, asked.group(), asked.node())
+        isPinned(record, asked.group(), asked.node())
             ? Optional.empty()
             : unfit(record, asked.group(), asked.node(), asked.address());
     unfit.ifPresent(why -> verdicts.broken(asked.line() + ", but " + why));
@@ -41,7 +41,7 @@ final class OnlyToTheFit implements Invariant {
   }
 
   /** A group with a blocked service stays where it is with its addresses, despite any ban. */
-  private static boolean isHeldFast(ClusterRecord record, String group, String node) {
+  private static boolean isPinned(ClusterRecord record, String group, String node) {
     return node.equals(record.group(group).owner())
         && record.spec().group(group).stream()
             .flatMap(spec -> spec.services().stream())

@@ -37,7 +37,7 @@ final class ServedOrReported implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     switch (fact) {
       case Fact.FaultBegan began -> quietSince = Math.max(quietSince, began.fault().until());
       case Fact.Commanded _, Fact.Healed _ -> quietSince = Math.max(quietSince, verdicts.now());

@@ -13,7 +13,7 @@ final class StillWhenBlind implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     if (!(fact instanceof Fact.Asked asked)) {
       return;
     }

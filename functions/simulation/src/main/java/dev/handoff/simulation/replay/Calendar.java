@@ -22,8 +22,8 @@ final class Calendar {
   }
 
   /** Aligns a virtual time with a journal time. */
-  void set(long world, Instant recorded) {
-    settings.put(world, recorded);
+  void set(long virtualTime, Instant recorded) {
+    settings.put(virtualTime, recorded);
   }
 
   /** Returns how far the simulation's clock is behind the journal's at the start. */
@@ -32,14 +32,14 @@ final class Calendar {
   }
 
   /** Converts a journal time to virtual nanoseconds, by the current alignment. */
-  long world(Instant recorded) {
+  long virtualTime(Instant recorded) {
     Map.Entry<Long, Instant> last = settings.lastEntry();
     return Math.max(0, last.getKey() + Duration.between(last.getValue(), recorded).toNanos());
   }
 
   /** Converts a virtual time to the journal's time. The result never goes back. */
-  Instant recorded(Instant world) {
-    long nanos = Duration.between(Cloud.BEGINNING, world).toNanos();
+  Instant recorded(Instant virtualTime) {
+    long nanos = Duration.between(Cloud.BEGINNING, virtualTime).toNanos();
     Map.Entry<Long, Instant> setting = settings.floorEntry(Math.max(0, nanos));
     Instant recorded = setting.getValue().plusNanos(nanos - setting.getKey());
     Map.Entry<Long, Instant> next = settings.higherEntry(setting.getKey());

@@ -100,16 +100,16 @@ public record Comparison(
    *
    * @param recordedSpec the spec of the control; null: there is none
    * @param changedSpec the other spec
-   * @param audience receives the journal time that the replay under the other spec has reached, on
+   * @param progress receives the journal time that the replay under the other spec has reached, on
    *     another thread
    */
   public static Comparison of(
       Past past,
       @Nullable ClusterSpec recordedSpec,
       ClusterSpec changedSpec,
-      Consumer<Instant> audience) {
-    CompletableFuture<Replayed> other = Replay.begin(past, changedSpec, audience);
-    Replayed control = recordedSpec == null ? null : Replay.play(past, recordedSpec);
+      Consumer<Instant> progress) {
+    CompletableFuture<Replayed> other = Replay.begin(past, changedSpec, progress);
+    Replayed control = recordedSpec == null ? null : Replay.run(past, recordedSpec);
     Replayed changed = Replay.result(other);
     Pace pace = Pace.of(past.entries());
     ClusterSpec then = recordedSpec == null ? changedSpec : recordedSpec;

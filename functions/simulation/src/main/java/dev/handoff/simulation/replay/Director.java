@@ -17,34 +17,39 @@ final class Director {
   /** Skipped time ends this long before the next event. */
   private static final Duration AHEAD = Duration.ofMinutes(1);
 
-  private static final long LOOKS = Duration.ofMillis(250).toNanos();
-  private static final int LOOKS_IN_ORDER = 4;
-  private static final int MOST_LOOKS = 120;
+  private static final long POLL_INTERVAL = Duration.ofMillis(250).toNanos();
+  private static final int SETTLED_POLLS = 4;
+  private static final int MAX_POLLS = 120;
 
   private record Cue(Instant at, boolean waits, Runnable what) {}
 
   private final Past past;
-  private final Stage stage;
+  private final ReplayCluster stage;
   private final Calendar calendar;
   private final Duration quiet;
-  private final Consumer<Instant> audience;
+  private final Consumer<Instant> progress;
   private final List<Cue> cues = new ArrayList<>();
 
   /** When the last event was injected. It takes a moment until that is reported. */
-  private long befallen = Long.MIN_VALUE / 2;
+  private long lastEventAt = Long.MIN_VALUE / 2;
 
   /**
    * Creates the scheduler of a replay.
    *
    * @param quiet the time after which an event has no further effects
-   * @param audience receives the time of each scheduled event when it is reached
+   * @param progress receives the time of each scheduled event when it is reached
    */
-  Director(Past past, Stage stage, Calendar calendar, Duration quiet, Consumer<Instant> audience) {
+  Director(
+      Past past,
+      ReplayCluster stage,
+      Calendar calendar,
+      Duration quiet,
+      Consumer<Instant> progress) {
     this.past = past;
     this.stage = stage;
     this.calendar = calendar;
     this.quiet = quiet;
-    this.audience = audience;
+    this.progress = progress;
   }
 
   /**
@@ -57,48 +62,48 @@ final class Director {
   }
 
   /** Runs all events, up to the end of the journal plus the given time. */
-  void play(Duration after) {
+  void runAll(Duration after) {
     cues.sort(Comparator.comparing(Cue::at));
     Instant before = past.from();
     for (Cue cue : cues) {
       goTo(before, cue.at);
-      if (cue.waits && wasInOrder(cue.at)) {
+      if (cue.waits && wasSettled(cue.at)) {
         await(cue.at);
       }
-      audience.accept(cue.at);
+      progress.accept(cue.at);
       cue.what.run();
       if (cue.waits) {
-        befallen = stage.agenda().now();
+        lastEventAt = stage.eventQueue().now();
       }
       before = cue.at;
     }
     goTo(before, past.to());
-    stage.agenda().runUntil(stage.agenda().now() + after.toNanos());
+    stage.eventQueue().runUntil(stage.eventQueue().now() + after.toNanos());
   }
 
   private void goTo(Instant from, Instant to) {
     if (Duration.between(from, to).compareTo(quiet.plus(AHEAD)) > 0) {
-      stage.agenda().runUntil(calendar.world(from.plus(quiet)));
-      calendar.set(stage.agenda().now(), to.minus(AHEAD));
+      stage.eventQueue().runUntil(calendar.virtualTime(from.plus(quiet)));
+      calendar.set(stage.eventQueue().now(), to.minus(AHEAD));
     }
-    stage.agenda().runUntil(Math.max(stage.agenda().now(), calendar.world(to)));
+    stage.eventQueue().runUntil(Math.max(stage.eventQueue().now(), calendar.virtualTime(to)));
   }
 
   private void await(Instant recorded) {
-    long since = stage.agenda().now() - befallen;
-    if (since >= LOOKS * LOOKS_IN_ORDER && stage.isInOrder()) {
+    long since = stage.eventQueue().now() - lastEventAt;
+    if (since >= POLL_INTERVAL * SETTLED_POLLS && stage.isSettled()) {
       return;
     }
-    int inOrder = 0;
-    for (int look = 0; look < MOST_LOOKS && inOrder < LOOKS_IN_ORDER; look++) {
-      stage.agenda().runUntil(stage.agenda().now() + LOOKS);
-      inOrder = stage.isInOrder() ? inOrder + 1 : 0;
+    int settledPolls = 0;
+    for (int poll = 0; poll < MAX_POLLS && settledPolls < SETTLED_POLLS; poll++) {
+      stage.eventQueue().runUntil(stage.eventQueue().now() + POLL_INTERVAL);
+      settledPolls = stage.isSettled() ? settledPolls + 1 : 0;
     }
-    calendar.set(stage.agenda().now(), recorded);
+    calendar.set(stage.eventQueue().now(), recorded);
   }
 
   /** Whether every handover and every failure in the journal had ended by then. */
-  private boolean wasInOrder(Instant at) {
+  private boolean wasSettled(Instant at) {
     return Quiescence.isAtTheEndOf(
         past.entries().stream().filter(entry -> entry.at().isBefore(at)).toList());
   }

@@ -97,18 +97,18 @@ final class DowntimeCalculator {
       Map<String, String> owners,
       ClusterSpec spec,
       Pace pace) {
-    DowntimeCalculator ledger = new DowntimeCalculator(spec, pace);
-    owners.forEach((group, owner) -> ledger.account(group).ownedBy(owner));
+    DowntimeCalculator calculator = new DowntimeCalculator(spec, pace);
+    owners.forEach((group, owner) -> calculator.account(group).ownedBy(owner));
     int next = 0;
     for (JournalEntry entry : entries) {
       while (next < past.occurrences().size()
           && !past.occurrences().get(next).at().isAfter(entry.at())) {
-        ledger.take(past.occurrences().get(next++));
+        calculator.take(past.occurrences().get(next++));
       }
-      ledger.take(entry);
+      calculator.take(entry);
     }
-    past.occurrences().stream().skip(next).forEach(ledger::take);
-    return ledger.close(past.to());
+    past.occurrences().stream().skip(next).forEach(calculator::take);
+    return calculator.close(past.to());
   }
 
   private Account account(String group) {

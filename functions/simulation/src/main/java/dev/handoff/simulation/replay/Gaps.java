@@ -13,12 +13,12 @@ import java.util.Set;
 final class Gaps {
 
   /** More gaps than these, and the journal was filtered. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_LISTED = 3;
 
-  private final Set<String> words = new LinkedHashSet<>();
+  private final Set<String> messages = new LinkedHashSet<>();
 
-  List<String> words() {
-    return List.copyOf(words);
+  List<String> messages() {
+    return List.copyOf(messages);
   }
 
   /** Entries are numbered without gaps; an export that has some was filtered or cut. */
@@ -29,63 +29,63 @@ final class Gaps {
       long number = entries.get(i).number();
       if (number > before + 1) {
         missing++;
-        if (missing <= MOST_NAMED) {
-          words.add(
+        if (missing <= MAX_LISTED) {
+          messages.add(
               "entries %d to %d of the journal are missing: was it exported with a filter?"
                   .formatted(before + 1, number - 1));
         }
       }
     }
-    if (missing > MOST_NAMED) {
-      words.add("and %d more gaps of the same kind".formatted(missing - MOST_NAMED));
+    if (missing > MAX_LISTED) {
+      messages.add("and %d more gaps of the same kind".formatted(missing - MAX_LISTED));
     }
   }
 
-  void earlierLife(JournalEntry next) {
-    words.add(
-        "the cluster was destroyed and created anew: what came before entry %d is left out"
+  void recreated(JournalEntry next) {
+    messages.add(
+        "the cluster was destroyed and recreated: entries before entry %d are ignored"
             .formatted(next.number()));
   }
 
   void specChanged(Instant at, List<String> changes) {
-    words.add(
+    messages.add(
         "the spec was changed at %s (%s): the journal does not hold what it was before and after,"
                 .formatted(at.truncatedTo(ChronoUnit.SECONDS), String.join(", ", changes))
-            + " so one spec is played throughout");
+            + " so one spec is used throughout");
   }
 
   void appeared(String node, Instant at) {
-    words.add(
-        "%s was first heard at %s: before that it is taken to have been off"
+    messages.add(
+        "%s first reported at %s: it is assumed to have been off before"
             .formatted(node, at.truncatedTo(ChronoUnit.SECONDS)));
   }
 
-  void takenForCut(String node) {
-    words.add(
-        "%s was silent for less than %d s, and is taken to have been cut off: machines do not"
-                .formatted(node, Silence.BOOT.toSeconds())
-            + " boot that fast (--silence off plays it without power)");
+  void assumedCut(String node) {
+    messages.add(
+        "%s was unreachable for less than %d s, and is assumed to have been cut off: "
+            + "machines do not".formatted(node, Silence.BOOT.toSeconds())
+            + " boot that fast (--silence off assumes a power loss)");
   }
 
-  void takenForOff(String node) {
-    words.add(
+  void assumedOff(String node) {
+    messages.add(
         node
-            + " was silent for long, and is taken to have been off; it may have run, and not have"
-            + " been heard (--silence cut plays it that way)");
+            + " was unreachable for a long time, and is assumed to have been off; it may "
+            + "have been running (--silence cut assumes that)");
   }
 
   void failedBefore(ClusterEvent.ResourceFailed failed) {
-    words.add(
+    messages.add(
         "%s had failed on %s before the journal begins (its first entry counts %d): those"
                 .formatted(failed.resource(), failed.node(), failed.failCount())
-            + " failures are not played");
+            + " failures are not replayed");
   }
 
   void refusedByCloud() {
-    words.add("the cloud refused to move addresses, or was slow: here it moves them at once");
+    messages.add("the cloud refused to move addresses, or was slow: here it moves them at once");
   }
 
   void heldBy(Hold hold) {
-    words.add("what led to a hold is not played (" + hold.describe() + ")");
+    messages.add("the cause of a hold is not replayed (" + hold.describe() + ")");
   }
 }

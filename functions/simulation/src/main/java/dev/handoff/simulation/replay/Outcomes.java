@@ -30,7 +30,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     Map<Occurrence, List<JournalEntry>> answers = new HashMap<>();
     List<JournalEntry> unasked = new ArrayList<>();
     for (JournalEntry entry : outcomes(entries)) {
-      Occurrence occurrence = asked(entry, occurrences);
+      Occurrence occurrence = findCause(entry, occurrences);
       if (occurrence == null) {
         unasked.add(entry);
       } else {
@@ -56,7 +56,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     List<JournalEntry> outcomes = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
       JournalEntry entry = entries.get(i);
-      boolean told =
+      boolean isOutcome =
           switch (entry.happening()) {
             case ClusterEvent.OwnerChanged _,
                 ClusterEvent.GroupStopped _,
@@ -84,7 +84,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
                 ClusterEvent.DriftFound _ ->
                 false;
           };
-      if (told) {
+      if (isOutcome) {
         outcomes.add(entry);
       }
     }
@@ -126,7 +126,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
   }
 
   /** The newest occurrence that the entry names as its cause, or else that it came right after. */
-  private static @Nullable Occurrence asked(JournalEntry entry, List<Occurrence> occurrences) {
+  private static @Nullable Occurrence findCause(JournalEntry entry, List<Occurrence> occurrences) {
     Cause cause = cause(entry.happening());
     Occurrence newest = null;
     for (Occurrence occurrence : occurrences.reversed()) {

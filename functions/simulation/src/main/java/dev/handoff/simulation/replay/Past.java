@@ -39,7 +39,7 @@ public record Past(
     occurrences = List.copyOf(occurrences);
     gaps = List.copyOf(gaps);
     if (entries.isEmpty()) {
-      throw new IllegalArgumentException("a past without entries");
+      throw new IllegalArgumentException("the journal has no entries");
     }
   }
 
@@ -55,9 +55,9 @@ public record Past(
 
   /** Returns the time of the earliest entry or event. */
   public Instant from() {
-    Instant told = entries.getFirst().at();
-    return occurrences.isEmpty() || occurrences.getFirst().at().isAfter(told)
-        ? told
+    Instant recorded = entries.getFirst().at();
+    return occurrences.isEmpty() || occurrences.getFirst().at().isAfter(recorded)
+        ? recorded
         : occurrences.getFirst().at();
   }
 
@@ -68,10 +68,10 @@ public record Past(
 
   /** Returns the initial owner of a group; null: none, or the journal does not show it. */
   public @Nullable String owner(GroupSpec group) {
-    String told = owners.get(group.name());
+    String recorded = owners.get(group.name());
     boolean moved = entries.stream().anyMatch(entry -> isHandover(entry, group.name()));
-    return told != null || moved
-        ? told
+    return recorded != null || moved
+        ? recorded
         : group.exclusiveServices().stream()
             .map(service -> users.get(service.name()))
             .filter(Objects::nonNull)

@@ -51,9 +51,9 @@ final class PastReader {
   }
 
   Past read(List<JournalEntry> journal) {
-    entries = lastLife(journal);
+    entries = lastIncarnation(journal);
     if (entries.isEmpty()) {
-      throw new IllegalArgumentException("a journal that tells of no cluster");
+      throw new IllegalArgumentException("the journal has no entries to replay");
     }
     boolean created =
         entries.getFirst().happening() instanceof ClusterEvent.SpecApplied applied
@@ -63,27 +63,27 @@ final class PastReader {
       take(i, entries.get(i), created);
     }
     occurrences.sort(Comparator.comparing(Occurrence::at));
-    return new Past(entries, created, owners, users, absent, occurrences, gaps.words());
+    return new Past(entries, created, owners, users, absent, occurrences, gaps.messages());
   }
 
   /** Returns the entries after the last destroy, or those before it if there are none. */
-  private List<JournalEntry> lastLife(List<JournalEntry> journal) {
+  private List<JournalEntry> lastIncarnation(List<JournalEntry> journal) {
     List<JournalEntry> sorted =
         journal.stream().distinct().sorted(Comparator.comparing(JournalEntry::at)).toList();
-    List<JournalEntry> life = new ArrayList<>();
+    List<JournalEntry> current = new ArrayList<>();
     List<JournalEntry> earlier = new ArrayList<>();
     for (JournalEntry entry : sorted) {
       if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
-        earlier = life.isEmpty() ? earlier : life;
-        life = new ArrayList<>();
+        earlier = current.isEmpty() ? earlier : current;
+        current = new ArrayList<>();
       } else {
-        if (life.isEmpty() && !earlier.isEmpty()) {
-          gaps.earlierLife(entry);
+        if (current.isEmpty() && !earlier.isEmpty()) {
+          gaps.recreated(entry);
         }
-        life.add(entry);
+        current.add(entry);
       }
     }
-    return life.isEmpty() ? earlier : life;
+    return current.isEmpty() ? earlier : current;
   }
 
   private void take(int index, JournalEntry entry, boolean created) {
@@ -151,9 +151,9 @@ final class PastReader {
     Duration lasted = back == null ? null : Duration.between(since, back);
     Absence absence = this.silence.of(lasted);
     if (this.silence == Silence.AUTO && absence == Absence.CUT) {
-      gaps.takenForCut(silent.node());
+      gaps.assumedCut(silent.node());
     } else if (this.silence == Silence.AUTO) {
-      gaps.takenForOff(silent.node());
+      gaps.assumedOff(silent.node());
     }
     goes(new Occurrence.NodeGoes(since, silent.node(), absence));
   }
@@ -190,13 +190,13 @@ final class PastReader {
 
   /** The group's own entry adds nothing to that of the service which did not start. */
   private void notStarted(int index, Instant at, ClusterEvent.StartFailed failed) {
-    boolean told =
+    boolean recorded =
         occurrences.stream()
             .anyMatch(o ->
                 o instanceof Occurrence.StartFails earlier
                     && earlier.node().equals(failed.node())
                     && Duration.between(earlier.at(), at).compareTo(ONE_START) < 0);
-    if (!told) {
+    if (!recorded) {
       startFails(index, at, failed.group(), failed.node());
     }
     known.add(failed.node());
@@ -207,14 +207,14 @@ final class PastReader {
     Instant begun = at;
     for (JournalEntry entry : entries.subList(0, index + 1).reversed()) {
       boolean recent = Duration.between(entry.at(), at).compareTo(ONE_START) < 0;
-      boolean led =
+      boolean caused =
           switch (entry.happening()) {
             case ClusterEvent.HandoverBegun h -> node.equals(h.to());
             case ClusterEvent.ResourceFailed h ->
                 h.node().equals(node) && h.resource().equals(target) && entry.at().isBefore(at);
             default -> false;
           };
-      if (recent && led) {
+      if (recent && caused) {
         begun = entry.at();
         break;
       }

@@ -43,13 +43,13 @@ public final class Replay {
   private static final Duration BEFORE_CREATION = Duration.ofMinutes(1);
 
   private final Past past;
-  private final PlayedSpec played;
-  private final Stage stage;
+  private final ReplaySpec played;
+  private final ReplayCluster stage;
   private final Director director;
-  private final Duration lead;
+  private final Duration setupTime;
   private final Calendar calendar;
   private final Map<Occurrence, String> refusals = new HashMap<>();
-  private final Map<String, NodeFaultInjector> mischief = new TreeMap<>();
+  private final Map<String, NodeFaultInjector> injectors = new TreeMap<>();
   private final List<String> gaps;
   private final Map<String, String> owners = new TreeMap<>();
 
@@ -58,19 +58,19 @@ public final class Replay {
 
   private final Map<Occurrence.StartFails, Fault> failing = new HashMap<>();
 
-  private Replay(Past past, ClusterSpec spec, Consumer<Instant> audience) {
+  private Replay(Past past, ClusterSpec spec, Consumer<Instant> progress) {
     this.past = past;
-    this.lead = past.created() ? BEFORE_CREATION : settles(spec).multipliedBy(3);
-    this.calendar = new Calendar(past.from().minus(lead));
-    this.played = PlayedSpec.of(spec, calendar.shift());
+    this.setupTime = past.created() ? BEFORE_CREATION : settles(spec).multipliedBy(3);
+    this.calendar = new Calendar(past.from().minus(setupTime));
+    this.played = ReplaySpec.of(spec, calendar.shift());
     this.gaps = new ArrayList<>(played.gaps());
-    this.stage = new Stage(played.spec());
+    this.stage = new ReplayCluster(played.spec());
     this.director =
         new Director(
-            past, stage, calendar, settles(spec).plus(SettleTime.of(past, spec)), audience);
+            past, stage, calendar, settles(spec).plus(SettleTime.of(past, spec)), progress);
     for (var node : played.spec().nodes()) {
       Machine machine = stage.machine(node.name());
-      mischief.put(node.name(), new NodeFaultInjector(machine, stage.cloud(), played.spec()));
+      injectors.put(node.name(), new NodeFaultInjector(machine, stage.cloud(), played.spec()));
     }
   }
 
@@ -80,23 +80,23 @@ public final class Replay {
    * @param spec with every node and group of the past
    * @throws IllegalStateException if the replay itself fails
    */
-  public static Replayed play(Past past, ClusterSpec spec) {
+  public static Replayed run(Past past, ClusterSpec spec) {
     return result(begin(past, spec, at -> {}));
   }
 
   /**
    * Starts a replay. Several may run concurrently.
    *
-   * @param audience receives the journal time that the replay has reached
+   * @param progress receives the journal time that the replay has reached
    */
   static CompletableFuture<Replayed> begin(
-      Past past, ClusterSpec spec, Consumer<Instant> audience) {
+      Past past, ClusterSpec spec, Consumer<Instant> progress) {
     // Simulations use virtual threads, and switch fastest if a virtual thread drives them too.
     CompletableFuture<Replayed> result = new CompletableFuture<>();
     Thread.ofVirtual()
         .start(() -> {
           try {
-            result.complete(new Replay(past, spec, audience).play());
+            result.complete(new Replay(past, spec, progress).run());
           } catch (RuntimeException | Error e) {
             result.completeExceptionally(e);
           }
@@ -117,14 +117,14 @@ public final class Replay {
     }
   }
 
-  private Replayed play() {
+  private Replayed run() {
     if (past.created()) {
       director.cue(past.from(), false, this::apply);
     } else {
       prepare();
     }
     past.occurrences().forEach(this::arrange);
-    director.play(settles(played.spec()));
+    director.runAll(settles(played.spec()));
     List<JournalEntry> entries =
         stage.end().stream()
             .map(this::asRecorded)
@@ -151,8 +151,8 @@ public final class Replay {
       }
     }
     apply();
-    long settled = lead.toNanos() / 3;
-    stage.agenda().runUntil(settled);
+    long settled = setupTime.toNanos() / 3;
+    stage.eventQueue().runUntil(settled);
     Deque<OperatorCommand> moves = new ArrayDeque<>();
     Deque<OperatorCommand> clears = new ArrayDeque<>();
     for (GroupSpec group : played.spec().groups()) {
@@ -163,9 +163,9 @@ public final class Replay {
       }
     }
     inTurn(moves);
-    stage.agenda().runUntil(settled * 2);
+    stage.eventQueue().runUntil(settled * 2);
     inTurn(clears);
-    stage.agenda().runUntil(lead.toNanos() - 1);
+    stage.eventQueue().runUntil(setupTime.toNanos() - 1);
     for (GroupSpec group : played.spec().groups()) {
       String was = past.owner(group);
       String is = stage.owner(group.name());
@@ -196,7 +196,7 @@ public final class Replay {
           case Occurrence.NodeReboots reboots -> reboots.at().minus(BOOT);
           default -> occurrence.at();
         };
-    director.cue(at, waits(occurrence), () -> befall(occurrence));
+    director.cue(at, waits(occurrence), () -> inject(occurrence));
     if (occurrence instanceof Occurrence.StartFails fails && fails.until() != null) {
       director.cue(fails.until(), false, () -> canStart(fails));
     }
@@ -225,7 +225,7 @@ public final class Replay {
     return gone == null || usual.isAfter(gone.at()) ? usual : gone.at().plusMillis(1);
   }
 
-  private void befall(Occurrence occurrence) {
+  private void inject(Occurrence occurrence) {
     switch (occurrence) {
       case Occurrence.ServiceFails o -> begin(o.node(), FaultKind.SERVICE_CRASH, o.resource());
       case Occurrence.StartFails o -> failStarts(o);
@@ -261,7 +261,7 @@ public final class Replay {
   private void comes(Occurrence.NodeComes comes) {
     Fault absence = comes.gone() == null ? null : absences.remove(comes.gone());
     if (absence != null) {
-      spoiler(comes.node()).end(absence);
+      injector(comes.node()).end(absence);
     }
     stage.machine(comes.node()).powerOn();
   }
@@ -278,12 +278,12 @@ public final class Replay {
   private void canStart(Occurrence.StartFails fails) {
     Fault fault = failing.remove(fails);
     if (fault != null) {
-      spoiler(fails.node()).end(fault);
+      injector(fails.node()).end(fault);
     }
   }
 
   private void stray(Address address) {
-    stage.cloud().addresses().lead(played.spec().cluster(), address, "");
+    stage.cloud().addresses().assign(played.spec().cluster(), address, "");
   }
 
   /**
@@ -297,8 +297,8 @@ public final class Replay {
     if (choice < 0) {
       return null;
     }
-    Fault fault = new Fault(kind, stage.agenda().now(), 0, 0, 0, 1, choice);
-    spoiler(node).begin(fault);
+    Fault fault = new Fault(kind, stage.eventQueue().now(), 0, 0, 0, 1, choice);
+    injector(node).begin(fault);
     return fault;
   }
 
@@ -316,8 +316,8 @@ public final class Replay {
     return all.stream().map(Service::name).toList().indexOf(name);
   }
 
-  private NodeFaultInjector spoiler(String node) {
-    return Objects.requireNonNull(mischief.get(node), node);
+  private NodeFaultInjector injector(String node) {
+    return Objects.requireNonNull(injectors.get(node), node);
   }
 
   /** Converts an entry of the simulation to the journal's clock. */

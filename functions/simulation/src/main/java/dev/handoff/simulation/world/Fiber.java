@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 public final class Fiber {
 
   /** Thrown by {@link #sleep} when the simulation ends before the fiber does. */
-  public static final class WorldEnded extends Error {
+  public static final class SimulationEnded extends Error {
     private static final long serialVersionUID = 1L;
 
-    WorldEnded() {
-      super("the simulated world has ended", null, false, false);
+    SimulationEnded() {
+      super("the simulation has ended", null, false, false);
     }
   }
 
@@ -40,7 +40,7 @@ public final class Fiber {
             .unstarted(() -> {
               try {
                 body.accept(this);
-              } catch (WorldEnded e) {
+              } catch (SimulationEnded e) {
                 // Expected at the end of the simulation.
               } catch (RuntimeException | Error e) {
                 failure = e;
@@ -57,21 +57,21 @@ public final class Fiber {
     running = true;
     driver = Thread.currentThread();
     thread.start();
-    waitForBaton();
+    awaitSuspension();
   }
 
   /** Lets virtual time pass; called by the fiber itself. */
   public void sleep(long nanos) {
     if (ended) {
-      throw new WorldEnded();
+      throw new SimulationEnded();
     }
     if (queue.leap(nanos)) {
       return;
     }
     queue.after(nanos, this::resume);
-    giveWay();
+    suspend();
     if (ended) {
-      throw new WorldEnded();
+      throw new SimulationEnded();
     }
   }
 
@@ -91,10 +91,10 @@ public final class Fiber {
     driver = Thread.currentThread();
     running = true;
     LockSupport.unpark(thread);
-    waitForBaton();
+    awaitSuspension();
   }
 
-  private void giveWay() {
+  private void suspend() {
     running = false;
     LockSupport.unpark(driver);
     while (!running) {
@@ -102,7 +102,7 @@ public final class Fiber {
     }
   }
 
-  private void waitForBaton() {
+  private void awaitSuspension() {
     while (running) {
       LockSupport.park(this);
     }

@@ -60,7 +60,7 @@ public final class SeededRandom {
     return Duration.ofNanos(between(least.toNanos(), most.toNanos()));
   }
 
-  public <T> T pick(List<T> things) {
-    return things.get(below(things.size()));
+  public <T> T pick(List<T> items) {
+    return items.get(below(items.size()));
   }
 }

@@ -15,7 +15,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * A bug that somebody could make.
+ * A plausible bug, injected on purpose.
  *
  * @param source the class that has it, for example {@code controller/handover/Handovers}
  * @param name what the broken code does
@@ -65,7 +65,7 @@ record Mutant(String source, String name, String was, String becomes) {
     int at = text.indexOf(was);
     if (at < 0 || text.indexOf(was, at + 1) >= 0) {
       throw new IllegalArgumentException(
-          "%s: '%s' does not stand there exactly once; the code has moved on: %s"
+          "%s: '%s' does not occur exactly once; update the mutant: %s"
               .formatted(source, was, name));
     }
     return text.substring(0, at) + becomes + text.substring(at + was.length());
@@ -77,14 +77,17 @@ record Mutant(String source, String name, String was, String becomes) {
     Files.createDirectories(copy.getParent());
     Files.writeString(copy, broken(root));
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       List<String> options =
           List.of("-d", into.toString(), "-cp", classPath, "-proc:none", "-nowarn", "-Xlint:none");
       boolean compiled =
-          compiler.getTask(said, files, null, options, null, files.getJavaFileObjects(copy)).call();
+          compiler
+              .getTask(output, files, null, options, null, files.getJavaFileObjects(copy))
+              .call();
       if (!compiled) {
-        throw new IllegalArgumentException(source + ": '" + name + "' does not compile:\n" + said);
+        throw new IllegalArgumentException(
+            source + ": '" + name + "' does not compile:\n" + output);
       }
     }
   }

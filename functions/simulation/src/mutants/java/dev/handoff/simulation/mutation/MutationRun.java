@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class MutationRun {
 
   /** A mutant that makes the code hang counts as caught. */
-  private static final Duration LONGEST = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** Tests of the beacon need it, as its POM has it; the JDK reads it only once. */
   private static final String HOST_HEADERS = "-Dsun.net.http.allowRestrictedHeaders=true";
 
   /** A test or the simulation, and which part of it. */
-  private record Catcher(boolean isTest, String said) {}
+  private record Catcher(boolean isTest, String output) {}
 
   private final Path root;
   private final String seeds;
@@ -52,7 +52,7 @@ final class MutationRun {
       Catcher failed = run.control(module);
       if (failed != null) {
         System.out.printf(
-            "%s fails without any mutant: %s%n", root.relativize(module), failed.said());
+            "%s fails without any mutant: %s%n", root.relativize(module), failed.output());
         System.exit(2);
       }
     }
@@ -82,7 +82,7 @@ final class MutationRun {
       }
       System.out.printf(
           "| %s | %s | %s |%n",
-          mutant.source(), mutant.name(), catcher == null ? "**survives**" : catcher.said());
+          mutant.source(), mutant.name(), catcher == null ? "**survives**" : catcher.output());
     }
     int survive = chosen.size() - byTests - bySimulation;
     System.out.printf(
@@ -129,23 +129,23 @@ final class MutationRun {
     command.addAll(List.of(HOST_HEADERS, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", String.join(File.pathSeparator, path), trial.getName()));
     command.addAll(arguments);
-    Path said = broken.resolve("said.txt");
+    Path output = broken.resolve("output.txt");
     Process process =
         new ProcessBuilder(command)
             .directory(directory.toFile())
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    if (!process.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly().waitFor();
       return "hangs";
     }
-    return process.exitValue() == 0 ? null : lastLine(said);
+    return process.exitValue() == 0 ? null : lastLine(output);
   }
 
-  private static String lastLine(Path said) throws IOException {
-    List<String> lines = Files.readAllLines(said).stream().filter(l -> !l.isBlank()).toList();
-    return lines.isEmpty() ? "died without a word" : lines.getLast();
+  private static String lastLine(Path output) throws IOException {
+    List<String> lines = Files.readAllLines(output).stream().filter(l -> !l.isBlank()).toList();
+    return lines.isEmpty() ? "died without output" : lines.getLast();
   }
 
   private static void delete(Path folder) throws IOException {

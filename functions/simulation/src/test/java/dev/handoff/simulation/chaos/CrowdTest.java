@@ -14,7 +14,7 @@ class CrowdTest {
   @Test
   void aThousandClustersAtOnceKeepEveryPromise() {
     Scene scene = Scenes.draw(SEED);
-    Result result = new Chaos(Set.of(), 1).play(scene, false);
+    Result result = new Chaos(Set.of(), 1).simulate(scene, false);
 
     assertEquals(1_000, scene.specs().size());
     assertEquals(List.of(), result.violations());

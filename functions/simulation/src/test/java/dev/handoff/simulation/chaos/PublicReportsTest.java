@@ -158,7 +158,7 @@ class PublicReportsTest {
     maintenance(true);
 
     Machine owner = Objects.requireNonNull(machines.get("a"));
-    assertTrue(owner.isLeftAlone());
+    assertTrue(owner.hasUnmanagedGroup());
     fault("a", FaultKind.SERVICE_CRASH);
     assertEquals(List.of(), running("httpd"));
   }
@@ -236,7 +236,7 @@ class PublicReportsTest {
   private Runnable fault(String node, FaultKind kind) {
     Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
     NodeFaultInjector injector = injector(node);
-    history.tell(new Fact.FaultBegan("c", fault, kind.words()));
+    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
     injector.begin(fault);
     pass(Duration.ofMinutes(2));
     return () -> injector.end(fault);

@@ -55,7 +55,7 @@ class CauseBeforeCallTest {
     cluster.asksFor("node-b");
 
     assertEquals(
-        List.of("call   by function 1: eip to node-b because of a drift that no entry tells of"),
+        List.of("call   by function 1: eip to node-b because of a drift that no entry records"),
         cluster.broken());
   }
 

@@ -123,7 +123,7 @@ final class CheckedCluster {
   }
 
   void see(Fact fact) {
-    checker.see(fact, truth, verdicts());
+    checker.observe(fact, truth, verdicts());
   }
 
   /** What the checker has reported so far, and at the end. */

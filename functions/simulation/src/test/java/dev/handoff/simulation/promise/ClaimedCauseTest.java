@@ -41,7 +41,7 @@ class ClaimedCauseTest {
 
   @Test
   void aServiceThatWasMadeToFailIsACause() {
-    cluster.truth.node("node-a").spoiled("httpd");
+    cluster.truth.node("node-a").markFaulted("httpd");
 
     assertEquals(List.of(), begins(new Cause.ServiceFailed("httpd", "node-a", 2, 2)));
   }
@@ -66,7 +66,7 @@ class ClaimedCauseTest {
 
     cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
 
-    assertEquals(List.of("node-a was called silent, but its beats came"), cluster.broken());
+    assertEquals(List.of("node-a was declared unreachable, but its beats came"), cluster.broken());
   }
 
   private void beats() {

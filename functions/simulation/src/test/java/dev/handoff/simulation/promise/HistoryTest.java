@@ -26,7 +26,7 @@ class HistoryTest {
   void aFaultOfAllClustersIsShownToTheCheckersOfEach() {
     begin();
 
-    history.tell(new Fact.FaultBegan("cluster2", fault(FaultKind.FUNCTION_KILLED), "they die"));
+    history.emit(new Fact.FaultBegan("cluster2", fault(FaultKind.FUNCTION_KILLED), "they die"));
 
     assertEquals(List.of(1, 1, 1), seen());
     assertEquals(1, history.lines().size());
@@ -37,7 +37,7 @@ class HistoryTest {
   void aFaultOfOneNodeIsShownToTheCheckersOfItsClusterOnly() {
     begin();
 
-    history.tell(new Fact.FaultBegan("cluster2", fault(FaultKind.NODE_CRASH), "it dies"));
+    history.emit(new Fact.FaultBegan("cluster2", fault(FaultKind.NODE_CRASH), "it dies"));
 
     assertEquals(List.of(0, 1, 0), seen());
   }
@@ -46,8 +46,8 @@ class HistoryTest {
   void aFaultOfOneRecordIsShownToTheCheckersOfItsClusterOnly() {
     begin();
 
-    history.tell(new Fact.FaultBegan("cluster2", fault(FaultKind.RESTORE), "it goes back"));
-    history.tell(new Fact.FaultBegan("cluster2", fault(FaultKind.ADDRESS_STRAYS), "it strays"));
+    history.emit(new Fact.FaultBegan("cluster2", fault(FaultKind.RESTORE), "it goes back"));
+    history.emit(new Fact.FaultBegan("cluster2", fault(FaultKind.ADDRESS_STRAYS), "it strays"));
 
     assertEquals(List.of(0, 2, 0), seen());
   }
@@ -55,11 +55,11 @@ class HistoryTest {
   @Test
   void historyIsPendingWhileAnyCheckerWaits() {
     begin();
-    assertFalse(history.owes());
+    assertFalse(history.hasPending());
 
     witnesses.getLast().waits = true;
 
-    assertTrue(history.owes());
+    assertTrue(history.hasPending());
   }
 
   private void begin() {
@@ -86,7 +86,7 @@ class HistoryTest {
     private boolean waits;
 
     @Override
-    public boolean owes() {
+    public boolean hasPending() {
       return waits;
     }
 
@@ -96,7 +96,7 @@ class HistoryTest {
     }
 
     @Override
-    public void see(Fact fact, Truth truth, Verdicts verdicts) {
+    public void observe(Fact fact, Truth truth, Verdicts verdicts) {
       facts.add(fact);
     }
   }

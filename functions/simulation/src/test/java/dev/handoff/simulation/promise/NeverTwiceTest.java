@@ -96,7 +96,7 @@ class NeverTwiceTest {
             spec, Map.of("node-a", nodeA), Map.of(), List.of(), false, null, null, 1, List.of());
     truth.committed(record, 0);
     new NeverTwice()
-        .see(new Fact.ServiceChanged("web", "node-b", "httpd", true), truth, new Noted(broken));
+        .observe(new Fact.ServiceChanged("web", "node-b", "httpd", true), truth, new Noted(broken));
     return broken;
   }
 

@@ -27,12 +27,12 @@ class NoAlertLostTest {
 
   @Test
   void nothingIsPendingOnceJournaledAndDelivered() {
-    assertTrue(checker.owes());
+    assertTrue(checker.hasPending());
 
     cluster.see(new Fact.Appended("shop", entry));
     cluster.see(new Fact.Received("shop", alert("{}")));
 
-    assertFalse(checker.owes());
+    assertFalse(checker.hasPending());
     assertEquals(List.of(), cluster.atTheEnd());
   }
 

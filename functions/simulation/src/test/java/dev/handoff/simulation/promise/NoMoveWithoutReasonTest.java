@@ -96,7 +96,7 @@ class NoMoveWithoutReasonTest {
     ClusterRecord after = before.withGroups(Map.of(group, anew)).withEvent(Instant.EPOCH, begun);
     List<String> broken = new ArrayList<>();
     new NoMoveWithoutReason()
-        .see(new Fact.Committed(spec.cluster(), 2, before, after, 7), truth, new Noted(broken));
+        .observe(new Fact.Committed(spec.cluster(), 2, before, after, 7), truth, new Noted(broken));
     return broken;
   }
 }

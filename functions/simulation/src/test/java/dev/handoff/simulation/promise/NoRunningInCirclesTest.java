@@ -59,7 +59,7 @@ class NoRunningInCirclesTest {
     for (int i = 0; i < times; i++) {
       ClusterRecord before = record();
       ClusterRecord after = before.withEvent(Instant.EPOCH, happening);
-      checker.see(
+      checker.observe(
           new Fact.Committed(spec.cluster(), 2, before, after, function), truth, new Noted(broken));
     }
   }

@@ -125,7 +125,7 @@ class PastTest {
 
     assertEquals(1, past.entries().size());
     assertTrue(past.created());
-    assertTrue(past.gaps().toString().contains("destroyed and created anew"));
+    assertTrue(past.gaps().toString().contains("destroyed and recreated"));
   }
 
   @Test

@@ -106,7 +106,7 @@ class ReplayedPastTest {
   void aSmallerThresholdMovesAtTheFirstFailureAndSparesTheSecond() {
     Past past = twoFailures().past();
 
-    Replayed replayed = Replay.play(past, Told.spec("threshold: 2", "threshold: 1"));
+    Replayed replayed = Replay.run(past, Told.spec("threshold: 2", "threshold: 1"));
 
     assertEquals(List.of("null -> node-a", "node-a -> node-b"), moves(replayed));
     assertEquals(
@@ -120,8 +120,8 @@ class ReplayedPastTest {
   void aShorterTimeoutMovesEarlier() {
     Past past = silence().past();
 
-    Instant then = decided(Replay.play(past, Told.spec()));
-    Instant now = decided(Replay.play(past, Told.spec("timeout: 8s", "timeout: 4s")));
+    Instant then = decided(Replay.run(past, Told.spec()));
+    Instant now = decided(Replay.run(past, Told.spec("timeout: 8s", "timeout: 4s")));
 
     assertTrue(now.isBefore(then.minusSeconds(2)), then + " and " + now);
   }
@@ -148,10 +148,10 @@ class ReplayedPastTest {
     Past past = silence().past();
 
     assertEquals(
-        List.of("null -> node-a", "node-a -> node-b"), moves(Replay.play(past, Told.spec())));
+        List.of("null -> node-a", "node-a -> node-b"), moves(Replay.run(past, Told.spec())));
     assertEquals(
         List.of("null -> node-a", "node-a -> node-b", "node-b -> node-a"),
-        moves(Replay.play(past, Told.spec("stickiness: 200", "stickiness: 0"))));
+        moves(Replay.run(past, Told.spec("stickiness: 200", "stickiness: 0"))));
   }
 
   @Test
@@ -164,7 +164,7 @@ class ReplayedPastTest {
             .changed(SECOND, "node-b", "node-a", new Cause.ServiceFailed("httpd", "node-b", 2, 2))
             .past();
 
-    Replayed replayed = Replay.play(past, Told.spec());
+    Replayed replayed = Replay.run(past, Told.spec());
 
     assertEquals(Map.of("web", "node-b"), replayed.owners());
     assertEquals(List.of("node-b -> node-a"), moves(replayed));
@@ -174,7 +174,7 @@ class ReplayedPastTest {
   void differentInitialPlacementIsReported() {
     Past past = new Told().fails(FIRST, "node-b", 1).past();
 
-    Replayed replayed = Replay.play(past, Told.spec("stickiness: 200", "stickiness: 0"));
+    Replayed replayed = Replay.run(past, Told.spec("stickiness: 200", "stickiness: 0"));
 
     assertTrue(
         replayed
@@ -227,7 +227,7 @@ class ReplayedPastTest {
                 new ClusterEvent.StartFailed("web", "node-b", 20, "no start"))
             .past();
 
-    Replayed replayed = Replay.play(past, Told.spec());
+    Replayed replayed = Replay.run(past, Told.spec());
 
     assertTrue(
         replayed.entries().stream()
@@ -242,7 +242,7 @@ class ReplayedPastTest {
   void everyReplayIsTheSame() {
     Past past = silence().past();
 
-    assertEquals(Replay.play(past, Told.spec()), Replay.play(past, Told.spec()));
+    assertEquals(Replay.run(past, Told.spec()), Replay.run(past, Told.spec()));
   }
 
   @Test

@@ -8,42 +8,42 @@ import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
 import java.util.List;
 
-/** One cluster as the command line reaches it: that of a running lab, or of an installation. */
+/** Access to one cluster, in a running lab or an installation. */
 public interface ClusterClient extends AutoCloseable {
 
-  /** Carries out a command; returns what the controller says about it. */
+  /** Runs a command and returns the controller's reply. */
   String operate(OperatorCommand command) throws ClusterClientException;
 
-  /** What runs where, and why not. */
+  /** Returns the current state. */
   ClusterView status() throws ClusterClientException;
 
-  /** Every cluster that can be reached, without where the cloud has the addresses. */
+  /** Returns every reachable cluster, without address locations. */
   default List<ClusterView> overview() throws ClusterClientException {
     return List.of(status());
   }
 
-  /** Whether there are several clusters, and none is named. */
+  /** Returns whether there are several clusters and none is selected. */
   default boolean isAboutSeveral() throws ClusterClientException {
     return false;
   }
 
   /**
-   * The newest entries of the journal, oldest first.
+   * Returns the newest journal entries, oldest first.
    *
-   * @param limit at most so many; what is out of 1 to 1,000 is taken for the nearer of the two
+   * @param limit maximum number, clamped to 1 to 1,000
    */
   List<JournalEntry> history(int limit) throws ClusterClientException;
 
-  /** Why a group, or the group of a resource, is where it is. */
+  /** Explains the placement of a group or a resource's group. */
   Answer explain(String group) throws ClusterClientException;
 
-  /** The newest beat of each node. It may be asked for many times a minute. */
+  /** Returns each node's newest beat. Safe to call many times a minute. */
   BeatSnapshot pulse() throws ClusterClientException;
 
-  /** All that the controller keeps of the cluster. */
+  /** Returns the cluster record. */
   ClusterRecord record() throws ClusterClientException;
 
-  /** What people call the place where the cluster is, for example {@code the lab}. */
+  /** Returns the cluster's location for display, such as {@code the lab}. */
   String where();
 
   @Override

@@ -1,13 +1,13 @@
 package dev.handoff.status.client;
 
-/** A controller did not do what it was asked for. The message says why. */
+/** A request to the controller failed. */
 public final class ClusterClientException extends Exception {
 
   private final Kind kind;
 
-  /** Whose fault it is. */
+  /** The cause. */
   public enum Kind {
-    /** What was asked for makes no sense where it was to go, so the controller was not asked. */
+    /** The request is invalid for its target and was not sent. */
     INPUT,
     /** The controller refused. */
     REFUSED,
@@ -15,14 +15,14 @@ public final class ClusterClientException extends Exception {
     UNREACHABLE
   }
 
-  /** Makes a failure of this kind. */
+  /** Creates the exception. */
   public ClusterClientException(String message, Kind kind) {
     super(message);
     this.kind = kind;
   }
 
   /**
-   * Makes a failure.
+   * Creates the exception.
    *
    * @param refused whether the controller {@linkplain Kind#REFUSED refused}; else it is {@link
    *     Kind#UNREACHABLE}

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** The files of the page. What is not named here is not given away. */
+/** The dashboard's static files. Only those listed here are served. */
 final class Assets {
 
   private static final String HTML = "text/html; charset=utf-8";
@@ -26,12 +26,12 @@ final class Assets {
 
   private Assets() {}
 
-  /** A file; the empty path is the page itself. */
+  /** Returns a file, or the index for the empty path. */
   static Reply get(String path) throws IOException {
     String name = path.isEmpty() ? "index.html" : path;
     String type = TYPES.get(name);
     if (type == null) {
-      return Reply.text(404, "there is nothing here");
+      return Reply.text(404, "not found");
     }
     try (InputStream in = Assets.class.getResourceAsStream(name)) {
       if (in == null) {

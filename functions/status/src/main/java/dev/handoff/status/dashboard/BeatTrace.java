@@ -8,14 +8,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beats of one node as they were seen to come. What came before the first look is not known,
- * and not made up.
+ * The observed beats of one node since the first poll.
  *
- * @param presence unseen, present, silent or left, as the controller has recorded it
+ * @param presence unseen, present, silent or left, as recorded by the controller
  * @param latest the newest beat
- * @param quietSince when the newest beat was seen to come; before one was, the first look
+ * @param quietSince when the newest beat arrived; initially the first poll
  * @param ticks oldest first
- * @param booted what the observer's clock showed at the node's uptime zero, at best
+ * @param booted estimated boot time on the observer's clock
  */
 record BeatTrace(
     String node,
@@ -26,12 +25,12 @@ record BeatTrace(
     Instant booted) {
 
   /** How far back ticks are kept. */
-  static final Duration KEPT = Duration.ofMinutes(2);
+  static final Duration RETENTION = Duration.ofMinutes(2);
 
-  /** So many between two looks are told apart; a beacon sends ten a second at most. */
-  private static final int MOST_BETWEEN_LOOKS = 50;
+  /** Maximum ticks between two polls. A beacon sends at most ten beats a second. */
+  private static final int MAX_TICKS_PER_POLL = 50;
 
-  /** By so much of the time between two looks two clocks may run apart. */
+  /** Clocks may drift by one part in this many between two polls. */
   private static final int DRIFT = 1_000;
 
   BeatTrace {
@@ -41,59 +40,57 @@ record BeatTrace(
   /**
    * A beat.
    *
-   * @param at when it came, as exactly as can be told
-   * @param kind what is special about it
+   * @param at estimated arrival time
    */
   record Tick(Instant at, Kind kind) {}
 
-  /** What is special about a beat. */
+  /** The kind of beat. */
   enum Kind {
     ORDINARY,
     /** Something has changed. */
     URGENT,
-    /** The first that was seen of a boot. */
+    /** The first beat seen after a boot. */
     BOOT
   }
 
-  /** The strip at the first look. */
+  /** Returns the trace of the first poll. */
   static BeatTrace first(NodePulse node, Instant now) {
     return new BeatTrace(
         node.node(), node.presence(), node, now, List.of(), now.minus(node.uptime()));
   }
 
   /**
-   * The strip after one more look. A look comes some time after the beat that it finds; the node's
-   * own monotonic clock tells how far two beats were apart. Those that were missed are spread
-   * evenly.
+   * Returns the trace after another poll. Polls lag behind beats, so the spacing comes from the
+   * node's monotonic clock. Missed beats are spread evenly.
    *
-   * @param before when the last look was
+   * @param before time of the previous poll
    */
   BeatTrace next(NodePulse node, Instant before, Instant now) {
     List<Tick> all = new ArrayList<>(ticks);
     boolean reboot = node.boot() != null && !node.boot().equals(latest.boot());
     boolean moved = reboot || (node.boot() != null && node.sequence() > latest.sequence());
-    Instant zero = reboot ? now.minus(node.uptime()) : closer(node, before, now);
+    Instant zero = reboot ? now.minus(node.uptime()) : estimateBootTime(node, before, now);
     Instant at = moved ? zero.plus(node.uptime()) : quietSince;
     if (moved) {
-      long came = reboot ? 1 : Math.min(node.sequence() - latest.sequence(), MOST_BETWEEN_LOOKS);
-      Duration apart = node.uptime().minus(latest.uptime()).dividedBy(came);
-      for (long i = 1; i < came; i++) {
-        all.add(new Tick(at.minus(apart.multipliedBy(came - i)), Kind.ORDINARY));
+      long count = reboot ? 1 : Math.min(node.sequence() - latest.sequence(), MAX_TICKS_PER_POLL);
+      Duration apart = node.uptime().minus(latest.uptime()).dividedBy(count);
+      for (long i = 1; i < count; i++) {
+        all.add(new Tick(at.minus(apart.multipliedBy(count - i)), Kind.ORDINARY));
       }
       all.add(new Tick(at, reboot ? Kind.BOOT : node.urgent() ? Kind.URGENT : Kind.ORDINARY));
     }
-    all.removeIf(tick -> tick.at().isBefore(now.minus(KEPT)));
+    all.removeIf(tick -> tick.at().isBefore(now.minus(RETENTION)));
     return new BeatTrace(node.node(), node.presence(), node, at, all, zero);
   }
 
-  /** The look that came soonest after its beat knows best; but clocks do not run quite alike. */
-  private Instant closer(NodePulse node, Instant before, Instant now) {
+  /** Estimates the boot time from the poll with the least lag, allowing for drift. */
+  private Instant estimateBootTime(NodePulse node, Instant before, Instant now) {
     Instant seen = now.minus(node.uptime());
     Instant drifted = booted.plus(Duration.between(before, now).dividedBy(DRIFT));
     return node.sequence() > latest.sequence() && seen.isBefore(drifted) ? seen : drifted;
   }
 
-  /** The same with only the ticks after that moment; null: all of them. */
+  /** Returns a copy with the ticks after the given time, or all if it is null. */
   BeatTrace since(@Nullable Instant moment) {
     return moment == null
         ? this

@@ -16,30 +16,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a cluster, again and again: takes its pulse each time, and reads the rest only when
- * there is something new, so that watching costs the cloud little. For one thread.
+ * Polls a cluster's beats, and reads the rest only after a change, to save cloud calls. Not
+ * thread-safe.
  */
 final class ClusterPoller {
 
-  /** The slowest pace while all is well, and the fastest. */
-  private static final Duration SLOW = Duration.ofSeconds(1);
+  /** Bounds of the normal poll interval. */
+  private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
 
-  private static final Duration FAST = Duration.ofMillis(250);
+  private static final Duration MIN_INTERVAL = Duration.ofMillis(250);
 
-  /** While nothing can be read, nobody gains by asking more often. */
-  private static final Duration PATIENT = Duration.ofSeconds(5);
+  /** Poll interval while the cluster cannot be read. */
+  private static final Duration ERROR_INTERVAL = Duration.ofSeconds(5);
 
-  /**
-   * At least so often, and once per beat timeout, the cloud is asked where the addresses are,
-   * though nothing has changed.
-   */
-  private static final Duration FRESH = Duration.ofSeconds(10);
+  /** Address locations are read at least this often, and once per beat timeout. */
+  private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
   /** The journal may be a moment behind the record. */
-  private static final Duration CATCHING_UP = Duration.ofSeconds(1);
+  private static final Duration JOURNAL_LAG = Duration.ofSeconds(1);
 
-  /** Strips with a longer hole in what was seen begin anew. */
-  private static final Duration HOLE = Duration.ofSeconds(10);
+  /** Traces restart after a longer gap between polls. */
+  private static final Duration MAX_GAP = Duration.ofSeconds(10);
 
   private final ClusterClient client;
   private final Time time;
@@ -56,8 +53,8 @@ final class ClusterPoller {
     this.last = DashboardSnapshot.none(time.now());
   }
 
-  /** One look. What goes wrong is told in what it returns, and tried again next time. */
-  DashboardSnapshot look() {
+  /** Polls once. An error is reported in the result, and the next poll retries. */
+  DashboardSnapshot poll() {
     Instant before = last.at();
     try {
       BeatSnapshot pulse = client.pulse();
@@ -77,24 +74,24 @@ final class ClusterPoller {
               due ? number : last.sceneNumber(),
               new ArrayList<>(strips.values()),
               null,
-              pace(pulse));
+              pollInterval(pulse));
     } catch (ClusterClientException e) {
-      last = troubled(String.valueOf(e.getMessage()));
+      last = failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // Whoever watches must see that nothing is seen, whatever has kept us from looking.
-      last = troubled(e.getClass().getSimpleName() + ": " + e.getMessage());
+      // The page must show that polling failed, whatever the cause.
+      last = failed(e.getClass().getSimpleName() + ": " + e.getMessage());
     }
     return last;
   }
 
   private void advance(BeatSnapshot pulse, Instant before, Instant now) {
-    boolean anew = last.number() == 0 || Duration.between(before, now).compareTo(HOLE) > 0;
+    boolean restart = last.number() == 0 || Duration.between(before, now).compareTo(MAX_GAP) > 0;
     Map<String, BeatTrace> next = new LinkedHashMap<>();
     for (NodePulse node : pulse.nodes()) {
       BeatTrace known = strips.get(node.node());
       next.put(
           node.node(),
-          known == null || anew ? BeatTrace.first(node, now) : known.next(node, before, now));
+          known == null || restart ? BeatTrace.first(node, now) : known.next(node, before, now));
     }
     strips.clear();
     strips.putAll(next);
@@ -109,15 +106,15 @@ final class ClusterPoller {
       return true;
     }
     Duration age = Duration.ofNanos(time.nanos() - readAt);
-    return age.compareTo(FRESH) >= 0
+    return age.compareTo(MAX_AGE) >= 0
         || age.compareTo(pulse.beat().timeout()) >= 0
-        || (newestRead() < pulse.newestEntry() && age.compareTo(CATCHING_UP) >= 0);
+        || (newestRead() < pulse.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
   }
 
   private DashboardState read(BeatSnapshot pulse) throws ClusterClientException {
     ClusterView view = client.status();
     if (newestRead() != pulse.newestEntry()) {
-      journal = client.history(DashboardState.MOST_ENTRIES);
+      journal = client.history(DashboardState.MAX_ENTRIES);
     }
     read = pulse;
     readAt = time.nanos();
@@ -130,12 +127,14 @@ final class ClusterPoller {
     return journal.isEmpty() ? 0 : journal.getLast().number();
   }
 
-  private static Duration pace(BeatSnapshot pulse) {
+  private static Duration pollInterval(BeatSnapshot pulse) {
     Duration half = pulse.beat().interval().dividedBy(2);
-    return half.compareTo(FAST) < 0 ? FAST : half.compareTo(SLOW) > 0 ? SLOW : half;
+    return half.compareTo(MIN_INTERVAL) < 0
+        ? MIN_INTERVAL
+        : half.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : half;
   }
 
-  private DashboardSnapshot troubled(String why) {
+  private DashboardSnapshot failed(String why) {
     return new DashboardSnapshot(
         last.number() + 1,
         time.now(),
@@ -143,6 +142,6 @@ final class ClusterPoller {
         last.sceneNumber(),
         last.strips(),
         why,
-        last.trouble() == null ? SLOW : PATIENT);
+        last.trouble() == null ? MAX_INTERVAL : ERROR_INTERVAL);
   }
 }

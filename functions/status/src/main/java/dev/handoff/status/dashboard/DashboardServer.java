@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The page of one cluster, on loopback: read-only, for whoever knows its address, of which a part
- * is a secret. Other users of this machine can reach the port, and cannot guess it.
+ * Serves the read-only dashboard of one cluster on loopback. The URL contains a secret, because
+ * other local users can reach the port.
  */
 public final class DashboardServer implements AutoCloseable {
 
@@ -59,11 +59,11 @@ public final class DashboardServer implements AutoCloseable {
   }
 
   /**
-   * Opens the page.
+   * Starts the server.
    *
-   * @param client all that is shown is read through it; closed together with the page
-   * @param port zero: any that is free
-   * @throws IOException if the port cannot be had
+   * @param client the data source; closed with the server
+   * @param port zero for any free port
+   * @throws IOException if the port cannot be bound
    */
   public static DashboardServer open(ClusterClient client, int port, Time time) throws IOException {
     // Without it the kernel waits 40 ms for the second half of small answers.
@@ -77,7 +77,7 @@ public final class DashboardServer implements AutoCloseable {
     return page;
   }
 
-  /** Where it is; whoever knows this can read it. */
+  /** Returns the URL, which grants read access. */
   public URI address() {
     return URI.create("http://127.0.0.1:%d/%s/".formatted(server.getAddress().getPort(), key));
   }
@@ -94,30 +94,29 @@ public final class DashboardServer implements AutoCloseable {
     try (exchange) {
       HEADERS.forEach(exchange.getResponseHeaders()::set);
       var headers = exchange.getRequestHeaders();
-      RequestFilter.Asked asked =
-          new RequestFilter.Asked(
+      RequestFilter.Request request =
+          new RequestFilter.Request(
               exchange.getRequestMethod(),
               headers.getFirst("Host"),
               headers.getFirst("Origin"),
               headers.getFirst("Sec-Fetch-Site"),
               headers.getFirst("Sec-Fetch-Mode"));
-      String objection = RequestFilter.objection(asked).orElse(null);
+      String objection = RequestFilter.objection(request).orElse(null);
       String path = exchange.getRequestURI().getPath();
       if (objection != null) {
         Reply.text(403, objection).send(exchange);
       } else if (path.equals("/" + key)) {
         exchange.getResponseHeaders().set("Location", "/" + key + "/");
-        Reply.text(308, "it is one slash further").send(exchange);
+        Reply.text(308, "add a trailing slash").send(exchange);
       } else if (!isKnown(path)) {
-        Reply.text(404, "there is nothing here; the address of the page is where it was started")
-            .send(exchange);
+        Reply.text(404, "not found; use the URL that was printed at startup").send(exchange);
       } else {
         serve(exchange, path.substring(key.length() + 2));
       }
     }
   }
 
-  /** Takes as long for a near guess as for a far one. */
+  /** Checks the secret in constant time. */
   private boolean isKnown(String path) {
     byte[] wanted = ("/" + key + "/").getBytes(StandardCharsets.UTF_8);
     byte[] given = path.getBytes(StandardCharsets.UTF_8);
@@ -147,17 +146,17 @@ public final class DashboardServer implements AutoCloseable {
     } catch (ClusterClientException e) {
       return Reply.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
-      // Without it the connection would end, and nobody would know why.
+      // Otherwise the connection would close without an error message.
       return Reply.text(500, e.getClass().getSimpleName() + ": " + e.getMessage());
     }
   }
 
   private Reply state() throws ClusterClientException {
-    DashboardSnapshot look = new ClusterPoller(client, time).look();
-    if (look.scene() == null) {
-      throw new ClusterClientException(String.valueOf(look.trouble()), false);
+    DashboardSnapshot snapshot = new ClusterPoller(client, time).poll();
+    if (snapshot.scene() == null) {
+      throw new ClusterClientException(String.valueOf(snapshot.trouble()), false);
     }
-    return Reply.json(Json.write(look.scene()));
+    return Reply.json(Json.write(snapshot.scene()));
   }
 
   private Reply report(Query query) throws ClusterClientException {
@@ -165,7 +164,7 @@ public final class DashboardServer implements AutoCloseable {
     try {
       epoch = query.get("epoch") == null ? null : Long.valueOf(query.get("epoch"));
     } catch (NumberFormatException e) {
-      return Reply.text(400, "an epoch is a number");
+      return Reply.text(400, "epoch must be a number");
     }
     HandoverReport report = HandoverReport.of(client, query.get("group"), epoch);
     return Reply.document(ReportPage.html(report), report.fileName());

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was known after one look.
+ * The result of one poll.
  *
- * @param number counts looks
- * @param at when it was, by the clock of this machine
- * @param scene the newest that could be had; null: none yet
- * @param sceneNumber the look that brought it; zero: none yet
+ * @param number counts polls
+ * @param at time of the poll on the local clock
+ * @param scene the newest state; null if there is none yet
+ * @param sceneNumber the poll that read it; zero if none
  * @param strips the beats of each node
- * @param trouble why this look brought nothing; null: it did
- * @param pace when the next look is due
+ * @param trouble why this poll failed; null on success
+ * @param pace delay until the next poll
  */
 record DashboardSnapshot(
     long number,
@@ -29,7 +29,7 @@ record DashboardSnapshot(
     strips = List.copyOf(strips);
   }
 
-  /** Before the first look. */
+  /** Returns the initial snapshot. */
   static DashboardSnapshot none(Instant at) {
     return new DashboardSnapshot(0, at, null, 0, List.of(), null, Duration.ZERO);
   }

@@ -12,13 +12,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * All that the page shows, but for the beats.
+ * The dashboard's data, except for beats.
  *
- * @param where what people call the place of the cluster
- * @param beat how often nodes speak, and how long they may be quiet
+ * @param where the cluster's location, for display
+ * @param beat beat interval and timeout
  * @param handovers handovers of the last day, newest first
- * @param journal what happened in the last day, newest first
- * @param cut whether there is more of the last day than was read
+ * @param journal events of the last day, newest first
+ * @param cut whether the last day has more entries than were read
  */
 record DashboardState(
     String where,
@@ -26,16 +26,16 @@ record DashboardState(
     Headline headline,
     BeatSpec beat,
     Timeline timeline,
-    List<Told> handovers,
+    List<HandoverSummary> handovers,
     List<Line> journal,
     boolean cut) {
 
-  static final Duration SHOWN = Duration.ofDays(1);
+  static final Duration WINDOW = Duration.ofDays(1);
 
-  /** As many entries as a contact gives at once. */
-  static final int MOST_ENTRIES = 1_000;
+  /** The most entries that a client returns per call. */
+  static final int MAX_ENTRIES = 1_000;
 
-  private static final int MOST_LINES = 300;
+  private static final int MAX_LINES = 300;
 
   DashboardState {
     handovers = List.copyOf(handovers);
@@ -45,10 +45,10 @@ record DashboardState(
   /**
    * A handover.
    *
-   * @param failover whether something had failed
-   * @param text all of it in one line
+   * @param failover whether a failure caused it
+   * @param text one-line summary
    */
-  record Told(Handover handover, boolean failover, String text) {}
+  record HandoverSummary(Handover handover, boolean failover, String text) {}
 
   /**
    * A line of the journal.
@@ -58,13 +58,13 @@ record DashboardState(
   record Line(long number, Instant at, String event, String text) {}
 
   /**
-   * Puts it together.
+   * Builds the state.
    *
    * @param entries the newest of the journal, oldest first
    */
   static DashboardState of(
       String where, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {
-    Instant from = view.at().minus(SHOWN);
+    Instant from = view.at().minus(WINDOW);
     List<JournalEntry> shown =
         entries.stream().filter(entry -> entry.at().isAfter(from)).toList().reversed();
     return new DashboardState(
@@ -75,10 +75,10 @@ record DashboardState(
         Timeline.of(view, entries, from),
         HandoverFinder.of(entries).reversed().stream()
             .filter(handover -> handover.begun().isAfter(from))
-            .map(i -> new Told(i, i.isFailover(), i.describe()))
+            .map(i -> new HandoverSummary(i, i.isFailover(), i.describe()))
             .toList(),
-        shown.stream().limit(MOST_LINES).map(DashboardState::line).toList(),
-        entries.size() >= MOST_ENTRIES && shown.size() == entries.size());
+        shown.stream().limit(MAX_LINES).map(DashboardState::line).toList(),
+        entries.size() >= MAX_ENTRIES && shown.size() == entries.size());
   }
 
   private static Line line(JournalEntry entry) {

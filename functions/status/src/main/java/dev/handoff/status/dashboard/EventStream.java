@@ -11,37 +11,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-sent events for one browser: {@code scene} when there is a new one, {@code pulse} after
- * each look that succeeded, {@code trouble} after each that did not. Each connection begins with
- * all that is known, so one that was lost needs no more than to be made again.
+ * Server-sent events for one browser: {@code scene} for a new state, {@code pulse} after a
+ * successful poll, {@code trouble} after a failed one. Each connection starts with the full state,
+ * so a browser can simply reconnect.
  */
 final class EventStream {
 
-  /** So soon a browser connects again. */
+  /** The browser's reconnect delay. */
   private static final String RETRY = "retry: 1000\n\n";
 
-  /** A browser that is gone is noticed when something is sent to it. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  /** A disconnected browser is detected only by a write. */
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
 
-  /** A beat may seem to have come a little before the look that did not find it yet. */
+  /** A beat's estimated time may be slightly before the poll that missed it. */
   private static final Duration OVERLAP = Duration.ofSeconds(2);
 
   private final SnapshotPublisher publisher;
   private long number;
   private long sceneNumber;
-  private @Nullable Instant told;
+  private @Nullable Instant sentUntil;
 
   EventStream(SnapshotPublisher publisher) {
     this.publisher = publisher;
   }
 
-  /** The beats that came since the last one of these, and a few that have been told. */
+  /** The beats since the previous event, with some overlap. */
   record Beats(Instant at, long paceMillis, List<BeatTrace> strips) {}
 
-  /** Why nothing could be read at that moment. */
-  record Trouble(Instant at, long paceMillis, String message) {}
+  /** The error of a failed poll. */
+  record PollError(Instant at, long paceMillis, String message) {}
 
-  /** Sends until the browser has gone, or the page is closed. */
+  /** Sends until the browser disconnects or the server closes. */
   void send(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
     exchange.sendResponseHeaders(200, 0);
@@ -49,8 +49,8 @@ final class EventStream {
     try (OutputStream out = exchange.getResponseBody()) {
       write(out, RETRY);
       while (!publisher.isClosed()) {
-        DashboardSnapshot moment = publisher.after(number, PATIENCE);
-        write(out, moment.number() > number ? events(moment) : ": waiting\n\n");
+        DashboardSnapshot snapshot = publisher.after(number, KEEP_ALIVE);
+        write(out, snapshot.number() > number ? events(snapshot) : ": waiting\n\n");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The page is being closed.
@@ -59,30 +59,31 @@ final class EventStream {
     }
   }
 
-  /** What this browser does not know yet. */
-  private String events(DashboardSnapshot moment) {
+  /** Returns the events that this browser has not received. */
+  private String events(DashboardSnapshot snapshot) {
     StringBuilder events = new StringBuilder();
-    number = moment.number();
-    DashboardState scene = moment.scene();
-    if (scene != null && moment.sceneNumber() != sceneNumber) {
-      sceneNumber = moment.sceneNumber();
+    number = snapshot.number();
+    DashboardState scene = snapshot.scene();
+    if (scene != null && snapshot.sceneNumber() != sceneNumber) {
+      sceneNumber = snapshot.sceneNumber();
       events.append(event("scene", Json.write(scene)));
     }
-    long pace = moment.pace().toMillis();
-    String trouble = moment.trouble();
-    if (trouble != null) {
+    long pace = snapshot.pace().toMillis();
+    String error = snapshot.trouble();
+    if (error != null) {
       return events
-          .append(event("trouble", Json.write(new Trouble(moment.at(), pace, trouble))))
+          .append(event("trouble", Json.write(new PollError(snapshot.at(), pace, error))))
           .toString();
     }
-    List<BeatTrace> strips = moment.strips().stream().map(strip -> strip.since(told)).toList();
-    told = moment.at().minus(OVERLAP);
+    List<BeatTrace> strips =
+        snapshot.strips().stream().map(strip -> strip.since(sentUntil)).toList();
+    sentUntil = snapshot.at().minus(OVERLAP);
     return events
-        .append(event("pulse", Json.write(new Beats(moment.at(), pace, strips))))
+        .append(event("pulse", Json.write(new Beats(snapshot.at(), pace, strips))))
         .toString();
   }
 
-  /** JSON has no line ends of its own, so each event is one line of data. */
+  /** Formats an event. The JSON has no newlines, so one data line is enough. */
   private static String event(String name, String json) {
     return "event: " + name + "\ndata: " + json + "\n\n";
   }

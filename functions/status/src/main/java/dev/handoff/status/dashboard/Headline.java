@@ -8,7 +8,7 @@ import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
 import dev.handoff.status.Health;
 import dev.handoff.status.Health.Level;
-import dev.handoff.status.Health.Trouble;
+import dev.handoff.status.Health.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What somebody who has just been woken up has to know first; {@link Health} in sentences.
+ * The summary for an on-call operator: {@link Health} in sentences.
  *
- * @param level how well the cluster is
- * @param title one short sentence: who serves, or what is worst
- * @param notes what else is not as it should be, commands that help, and how much more can fail
+ * @param level overall health
+ * @param title one short sentence: the serving nodes, or the worst problem
+ * @param notes other problems, commands that fix them, and how many more nodes may fail
  */
 record Headline(Level level, String title, List<String> notes) {
 
@@ -32,19 +32,19 @@ record Headline(Level level, String title, List<String> notes) {
   /** The headline of a cluster. */
   static Headline of(ClusterView view) {
     Health health = Health.of(view);
-    List<String> troubles =
-        health.troubles().stream().map(Trouble::words).map(words -> words + ".").toList();
+    List<String> problems =
+        health.troubles().stream().map(Problem::words).map(text -> text + ".").toList();
     boolean served = health.level().compareTo(Level.MOVING) < 0;
-    Set<String> notes = new LinkedHashSet<>(served ? troubles : rest(troubles));
+    Set<String> notes = new LinkedHashSet<>(served ? problems : rest(problems));
     notes.addAll(remedies(view));
     notes.addAll(failures(view));
     notes.add(spare(view));
     return new Headline(
-        health.level(), served ? served(view) : troubles.getFirst(), new ArrayList<>(notes));
+        health.level(), served ? served(view) : problems.getFirst(), new ArrayList<>(notes));
   }
 
-  private static List<String> rest(List<String> troubles) {
-    return troubles.subList(1, troubles.size());
+  private static List<String> rest(List<String> problems) {
+    return problems.subList(1, problems.size());
   }
 
   private static String served(ClusterView view) {
@@ -57,41 +57,41 @@ record Headline(Level level, String title, List<String> notes) {
             .collect(Collectors.joining(", ", "", "."));
   }
 
-  /** Why groups without a reserve have none, as far as a command could give them one. */
+  /** Lists the commands that would give a standby node to groups that have none. */
   private static List<String> remedies(ClusterView view) {
     return view.groups().stream()
         .flatMap(group ->
-            mendable(group)
+            fixable(group)
                 .map(bar ->
                     "%s cannot run on %s (%s) until '%s'."
                         .formatted(group.name(), bar.node(), bar.why(), bar.remedies().getFirst())))
         .toList();
   }
 
-  private static Stream<BarView> mendable(GroupView group) {
+  private static Stream<BarView> fixable(GroupView group) {
     return group.reserve().isEmpty()
         ? group.barred().stream().filter(bar -> !bar.remedies().isEmpty())
         : Stream.empty();
   }
 
-  /** Failures that count, but for those that a remedy has told of. */
+  /** Lists counted failures that no remedy mentions. */
   private static List<String> failures(ClusterView view) {
     return view.groups().stream()
         .flatMap(group ->
             group.services().stream()
                 .filter(service -> service.failCount() > 0)
                 .filter(
-                    service -> mendable(group).noneMatch(bar -> bar.node().equals(service.node()))))
+                    service -> fixable(group).noneMatch(bar -> bar.node().equals(service.node()))))
         .map(Headline::failed)
         .toList();
   }
 
   private static String failed(ServiceView service) {
     if (service.failCount() >= ResourceReport.FATAL) {
-      return "%1$s did not start on %2$s; 'handoff cleanup %1$s %2$s' forgives it."
+      return "%1$s did not start on %2$s; 'handoff cleanup %1$s %2$s' resets it."
           .formatted(service.name(), service.node());
     }
-    return "%s has failed on %s, %d of %s; 'handoff cleanup %s %s' forgives it."
+    return "%s has failed on %s, %d of %s; 'handoff cleanup %s %s' resets it."
         .formatted(
             service.name(),
             service.node(),
@@ -101,7 +101,7 @@ record Headline(Level level, String title, List<String> notes) {
             service.node());
   }
 
-  /** How many more nodes can be lost, of the group that can bear the least. */
+  /** Describes how many more nodes the least redundant group can lose. */
   private static String spare(ClusterView view) {
     long online = view.nodes().stream().filter(Headline::isOnline).count();
     int least =
@@ -112,7 +112,7 @@ record Headline(Level level, String title, List<String> notes) {
             .orElse(0);
     String more =
         switch (least) {
-          case 0 -> ""; // Health tells of groups without a reserve by name.
+          case 0 -> ""; // Health already names the groups without a standby node.
           case 1 -> "; one more may fail";
           default -> "; " + least + " more may fail";
         };

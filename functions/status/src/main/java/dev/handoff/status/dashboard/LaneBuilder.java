@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A lane that is being drawn up. */
+/** Builds one timeline lane. */
 final class LaneBuilder {
 
   private final String kind;
@@ -18,7 +18,7 @@ final class LaneBuilder {
   private final List<Span> spans = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
 
-  /** What a hold has interrupted. */
+  /** The span that a hold interrupted. */
   private @Nullable Span interrupted;
 
   LaneBuilder(String kind, String name) {
@@ -26,8 +26,9 @@ final class LaneBuilder {
     this.name = name;
   }
 
-  /** From that moment on it is so; what was before is over. */
-  void becomes(Instant at, String what, @Nullable String node, String text, @Nullable Long epoch) {
+  /** Ends the current span and starts a new one. */
+  void startSpan(
+      Instant at, String what, @Nullable String node, String text, @Nullable Long epoch) {
     interrupted =
         (what.equals("held") || what.equals("unknown")) && !spans.isEmpty()
             ? spans.getLast()
@@ -35,8 +36,8 @@ final class LaneBuilder {
     spans.add(new Span(close(at), null, what, node, text, epoch));
   }
 
-  /** What was interrupted goes on. */
-  void goesOn(Instant at) {
+  /** Resumes the interrupted span. */
+  void resume(Instant at) {
     Span former = interrupted;
     interrupted = null;
     Instant end = close(at);
@@ -46,10 +47,10 @@ final class LaneBuilder {
   }
 
   /**
-   * Ends what goes on at that moment, or at its beginning if that is later: two clocks may have
-   * told of it, and time does not run backwards in a picture.
+   * Ends the open span, but not before its start, because timestamps may come from different
+   * clocks.
    *
-   * @return when whatever comes next begins
+   * @return the start of the next span
    */
   private Instant close(Instant at) {
     if (spans.isEmpty()) {
@@ -65,15 +66,15 @@ final class LaneBuilder {
     return end;
   }
 
-  /** If nothing is known of the time before, then it was so. */
+  /** Sets the state before the given time, if the lane is empty. */
   void before(Instant at, String what, @Nullable String node, String text) {
     if (spans.isEmpty()) {
       spans.add(new Span(Instant.MIN, at, what, node, text, null));
     }
   }
 
-  /** If the journal tells nothing of it at all, then it has been so all along. */
-  void wasAllAlong(Instant from, String what, @Nullable String node, String text) {
+  /** Sets the state for the whole period, if the lane is empty. */
+  void fillIfEmpty(Instant from, String what, @Nullable String node, String text) {
     if (spans.isEmpty()) {
       spans.add(new Span(from, null, what, node, text, null));
     }
@@ -83,7 +84,7 @@ final class LaneBuilder {
     marks.add(new Mark(entry.at(), Kebab.of(entry.happening().getClass()), entry.number(), text));
   }
 
-  /** The lane, without what was over before that moment. */
+  /** Returns the lane from the given time on. */
   Lane since(Instant from) {
     return new Lane(
         kind,

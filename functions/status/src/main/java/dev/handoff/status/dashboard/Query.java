@@ -7,14 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What stands behind the question mark of an address. */
+/** The query parameters of a URL. */
 record Query(Map<String, String> values) {
 
   Query {
     values = Map.copyOf(values);
   }
 
-  /** Reads it; of a name that is there twice, the last counts. */
+  /** Parses the query. The last value of a repeated name wins. */
   static Query of(URI uri) {
     Map<String, String> values = new HashMap<>();
     String raw = uri.getRawQuery();
@@ -28,7 +28,7 @@ record Query(Map<String, String> values) {
   }
 
   private static String decoded(String text) {
-    // The parser of addresses has already refused what is no proper escape.
+    // The URI parser has already rejected invalid escapes.
     return URLDecoder.decode(text, StandardCharsets.UTF_8);
   }
 

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * One answer as a whole.
+ * An HTTP response.
  *
- * @param headers beyond those that every answer has
+ * @param headers in addition to the common ones
  */
 record Reply(int status, String type, String body, Map<String, String> headers) {
 
@@ -20,7 +20,7 @@ record Reply(int status, String type, String body, Map<String, String> headers) 
     return new Reply(200, "application/json", json, Map.of());
   }
 
-  /** A document to be saved; it has its styles in itself and no scripts. */
+  /** Returns a download with inline styles and no scripts. */
   static Reply document(String html, String fileName) {
     return new Reply(
         200,

@@ -6,13 +6,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a request comes from the page itself. A page on the internet can make a browser
- * send requests to this machine, and can give this machine's address a name of its own (DNS
- * rebinding): then Host or Origin is that name.
+ * Checks that a request comes from the dashboard itself. Another site can make a browser call this
+ * machine, even under the site's own name (DNS rebinding). Host or Origin then has that name.
  */
 final class RequestFilter {
 
-  /** No resolver is asked for these, so nobody can make them lead elsewhere. */
+  /** These names bypass DNS, so they cannot be rebound. */
   private static final Pattern LOOPBACK =
       Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]{1,5})?");
 
@@ -21,34 +20,34 @@ final class RequestFilter {
   private RequestFilter() {}
 
   /**
-   * What of a request the decision is made of.
+   * The checked parts of a request. A missing header is null.
    *
-   * @param origin null: the header is missing, as it is when an address is typed
-   * @param site the header Sec-Fetch-Site; null: missing, as in programs that are no browser
-   * @param mode the header Sec-Fetch-Mode; null: missing
+   * @param origin missing for a typed URL
+   * @param site Sec-Fetch-Site; missing outside browsers
+   * @param mode Sec-Fetch-Mode
    */
-  record Asked(
+  record Request(
       String method,
       @Nullable String host,
       @Nullable String origin,
       @Nullable String site,
       @Nullable String mode) {}
 
-  /** Why the request is refused; empty: it is not. */
-  static Optional<String> objection(Asked asked) {
-    if (!asked.method().equals("GET") && !asked.method().equals("HEAD")) {
-      return Optional.of("this page can only be read");
+  /** Returns the reason to reject the request, if any. */
+  static Optional<String> objection(Request request) {
+    if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+      return Optional.of("this page is read-only");
     }
-    String host = asked.host();
+    String host = request.host();
     if (host == null || !LOOPBACK.matcher(host).matches()) {
-      return Optional.of("this page is at 127.0.0.1 or localhost, not at the host that was named");
+      return Optional.of("invalid host; use 127.0.0.1 or localhost");
     }
-    if (asked.origin() != null && !asked.origin().equals("http://" + host)) {
+    if (request.origin() != null && !request.origin().equals("http://" + host)) {
       return Optional.of("another page may not read this one");
     }
-    // A link to the page may be followed, whoever shows it; it cannot be put into a frame.
-    boolean followed = "navigate".equals(asked.mode());
-    if (asked.site() != null && !OWN.contains(asked.site()) && !followed) {
+    // Links from any site are allowed. The page cannot be framed.
+    boolean followed = "navigate".equals(request.mode());
+    if (request.site() != null && !OWN.contains(request.site()) && !followed) {
       return Optional.of("another site may not read this page");
     }
     return Optional.empty();

@@ -5,12 +5,12 @@ import dev.handoff.status.client.ClusterClient;
 import java.time.Duration;
 
 /**
- * Looks for as long as somebody watches, and hands every moment to whoever waits for it. A slow
- * watcher misses moments, and never holds up the others.
+ * Polls while there are watchers and publishes each snapshot. A slow watcher skips snapshots and
+ * never blocks the others.
  */
 final class SnapshotPublisher implements AutoCloseable {
 
-  /** A page that is reloaded finds the strips as they were. */
+  /** Keeps the beat traces across a page reload. */
   private static final Duration LINGER = Duration.ofSeconds(20);
 
   private final ClusterPoller poller;
@@ -26,10 +26,10 @@ final class SnapshotPublisher implements AutoCloseable {
     this.time = time;
     this.newest = DashboardSnapshot.none(time.now());
     this.lastWatched = time.nanos() - LINGER.toNanos();
-    this.thread = Thread.ofVirtual().name("lookout").start(this::run);
+    this.thread = Thread.ofVirtual().name("dashboard-poller").start(this::run);
   }
 
-  /** Somebody watches from now on, until {@link #leave}. */
+  /** Registers a watcher until {@link #leave}. */
   synchronized void join() {
     watchers++;
     notifyAll();
@@ -41,12 +41,12 @@ final class SnapshotPublisher implements AutoCloseable {
   }
 
   /**
-   * Waits for a moment after that one.
+   * Waits for a snapshot after the given number.
    *
-   * @return the newest, which is an older one if none came in time or the feed was closed
+   * @return the newest, which may be old after a timeout or close
    */
-  synchronized DashboardSnapshot after(long number, Duration patience) throws InterruptedException {
-    long end = System.nanoTime() + patience.toNanos();
+  synchronized DashboardSnapshot after(long number, Duration timeout) throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
     while (newest.number() <= number && !closed) {
       long left = (end - System.nanoTime()) / 1_000_000;
       if (left <= 0) {
@@ -64,19 +64,19 @@ final class SnapshotPublisher implements AutoCloseable {
   private void run() {
     try {
       while (awaitWatcher()) {
-        DashboardSnapshot moment = poller.look();
+        DashboardSnapshot snapshot = poller.poll();
         synchronized (this) {
-          newest = moment;
+          newest = snapshot;
           notifyAll();
         }
-        rest(moment.pace());
+        pause(snapshot.pace());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Closed: there is nobody left to look for.
+      Thread.currentThread().interrupt(); // The publisher was closed.
     }
   }
 
-  /** False: closed. */
+  /** Returns false once closed. */
   private synchronized boolean awaitWatcher() throws InterruptedException {
     while (watchers == 0 && time.nanos() - lastWatched >= LINGER.toNanos() && !closed) {
       wait();
@@ -84,9 +84,9 @@ final class SnapshotPublisher implements AutoCloseable {
     return !closed;
   }
 
-  private synchronized void rest(Duration pace) throws InterruptedException {
-    long end = System.nanoTime() + pace.toNanos();
-    long left = pace.toMillis();
+  private synchronized void pause(Duration interval) throws InterruptedException {
+    long end = System.nanoTime() + interval.toNanos();
+    long left = interval.toMillis();
     while (left > 0 && !closed) {
       wait(left);
       left = (end - System.nanoTime()) / 1_000_000;

@@ -33,10 +33,10 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
   }
 
   /**
-   * What became of one thing.
+   * The history of a group, node or cluster.
    *
    * @param kind group, node or cluster
-   * @param spans oldest first, without overlap; there may be gaps, of which nothing is known
+   * @param spans oldest first, without overlap; a gap means unknown
    * @param marks oldest first
    */
   record Lane(String kind, String name, List<Span> spans, List<Mark> marks) {
@@ -47,14 +47,14 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
   }
 
   /**
-   * A time during which something was as it was.
+   * A period in one state.
    *
-   * @param to null: it still is
-   * @param what of a group: on, moving, stopped, partial, down, unknown, held; of a node: present,
-   *     silent, left; of the cluster: held, maintenance
-   * @param node where the group was, or where it went
-   * @param text in words
-   * @param epoch of the handover that it is, or that it came of; null: it is not known
+   * @param to null if it is ongoing
+   * @param what for a group: on, moving, stopped, partial, down, unknown, held; for a node:
+   *     present, silent, left; for the cluster: held, maintenance
+   * @param node the group's node or destination
+   * @param text description
+   * @param epoch of the related handover; null if unknown
    */
   record Span(
       Instant from,
@@ -65,7 +65,7 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
       @Nullable Long epoch) {}
 
   /**
-   * Something that took no time.
+   * An instantaneous event.
    *
    * @param what the kind of journal entry
    * @param entry number of the journal entry
@@ -73,18 +73,18 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
   record Mark(Instant at, String what, long entry, String text) {}
 
   /**
-   * Draws it up.
+   * Builds the timeline.
    *
-   * @param entries oldest first, from before {@code from} too where there are any
-   * @param from where it is to begin
+   * @param entries oldest first, including any before {@code from}
+   * @param from start of the timeline
    */
   static Timeline of(ClusterView view, List<JournalEntry> entries, Instant from) {
-    LaneAssembler weaver = new LaneAssembler(view);
-    entries.forEach(weaver::read);
-    return new Timeline(from, view.at(), weaver.lanes(from));
+    LaneAssembler assembler = new LaneAssembler(view);
+    entries.forEach(assembler::read);
+    return new Timeline(from, view.at(), assembler.lanes(from));
   }
 
-  /** Reads the journal from its beginning, and keeps what is open. */
+  /** Reads the journal in order and tracks open spans. */
   private static final class LaneAssembler {
 
     private final ClusterView view;
@@ -104,11 +104,11 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
       for (GroupView group : view.groups()) {
         LaneBuilder draft = draft(groups, "group", group.name());
         if (group.owner() != null && group.state().equals("active")) {
-          draft.wasAllAlong(from, "on", group.owner(), "on " + group.owner());
+          draft.fillIfEmpty(from, "on", group.owner(), "on " + group.owner());
         }
         ServiceStatus service = group.service();
         if (service.outage() == Outage.LASTING) {
-          draft.becomes(
+          draft.startSpan(
               Objects.requireNonNullElse(service.since(), view.at()),
               service.isDown() ? "down" : "unknown",
               null,
@@ -121,10 +121,10 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         LaneBuilder draft = draft(nodes, "node", node.name());
         if (!node.presence().equals("unseen")) {
           String presence = node.presence().equals("overdue") ? "present" : node.presence();
-          draft.wasAllAlong(from, presence, null, presence);
+          draft.fillIfEmpty(from, presence, null, presence);
         }
         if (node.lastHeard() != null) {
-          draft.becomes(node.lastHeard(), "silent", null, "no recent beat", null);
+          draft.startSpan(node.lastHeard(), "silent", null, "no recent beat", null);
         }
         lanes.add(draft.since(from));
       }
@@ -144,47 +144,47 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
           if (h.from() != null) {
             lane.before(at, "on", h.from(), "on " + h.from());
           }
-          lane.becomes(at, "moving", h.to(), text, h.epoch());
+          lane.startSpan(at, "moving", h.to(), text, h.epoch());
         }
         case ClusterEvent.OwnerChanged h ->
-            group(h.group()).becomes(at, "on", h.to(), "on " + h.to(), h.epoch());
+            group(h.group()).startSpan(at, "on", h.to(), "on " + h.to(), h.epoch());
         case ClusterEvent.GroupStopped h ->
-            group(h.group()).becomes(at, "stopped", null, text, h.epoch());
+            group(h.group()).startSpan(at, "stopped", null, text, h.epoch());
         case ClusterEvent.GroupPartiallyActive h ->
             group(h.group())
-                .becomes(
+                .startSpan(
                     at, h.cause().isWantedStop() ? "partial" : "down", h.node(), text, h.epoch());
         case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
         case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
         case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
         case ClusterEvent.ResourceFailed h ->
             groupOf(h.resource()).map(this::group).orElse(node(h.node())).mark(entry, text);
-        // A restart that helped is over before anybody could see it; the list tells of it.
+        // A successful restart is too short to draw. The event list shows it.
         case ClusterEvent.ResourceRecovered _ -> {}
         case ClusterEvent.WarningRaised h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->
-            node(h.node()).becomes(at, "present", null, "present", null);
+            node(h.node()).startSpan(at, "present", null, "present", null);
         case ClusterEvent.NodeSilent h -> {
           Instant since = at.minus(h.silentFor());
           LaneBuilder lane = node(h.node());
           lane.before(since, "present", null, "present");
-          lane.becomes(since, "silent", null, text, null);
+          lane.startSpan(since, "silent", null, text, null);
         }
         case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
         case ClusterEvent.NodeLeft h -> {
           node(h.node()).before(at, "present", null, "present");
-          node(h.node()).becomes(at, "left", null, text, null);
+          node(h.node()).startSpan(at, "left", null, text, null);
         }
         case ClusterEvent.Held h -> held(entry, h, text);
         case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
         case ClusterEvent.OperatorActed h -> {
           if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
             if (maintenance.on()) {
-              cluster.becomes(at, "maintenance", null, "maintenance is on", null);
+              cluster.startSpan(at, "maintenance", null, "maintenance is on", null);
             } else {
-              cluster.goesOn(at);
+              cluster.resume(at);
             }
           }
           cluster.mark(entry, text);
@@ -194,15 +194,15 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
       }
     }
 
-    /** A parked group is still served. While every node is silent, no group is known to be. */
+    /** A parked group is still served. If all nodes are unreachable, service is unknown. */
     private void held(JournalEntry entry, ClusterEvent.Held held, String text) {
       if (held.hold() instanceof Hold.MoveLimitReached) {
         lane(held.group()).mark(entry, text);
         return;
       }
-      lane(held.group()).becomes(entry.at(), "held", null, text, null);
+      lane(held.group()).startSpan(entry.at(), "held", null, text, null);
       if (held.hold() instanceof Hold.AllSilent) {
-        groups.values().forEach(lane -> lane.becomes(entry.at(), "unknown", null, text, null));
+        groups.values().forEach(lane -> lane.startSpan(entry.at(), "unknown", null, text, null));
       }
     }
 
@@ -211,9 +211,9 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         lane(ended.group()).mark(entry, text);
         return;
       }
-      lane(ended.group()).goesOn(entry.at());
+      lane(ended.group()).resume(entry.at());
       if (ended.hold() instanceof Hold.AllSilent) {
-        groups.values().forEach(lane -> lane.goesOn(entry.at()));
+        groups.values().forEach(lane -> lane.resume(entry.at()));
       }
     }
 

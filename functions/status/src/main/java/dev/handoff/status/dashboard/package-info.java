@@ -1,6 +1,6 @@
 /**
- * The state of a cluster as a page: {@link dev.handoff.console.dashboard.Feed} looks, {@link
- * dev.handoff.console.dashboard.Page} answers the browser, all between them is pure.
+ * The web dashboard. {@code SnapshotPublisher} polls and {@code DashboardServer} serves the
+ * browser. The code between them is pure.
  */
 @NullMarked
 package dev.handoff.status.dashboard;

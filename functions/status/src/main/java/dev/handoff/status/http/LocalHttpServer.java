@@ -14,12 +14,11 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server for callers who know a token, on loopback unless it is opened elsewhere. Each
- * request has a thread of its own.
+ * An HTTP server for callers with a token, on loopback by default. It uses one thread per request.
  */
 public final class LocalHttpServer implements AutoCloseable {
 
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final int TOKEN_BYTES = 24;
   private static final String BEARER = "Bearer ";
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -41,7 +40,7 @@ public final class LocalHttpServer implements AutoCloseable {
   }
 
   /**
-   * The same for machines that are not this one: on another of this machine's addresses.
+   * Opens a server on the given local address, for remote callers.
    *
    * @throws IOException if no port can be opened there
    */
@@ -55,7 +54,7 @@ public final class LocalHttpServer implements AutoCloseable {
     return opened;
   }
 
-  /** A secret that nobody can guess. */
+  /** Returns a random secret. */
   public static String newToken() {
     byte[] bytes = new byte[TOKEN_BYTES];
     RANDOM.nextBytes(bytes);
@@ -70,7 +69,7 @@ public final class LocalHttpServer implements AutoCloseable {
     return "http://" + server.getAddress().getAddress().getHostAddress() + ":" + port();
   }
 
-  /** What a handler makes of one request. */
+  /** Handles one request. */
   @FunctionalInterface
   public interface Handler {
     Reply handle(Request request) throws IOException;
@@ -103,7 +102,7 @@ public final class LocalHttpServer implements AutoCloseable {
     }
   }
 
-  /** Lets a handler answer for a path and everything below it. */
+  /** Registers a handler for a path prefix. */
   public void handle(String path, Handler handler) {
     server.createContext(path, exchange -> answer(exchange, path, handler));
   }
@@ -134,10 +133,10 @@ public final class LocalHttpServer implements AutoCloseable {
       throws IOException {
     byte[] body;
     try (InputStream in = exchange.getRequestBody()) {
-      body = in.readNBytes(MOST_BYTES + 1);
+      body = in.readNBytes(MAX_BYTES + 1);
     }
-    if (body.length > MOST_BYTES) {
-      return Reply.refused(413, "at most " + MOST_BYTES + " bytes");
+    if (body.length > MAX_BYTES) {
+      return Reply.refused(413, "at most " + MAX_BYTES + " bytes");
     }
     String header = exchange.getRequestHeaders().getFirst("Authorization");
     String token =

@@ -12,15 +12,15 @@ final class DurationChart {
   private static final int NUMBERS = 80;
   private static final int ROW = 30;
 
-  private final Handover.Course course;
+  private final Handover.Timing course;
   private final double whole;
 
-  DurationChart(Handover.Course course) {
+  DurationChart(Handover.Timing course) {
     this.course = course;
     this.whole = Math.max(1, course.outage().toMillis());
   }
 
-  /** Markup; the same is told by the table beside it. */
+  /** Returns the SVG. The table next to it has the same data. */
   String svg() {
     Duration detect = course.detect();
     return """

@@ -10,13 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One handover of a group, from the decision to its end.
  *
- * @param entry number of the journal entry of the decision
- * @param from the former owner; null: nobody
- * @param to the new owner; null: the group was to stop
- * @param ended null: it goes on, or a newer handover has taken its place
- * @param outcome what came of it
- * @param addresses what moved, as people call it; empty until it has
- * @param course how long it took; null unless it was completed
+ * @param entry journal entry number of the decision
+ * @param from the former owner, or null
+ * @param to the new owner; null for a stop
+ * @param ended null if it is in progress or was superseded
+ * @param addresses display names of the moved addresses; empty until they have moved
+ * @param course the durations; null unless it completed
  */
 public record Handover(
     String group,
@@ -29,13 +28,13 @@ public record Handover(
     @Nullable Instant ended,
     Outcome outcome,
     List<String> addresses,
-    @Nullable Course course) {
+    @Nullable Timing course) {
 
   public Handover {
     addresses = List.copyOf(addresses);
   }
 
-  /** What can become of a handover. */
+  /** The result of a handover. */
   public enum Outcome {
     UNDER_WAY,
     MOVED,
@@ -44,31 +43,33 @@ public record Handover(
     INCOMPLETE,
     /** The new owner did not start it. */
     START_FAILED,
-    /** A newer handover took its place. */
+    /** A newer handover superseded it. */
     OVERTAKEN
   }
 
   /**
-   * How long it took.
+   * The durations.
    *
    * @param detect from the failure to the decision
    * @param move from the decision until the addresses were at the new owner
    * @param serve from the decision until the new owner's services ran
    */
-  public record Course(Duration detect, Duration move, Duration serve) {
+  public record Timing(Duration detect, Duration move, Duration serve) {
 
-    /** From the failure until all was well again. */
+    /** Returns the time from failure to recovery. */
     public Duration outage() {
       return detect.plus(move.compareTo(serve) > 0 ? move : serve);
     }
   }
 
-  /** Whether somebody or something has made the group leave a node: no first start, no wish. */
+  /**
+   * Returns whether the group was forced off a node. First starts and planned moves do not count.
+   */
   public boolean isFailover() {
     return from != null && cause.isUnplanned();
   }
 
-  /** The whole of it in one line, without its end. */
+  /** Returns a one-line summary. */
   public String describe() {
     String what =
         switch (outcome) {

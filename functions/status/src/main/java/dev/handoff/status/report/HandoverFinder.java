@@ -3,8 +3,8 @@ package dev.handoff.status.report;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.status.report.Handover.Course;
 import dev.handoff.status.report.Handover.Outcome;
+import dev.handoff.status.report.Handover.Timing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the handovers that a journal tells of. */
+/** Finds the handovers in a journal. */
 public final class HandoverFinder {
 
   private final List<Handover> done = new ArrayList<>();
@@ -27,8 +27,7 @@ public final class HandoverFinder {
   private HandoverFinder() {}
 
   /**
-   * All handovers, in the order of their decisions. The end of one whose decision is in none of the
-   * entries is passed over.
+   * Returns all handovers in decision order. Skips those whose decision is not among the entries.
    *
    * @param entries oldest first
    */
@@ -40,23 +39,23 @@ public final class HandoverFinder {
   }
 
   /**
-   * The one that is asked for.
+   * Selects a handover.
    *
-   * @param group null: of whichever group
-   * @param epoch null: the last failover, or if there is none, the last handover
+   * @param group null for any group
+   * @param epoch null for the last failover, or else the last handover
    */
   public static Optional<Handover> find(
       List<Handover> all, @Nullable String group, @Nullable Long epoch) {
-    List<Handover> meant =
+    List<Handover> matching =
         all.stream()
             .filter(handover -> group == null || handover.group().equals(group))
             .filter(handover -> epoch == null || handover.epoch() == epoch)
             .toList()
             .reversed();
-    return meant.stream()
+    return matching.stream()
         .filter(Handover::isFailover)
         .findFirst()
-        .or(() -> meant.stream().findFirst());
+        .or(() -> matching.stream().findFirst());
   }
 
   private void read(JournalEntry entry) {
@@ -125,6 +124,6 @@ public final class HandoverFinder {
             at,
             outcome,
             how == null ? List.of() : how.addresses(),
-            how == null ? null : new Course(how.detect(), how.move(), how.serve())));
+            how == null ? null : new Timing(how.detect(), how.move(), how.serve())));
   }
 }

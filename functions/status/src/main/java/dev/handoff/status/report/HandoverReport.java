@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is told of one handover.
+ * The data of a handover report.
  *
- * @param where what people call the place of the cluster
- * @param view the cluster when the report was written
- * @param answer why the group is where it is, when the report was written
- * @param excerpt what of the journal belongs to it
- * @param alerts that its entries give rise to, with how things stand when the report is written
+ * @param where the cluster's location, for display
+ * @param view the cluster at report time
+ * @param answer the group's placement explanation at report time
+ * @param excerpt the related journal entries
+ * @param alerts the alerts for those entries, with the state at report time
  */
 public record HandoverReport(
     String where,
@@ -30,30 +30,30 @@ public record HandoverReport(
     IncidentExcerpt excerpt,
     List<Alert> alerts) {
 
-  private static final int MOST_ENTRIES = 1_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   public HandoverReport {
     alerts = List.copyOf(alerts);
   }
 
   /**
-   * Reads what there is to tell.
+   * Reads the data.
    *
-   * @param group or a resource of it; null: of whichever group
-   * @param epoch that the handover brought; null: the last failover, or if there is none, the last
-   *     handover
-   * @throws Failure if there was no such handover, or if it cannot be read
+   * @param group a group or one of its resources; null for any
+   * @param epoch the handover's epoch; null for the last failover, or else the last handover
+   * @throws ClusterClientException if the handover is missing or unreadable
    */
   public static HandoverReport of(
       ClusterClient client, @Nullable String group, @Nullable Long epoch)
       throws ClusterClientException {
     ClusterRecord record = client.record();
     ClusterSpec spec = record.spec();
-    List<JournalEntry> all = client.history(MOST_ENTRIES);
+    List<JournalEntry> all = client.history(MAX_ENTRIES);
     String named = group == null ? null : group(spec, group);
     Handover handover =
         HandoverFinder.find(HandoverFinder.of(all), named, epoch)
-            .orElseThrow(() -> new ClusterClientException(nothing(named, epoch, all), true));
+            .orElseThrow(
+                () -> new ClusterClientException(notFoundMessage(named, epoch, all), true));
     IncidentExcerpt excerpt = IncidentExcerpt.of(handover, all, spec);
     ClusterView view = client.status();
     return new HandoverReport(
@@ -74,19 +74,19 @@ public record HandoverReport(
         .name();
   }
 
-  private static String nothing(
+  private static String notFoundMessage(
       @Nullable String group, @Nullable Long epoch, List<JournalEntry> all) {
     String what =
         Stream.of(
                 "no handover" + (group == null ? "" : " of " + group),
                 epoch == null ? "" : " with epoch " + epoch)
             .reduce("", String::concat);
-    return all.size() < MOST_ENTRIES
-        ? "the journal tells of " + what
-        : "the newest " + MOST_ENTRIES + " entries of the journal tell of " + what;
+    return all.size() < MAX_ENTRIES
+        ? "the journal has " + what
+        : "the newest " + MAX_ENTRIES + " journal entries have " + what;
   }
 
-  /** Under which name it is saved, if nobody says another. */
+  /** Returns the default file name. */
   public String fileName() {
     String name = "handoff-%s-%s-%d".formatted(view.cluster(), handover.group(), handover.epoch());
     return name.replaceAll("[^A-Za-z0-9_-]", "_") + ".html";

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** Text that grows into HTML: what is written as text can never become markup. */
+/** An HTML builder that escapes all text. */
 public final class Html {
 
   private final StringBuilder out = new StringBuilder();
@@ -46,24 +46,24 @@ public final class Html {
     }
   }
 
-  /** Markup of our own, as it is. */
+  /** Appends trusted markup. */
   public Html raw(String markup) {
     out.append(markup);
     return this;
   }
 
-  /** An element with nothing but text in it. */
+  /** Appends a text-only element. */
   public Html element(String name, String text) {
     return raw("<" + name + ">").text(text).raw("</" + name + ">\n");
   }
 
-  /** Somebody else's words. */
+  /** Appends escaped text. */
   public Html text(String text) {
     out.append(escaped(text));
     return this;
   }
 
-  /** A table; its cells are text. */
+  /** Appends a table of text cells. */
   public Html table(List<String> head, List<List<String>> rows) {
     raw("<table>\n<thead><tr>");
     head.forEach(cell -> raw("<th scope=\"col\">").text(cell).raw("</th>"));
@@ -76,7 +76,7 @@ public final class Html {
     return raw("</tbody>\n</table>\n");
   }
 
-  /** A table of names and values. */
+  /** Appends a name-value table. */
   public Html facts(List<List<String>> pairs) {
     raw("<table class=\"facts\">\n<tbody>\n");
     for (List<String> pair : pairs) {
@@ -86,7 +86,7 @@ public final class Html {
     return raw("</tbody>\n</table>\n");
   }
 
-  /** Safe between tags and between double quotes. */
+  /** Escapes text for elements and quoted attributes. */
   static String escaped(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")

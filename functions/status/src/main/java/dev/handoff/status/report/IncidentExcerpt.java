@@ -12,16 +12,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a journal belongs to a handover: what led to it, its course, and what came of it.
+ * The journal entries of a handover: its causes, progress and results.
  *
  * @param entries oldest first
  */
 record IncidentExcerpt(List<JournalEntry> entries) {
 
-  /** What is older did not lead to it. */
+  /** Older entries are not causes. */
   static final Duration BEFORE = Duration.ofHours(1);
 
-  /** What people did about it, and what returned. */
+  /** Covers operator responses and recoveries. */
   static final Duration AFTER = Duration.ofMinutes(15);
 
   IncidentExcerpt {
@@ -29,7 +29,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   }
 
   /**
-   * Reads it out.
+   * Selects the entries.
    *
    * @param all oldest first
    */
@@ -37,20 +37,20 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     Instant from = beginning(handover, all);
     Instant end = handover.ended();
     Instant until = end == null ? Instant.MAX : end.plus(AFTER);
-    List<JournalEntry> mine = new ArrayList<>();
+    List<JournalEntry> selected = new ArrayList<>();
     for (JournalEntry entry : all) {
       boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
       if (inTime && isAbout(handover, entry.happening(), spec)) {
         if (isLaterDecision(handover, entry)) {
           break; // The next handover has a report of its own.
         }
-        mine.add(entry);
+        selected.add(entry);
       }
     }
-    return new IncidentExcerpt(mine);
+    return new IncidentExcerpt(selected);
   }
 
-  /** When the group's last handover was over, or an hour before. */
+  /** Returns the end of the group's previous handover, at most an hour back. */
   private static Instant beginning(Handover handover, List<JournalEntry> all) {
     Instant earliest = handover.begun().minus(BEFORE);
     return HandoverFinder.of(all).stream()
@@ -69,14 +69,14 @@ record IncidentExcerpt(List<JournalEntry> entries) {
         && group.equals(handover.group());
   }
 
-  private static boolean isAbout(Handover handover, ClusterEvent happening, ClusterSpec spec) {
-    String group = groupOf(happening, spec);
+  private static boolean isAbout(Handover handover, ClusterEvent event, ClusterSpec spec) {
+    String group = groupOf(event, spec);
     return group == null || group.equals(handover.group());
   }
 
-  /** Null: it is about all of them. */
-  private static @Nullable String groupOf(ClusterEvent happening, ClusterSpec spec) {
-    return switch (happening) {
+  /** Returns null if the event concerns all groups. */
+  private static @Nullable String groupOf(ClusterEvent event, ClusterSpec spec) {
+    return switch (event) {
       case ClusterEvent.ResourceFailed h ->
           spec.groupOf(h.resource()).map(group -> group.name()).orElse(null);
       case ClusterEvent.ResourceRecovered h ->
@@ -104,15 +104,15 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     };
   }
 
-  /** What came of a node itself, or of what ran there. */
+  /** Returns the entries about a node or its resources. */
   List<JournalEntry> of(String node) {
     return entries.stream()
         .filter(entry -> nodeOf(entry.happening()).filter(node::equals).isPresent())
         .toList();
   }
 
-  private static Optional<String> nodeOf(ClusterEvent happening) {
-    return switch (happening) {
+  private static Optional<String> nodeOf(ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.ResourceFailed h -> Optional.of(h.node());
       case ClusterEvent.ResourceRecovered h -> Optional.of(h.node());
       case ClusterEvent.NodeReturned h -> Optional.of(h.node());

@@ -33,7 +33,7 @@ public final class ReportPage {
     this.html = Html.page(handover.describe());
   }
 
-  /** The whole file. */
+  /** Renders the file. */
   public static String html(HandoverReport report) {
     return new ReportPage(report).page();
   }
@@ -54,7 +54,7 @@ public final class ReportPage {
   private void head(String title) {
     html.raw("<p class=\"kind\">")
         .text(handover.isFailover() ? "Failover report" : "Handover report");
-    html.raw("</p>\n").element("h1", title).element("p", story());
+    html.raw("</p>\n").element("h1", title).element("p", summary());
     html.facts(
         List.of(
             List.of("Cluster", report.view().cluster() + ", " + report.where()),
@@ -65,7 +65,7 @@ public final class ReportPage {
             List.of("Decided at", Timestamps.iso(handover.begun())),
             List.of("Written at", Timestamps.iso(report.view().at())),
             List.of(
-                "Service then",
+                "Service at report time",
                 Optional.ofNullable(report.view().service().get(handover.group()))
                     .map(ServiceStatus::describe)
                     .orElse("the group was removed"))));
@@ -75,8 +75,8 @@ public final class ReportPage {
     return node == null ? "nobody" : node;
   }
 
-  /** The same as a person would tell it. */
-  private String story() {
+  /** Returns a prose summary. */
+  private String summary() {
     String decided =
         "At %s the controller decided that %s %s: %s."
             .formatted(
@@ -99,27 +99,27 @@ public final class ReportPage {
         : "had to be on %s instead of %s".formatted(handover.to(), handover.from());
   }
 
-  private String course(Handover.Course course) {
+  private String course(Handover.Timing course) {
     String noticed =
         handover.isFailover()
-            ? " It had noticed the fault within %s.".formatted(words(course.detect()))
+            ? " It had noticed the fault within %s.".formatted(format(course.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()
             ? ""
-            : " The cloud led %s there after %s."
-                .formatted(String.join(", ", handover.addresses()), words(course.move()));
+            : " The cloud moved %s there after %s."
+                .formatted(String.join(", ", handover.addresses()), format(course.move()));
     String served =
-        " It was served there %s after the decision".formatted(words(course.serve()))
+        " It was served there %s after the decision".formatted(format(course.serve()))
             + (handover.isFailover()
-                ? ", %s after the fault.".formatted(words(course.outage()))
+                ? ", %s after the fault.".formatted(format(course.outage()))
                 : ".");
     return noticed + addresses + served;
   }
 
   /** Three bars on one scale of time. */
   private void course() {
-    Handover.Course course = handover.course();
+    Handover.Timing course = handover.course();
     if (course == null) {
       return;
     }
@@ -130,12 +130,12 @@ public final class ReportPage {
         List.of(
             List.of(
                 "Noticed: fault → decision", "the fault", DurationFormat.describe(course.detect())),
-            List.of("Address: decision → at the new owner", "decision", words(course.move())),
-            List.of("Service: decision → runs there", "decision", words(course.serve())),
-            List.of("Fault → served again", "the fault", words(course.outage()))));
+            List.of("Address: decision → at the new owner", "decision", format(course.move())),
+            List.of("Service: decision → runs there", "decision", format(course.serve())),
+            List.of("Fault → served again", "the fault", format(course.outage()))));
   }
 
-  private static String words(Duration duration) {
+  private static String format(Duration duration) {
     return DurationFormat.describe(duration);
   }
 
@@ -157,7 +157,7 @@ public final class ReportPage {
   }
 
   private void nodes() {
-    html.element("h2", "What was seen of each node");
+    html.element("h2", "Events by node");
     report
         .view()
         .nodes()
@@ -165,7 +165,7 @@ public final class ReportPage {
           html.element("h3", node.name());
           List<JournalEntry> seen = report.excerpt().of(node.name());
           if (seen.isEmpty()) {
-            html.element("p", "Nothing that the journal found worth telling.");
+            html.element("p", "No journal entries.");
           } else {
             html.raw("<ul>\n");
             seen.forEach(
@@ -179,23 +179,22 @@ public final class ReportPage {
     html.element("h2", "Why it was decided");
     html.element(
         "p",
-        "The cause was recorded with the decision: %s. What follows was worked out when this report"
-                .formatted(handover.cause().describe())
-            + " was written, from the state of then.");
+        "The cause was recorded with the decision: %s. The explanation below uses the"
+            + " state".formatted(handover.cause().describe())
+            + " at report time.");
     pre(ExplanationText.lines(report.answer()));
   }
 
   private void alerts() {
     html.element("h2", "Alerts");
     if (report.alerts().isEmpty()) {
-      html.element("p", "None of these entries is one that people are told of.");
+      html.element("p", "None of these entries triggers an alert.");
       return;
     }
     html.element(
         "p",
-        "These entries give rise to alerts. How things stand is told in them as of the moment when"
-            + " this report was written; a beginning is not mailed where the end is known by"
-            + " then.");
+        "These entries trigger alerts. The texts show the state at report time. The "
+            + "start of an incident is not mailed if its end is already known.");
     for (Alert alert : report.alerts()) {
       html.raw("<details>\n<summary>").text(alert.subject()).raw("</summary>\n");
       pre(alert.text().lines().toList());
@@ -204,12 +203,12 @@ public final class ReportPage {
   }
 
   private void state() {
-    html.element("h2", "The cluster when this was written");
+    html.element("h2", "Cluster status at report time");
     pre(StatusText.lines(report.view()));
   }
 
   private void journal() {
-    html.raw("<details>\n<summary>Journal entries, for machines</summary>\n");
+    html.raw("<details>\n<summary>Journal entries (JSON)</summary>\n");
     List<String> lines = new ArrayList<>();
     report.excerpt().entries().forEach(entry -> lines.add(Json.write(entry)));
     pre(lines);

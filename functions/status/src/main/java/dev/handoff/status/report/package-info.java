@@ -1,4 +1,4 @@
-/** What happened to a group, from the journal: handovers, their course, and a document of one. */
+/** Finds handovers in the journal and renders reports of them. */
 @NullMarked
 package dev.handoff.status.report;
 

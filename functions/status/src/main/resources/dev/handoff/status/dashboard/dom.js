@@ -1,15 +1,15 @@
-/** Small tools: elements, lists that keep their elements, times for people. */
+/** Helpers for elements, keyed lists and time formatting. */
 
 const SVG = "http://www.w3.org/2000/svg";
 
 export const byId = (id) => document.getElementById(id);
 
-/** An HTML element with attributes and children; children that are text stay text. */
+/** Creates an HTML element. String children are added as text. */
 export function html(name, attributes = {}, ...children) {
   return filled(document.createElement(name), attributes, children);
 }
 
-/** The same for pictures. */
+/** Creates an SVG element. */
 export function svg(name, attributes = {}, ...children) {
   return filled(document.createElementNS(SVG, name), attributes, children);
 }
@@ -20,7 +20,7 @@ function filled(element, attributes, children) {
   return element;
 }
 
-/** Changes only what is different, so that nothing flickers and no focus is lost. */
+/** Updates only changed values, to avoid flicker and keep the focus. */
 export function set(element, attributes) {
   for (const [name, value] of Object.entries(attributes)) {
     if (value == null) {
@@ -39,8 +39,8 @@ export function text(element, words) {
 }
 
 /**
- * Makes the children of `parent` those of `items`, in order. What was there under the same key
- * stays the same element: it keeps the focus, and moves instead of being replaced.
+ * Syncs the children of `parent` with `items`, in order. An element with an existing key
+ * is reused and moved, so it keeps the focus.
  */
 export function keyed(parent, items, key, create, update) {
   const known = new Map([...parent.children].map((child) => [child.dataset.key, child]));
@@ -69,7 +69,7 @@ export function rows(body, all) {
     ...all.map((cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)))));
 }
 
-/** Lets Enter and Space do what a click does. */
+/** Makes Enter and Space act as a click. */
 export function button(element, act) {
   set(element, {role: "button", tabindex: 0});
   element.addEventListener("click", act);
@@ -83,8 +83,8 @@ export function button(element, act) {
 }
 
 /**
- * As much of a text as fits, at a guess: a picture cannot wrap its words. What is left out is in
- * the middle, for names that begin alike end differently.
+ * Shortens text to an estimated width, because SVG cannot wrap. Cuts the middle,
+ * because similar names differ at the end.
  */
 export function fit(words, width, size = 13) {
   const most = Math.max(3, Math.floor(width / (size * 0.56)));
@@ -121,7 +121,7 @@ const DAY = new Intl.DateTimeFormat([], {weekday: "short"});
 
 export const clock = (ms) => CLOCK.format(ms);
 
-/** The time of day; of another day than today with its name, and without seconds. */
+/** Formats a time of day. For other days, adds the day and omits seconds. */
 export const stamp = (ms, now) => new Date(ms).toDateString() === new Date(now).toDateString()
   ? CLOCK.format(ms) : `${DAY.format(ms)} ${HOUR.format(ms)}`;
 export const hour = (ms) => HOUR.format(ms);

@@ -1,10 +1,10 @@
-/** What comes from the server, and whether it still comes. */
+/** Receives server events and tracks connection health. */
 
-/** Nobody calls it stale before so many milliseconds without news. */
+/** Minimum milliseconds without events before the data is stale. */
 const PATIENCE = 4000;
 
 /**
- * Connects for as long as the page lives; a browser makes a lost connection again by itself.
+ * Connects for the lifetime of the page. The browser reconnects automatically.
  *
  * @param on has `scene`, `pulse` and `health`; health is {live, since, why}
  */
@@ -34,7 +34,7 @@ export function connect(on) {
   source.addEventListener("open", () => { open = true; });
   source.addEventListener("error", () => {
     open = false;
-    // A server that answers with an error is not asked again by itself.
+    // The browser does not reconnect after an error response.
     if (source.readyState === EventSource.CLOSED) {
       source.close();
       setTimeout(() => connect(on), 2000);
@@ -46,8 +46,8 @@ export function connect(on) {
   function tell() {
     const quiet = performance.now() - heard;
     const late = quiet > Math.max(PATIENCE, 4 * pace);
-    const why = trouble ?? (!open ? "the connection to 'handoff dashboard' is lost; trying again (started anew, it has a new address)"
-      : late ? "nothing new arrives" : null);
+    const why = trouble ?? (!open ? "the connection to 'handoff dashboard' is lost; retrying (its URL changes on restart)"
+      : late ? "no updates received" : null);
     on.health({live: why === null && heard > 0, quiet: heard ? quiet : 0, why: heard || trouble ? why : null});
   }
   const timer = setInterval(tell, 500);

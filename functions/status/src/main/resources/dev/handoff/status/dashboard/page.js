@@ -1,4 +1,4 @@
-/** Puts the page together: what comes from the server goes to the pictures, the words, the panel. */
+/** Routes server events to the diagrams, texts and panel. */
 
 import {at, byId, clock, html, keyed, millis, rows, set, span, stamp, text} from "./dom.js";
 import {connect} from "./feed.js";
@@ -44,7 +44,7 @@ function showAll() {
   showNews();
   text(byId("cluster"), scene.view.cluster);
   text(byId("where"), scene.where);
-  text(byId("window"), `the last ${span(shown(millis(scene.beat.interval)))}; silence counts from ${span(millis(scene.beat.timeout))}`);
+  text(byId("window"), `the last ${span(shown(millis(scene.beat.interval)))}; unreachable after ${span(millis(scene.beat.timeout))}`);
   byId("cut").hidden = !scene.cut;
 }
 
@@ -74,7 +74,7 @@ function draw() {
 }
 
 function legend(kind) {
-  const words = {failover: "failover", planned: "start or move on purpose", silent: "silent, or not served", unknown: "not known", failed: "a service failed"};
+  const words = {failover: "failover", planned: "planned start or move", silent: "unreachable, or not served", unknown: "not known", failed: "a service failed"};
   return html("li", {}, html("i", {class: kind}, kind === "failed" ? "×" : ""), words[kind]);
 }
 
@@ -109,7 +109,7 @@ function showNews() {
   }, () => {});
 }
 
-/** Shows one thing in the panel; the focus follows a person's choice, and nothing else. */
+/** Shows an item in the panel. Only a user action moves the focus. */
 async function choose(what, byHand = true) {
   if (byHand) cameFrom = document.activeElement;
   chosen = what;
@@ -142,7 +142,7 @@ async function explanation(what) {
     if (!reply.ok) throw new Error(await reply.text());
     return panel.group(await reply.json(), scene);
   } catch (error) {
-    return {title: `Why is ${what.name} where it is?`, body: [html("p", {}, `It cannot be told now: ${error.message}`)]};
+    return {title: `Why is ${what.name} where it is?`, body: [html("p", {}, `No explanation available: ${error.message}`)]};
   }
 }
 
@@ -154,7 +154,7 @@ function showHealth({live, quiet, why}) {
   const note = byId("stale");
   note.hidden = why === null;
   if (why !== null) {
-    text(note, scene ? `Not live: ${why}. What you see is how it was at ${clock(at(scene.view.at))}.` : `Nothing can be shown: ${why}.`);
+    text(note, scene ? `Not live: ${why}. Showing the state at ${clock(at(scene.view.at))}.` : `Nothing can be shown: ${why}.`);
   }
 }
 
@@ -179,7 +179,7 @@ document.addEventListener("keydown", (event) => {
   }
 });
 
-/** The arrows go from one thing in a picture to the next. */
+/** Arrow keys move between the items of a diagram. */
 function step(event) {
   const root = event.target.closest?.("svg");
   if (!root || !event.target.matches("[role=button]")) return;

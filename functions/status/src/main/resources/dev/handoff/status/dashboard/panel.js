@@ -1,4 +1,4 @@
-/** Why a group is where it is; what a node is doing; how a handover went. */
+/** The detail panel for a group, node or handover. */
 
 import {ago, at, clock, html, millis, span, stamp} from "./dom.js";
 import {PRESENCE, count} from "./picture.js";
@@ -26,11 +26,11 @@ export function group(answer, scene) {
       ...paragraphs(answer.why),
       ...list("Why not elsewhere", answer.elsewhere),
       ...list(answer.belongs ? "What would move it" : "What would start it", answer.movers),
-      html("h3", {}, "What each node is worth to it"),
+      html("h3", {}, "Node scores"),
       ...(answer.scores ?? []).map((line) => html("div", {class: "score"},
         html("b", {}, line.node), html("b", {}, line.score),
         html("small", {}, [...(line.terms ?? []), line.verdict].join(" · ")))),
-      ...(last ? [html("h3", {}, "Its last failover"), html("p", {}, last.text), report(last.handover)] : []),
+      ...(last ? [html("h3", {}, "Last failover"), html("p", {}, last.text), report(last.handover)] : []),
     ],
   };
 }
@@ -42,8 +42,8 @@ export function node(name, scene, now) {
   }
   const services = (scene.view.groups ?? []).flatMap((g) =>
     (g.services ?? []).filter((s) => s.node === name).map((s) => ({...s, group: g.name})));
-  const wishes = (scene.view.biases ?? []).filter((b) => b.node === name)
-    .map((b) => `${b.kind} of ${b.group}${b.until ? `, until ${clock(at(b.until))}` : ""}; lift: ${b.lift}`);
+  const constraints = (scene.view.biases ?? []).filter((b) => b.node === name)
+    .map((b) => `${b.kind} of ${b.group}${b.until ? `, until ${clock(at(b.until))}` : ""}; undo: ${b.lift}`);
   return {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}`,
     body: [
@@ -52,15 +52,15 @@ export function node(name, scene, now) {
         `${s.name} (${s.group}): ${s.state}` + (s.failCount ? `, failed ${count(s)}` : "")
         + (s.lastFailure ? `, last ${ago(now - at(s.lastFailure))}` : "")
         + (s.lastDetail ? `: ${s.lastDetail}` : s.detail ? `: ${s.detail}` : ""))),
-      ...list("In force here", wishes),
-      ...(found.standby ? [html("p", {}, html("code", {}, `handoff online ${name}`), " takes it back.")] : []),
+      ...list("Manual moves and bans", constraints),
+      ...(found.standby ? [html("p", {}, html("code", {}, `handoff online ${name}`), " ends standby.")] : []),
     ],
   };
 }
 
 const OUTCOME = {
   "under-way": "under way", moved: "served again", stopped: "the group is stopped",
-  incomplete: "started only in part, not served", "start-failed": "did not start there", overtaken: "a newer handover took its place",
+  incomplete: "started only in part, not served", "start-failed": "did not start there", overtaken: "superseded by a newer handover",
 };
 
 export function handover({handover, text: words, failover}, now) {

@@ -1,4 +1,4 @@
-/** Nodes, the groups that run on them, and where the cloud leads the addresses, as a picture. */
+/** Diagram of the nodes, their groups and the address assignments. */
 
 import {button, fit, keyed, set, svg, text} from "./dom.js";
 
@@ -11,11 +11,11 @@ const DROP = 56;
 const SMALLEST = 235;
 const SMALLEST_PILL = 170;
 
-/** Where everything goes; pure, so that it can be looked at without a browser. */
+/** Computes the layout. Pure, so it can be checked without a browser. */
 export function layout(view, width) {
   // In one column, nodes with an address come first: a wire would otherwise seem to end at the node above.
-  const leads = (node) => Number(width < 2 * SMALLEST + GAP && (view.addresses ?? []).some((a) => a.node === node.name));
-  const nodes = (view.nodes ?? []).toSorted((a, b) => leads(b) - leads(a));
+  const hasAddress = (node) => Number(width < 2 * SMALLEST + GAP && (view.addresses ?? []).some((a) => a.node === node.name));
+  const nodes = (view.nodes ?? []).toSorted((a, b) => hasAddress(b) - hasAddress(a));
   const groups = view.groups ?? [];
   const addresses = view.addresses ?? [];
   const homeless = groups.filter((g) => !g.owner);
@@ -64,7 +64,7 @@ export function layout(view, width) {
   return placed;
 }
 
-/** How many stand in a row, so that all rows are about as long. */
+/** Returns the number of items per row that balances the rows. */
 function evenly(count, width, smallest) {
   const most = Math.max(1, Math.floor((width + GAP) / (smallest + GAP)));
   return Math.max(1, Math.ceil(count / Math.max(1, Math.ceil(count / most))));
@@ -85,11 +85,11 @@ function curve(x, y, home, index, all) {
   return `M${x} ${y}C${x} ${y + bend} ${endX} ${endY - bend} ${endX} ${endY}`;
 }
 
-/** Draws it; `choose` is called with what is clicked: {kind, name}. */
+/** Draws the diagram. Calls `choose` with the clicked {kind, name}. */
 export function draw(root, view, chosen, choose) {
   const width = Math.max(280, root.clientWidth || 640);
   const placed = layout(view, width);
-  // What moves glides; but a window that is made wider moves nothing.
+  // Animate moves, but not window resizes.
   root.classList.toggle("still", root.dataset.width !== String(width));
   root.dataset.width = width;
   set(root, {viewBox: `0 0 ${width} ${placed.height}`, height: placed.height});
@@ -113,7 +113,7 @@ function layers(root, names) {
 
 function drawWire(element, a) {
   set(element, {class: `${a.kind} ${a.state}`, d: a.wire, "aria-hidden": "true"});
-  element.style.setProperty("d", `path("${a.wire}")`); // What a browser can glide along.
+  element.style.setProperty("d", `path("${a.wire}")`); // Browsers can animate this property.
 }
 
 function createNode({node}, choose) {
@@ -129,7 +129,7 @@ function createNode({node}, choose) {
 
 export const SERVICE = {served: "served", "not-served": "NOT SERVED", unknown: "not known"};
 
-/** The word and the colour of a group follow the judgement of its service. */
+/** A group's label and color follow its service status. */
 function look({state, service}) {
   if (service.outage === "intended") return {word: "stopped", colour: "idle"};
   if (service.outage === "transient" || (state === "moving" && !service.outage)) {
@@ -138,7 +138,7 @@ function look({state, service}) {
   return {word: SERVICE[service.state], colour: service.state};
 }
 
-export const PRESENCE = {present: "online", overdue: "no recent beat", silent: "SILENT", left: "shut down", unseen: "never heard of"};
+export const PRESENCE = {present: "online", overdue: "no recent beat", silent: "UNREACHABLE", left: "shut down", unseen: "never seen"};
 
 function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {
   const here = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);
@@ -153,7 +153,7 @@ function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {
   const [frame, , name, presence, idle] = element.children;
   set(frame, {width, height: tall});
   set(presence, {x: width - PAD - 4});
-  text(name, fit(node.name, width - 62 - state.length * 6.6, 14));
+  text(name, fit(node.name, width - 62 - state.length * (node.presence === "silent" ? 9 : 6.6), 14));
   text(presence, state);
   text(idle, here.length ? "" : fit(standing(node, view), width - 2 * PAD));
 }

@@ -1,4 +1,4 @@
-/** The beats of each node as a strip that glides along. */
+/** Draws each node's beats as a scrolling strip. */
 
 import {at, fit, html, keyed, set, span, svg, text} from "./dom.js";
 
@@ -6,7 +6,7 @@ const HEIGHT = 40;
 const BASE = 26;
 const STILL = matchMedia("(prefers-reduced-motion: reduce)");
 
-/** How much of the past a strip shows: forty beats, within reason. */
+/** Returns the time window of a strip: forty beats, clamped. */
 export const shown = (beat) => Math.min(110_000, Math.max(20_000, 40 * beat));
 
 export class Strips {
@@ -34,17 +34,17 @@ export class Strips {
     this.#beat = beat;
   }
 
-  /** While nothing comes, nothing moves: a line that runs on would look like news. */
+  /** Scrolling stops without data, so that the strip does not appear live. */
   set live(live) {
     this.#frozen = live ? null : this.#frozen ?? this.now();
   }
 
-  /** The server's clock, as well as it is known. */
+  /** Estimates the server time. */
   now() {
     return Date.now() + this.#ahead;
   }
 
-  /** Takes in what came since the last time. */
+  /** Adds newly received beats. */
   add({at: moment, strips}) {
     this.#ahead = at(moment) - Date.now();
     const oldest = this.now() - shown(this.#beat.interval) - 5000;
@@ -98,7 +98,7 @@ export class Strips {
     set(name, {title: node.node});
     text(words, this.#words(node));
     set(row, {class: `strip ${this.#isQuiet(node) ? "quiet" : ""}`});
-    set(picture, {"aria-label": `beats of ${node.node}: ${this.#isQuiet(node) ? "silent" : "regular"}`});
+    set(picture, {"aria-label": `beats of ${node.node}: ${this.#isQuiet(node) ? "missing" : "regular"}`});
     this.#slide();
   }
 
@@ -106,7 +106,7 @@ export class Strips {
     if (node.latest.boot == null) return "no beat yet";
     if (node.presence === "left") return "shut down";
     const quiet = this.#quiet(node);
-    return this.#isQuiet(node) ? `silent for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
+    return this.#isQuiet(node) ? `no beat for ${span(Math.round(quiet / 1000) * 1000)}` : rhythm(node.ticks);
   }
 
   #slide() {
@@ -127,14 +127,14 @@ export class Strips {
 const SMALL = "l1.5 -3l1.5 -12l2 19l1.5 -6l1 2";
 const TALL = "l1.5 -5l1.5 -18l2 32l1.5 -12l1 3";
 
-/** The line of a heart, as a nurse would see it, with a taller beat where something changed. */
+/** Draws an ECG-style line, with a taller spike for a change. */
 function trace(ticks, end) {
   if (ticks.length === 0) return "";
   const beats = ticks.map((t) => `H${(t.x - 3).toFixed(1)}${t.kind === "ordinary" ? SMALL : TALL}`);
   return `M${(ticks[0].x - 3).toFixed(1)} ${BASE}${beats.join("")}V${BASE}H${end}`;
 }
 
-/** How often it beats, by the last few. */
+/** Estimates the beat rate from the last few beats. */
 function rhythm(ticks) {
   const last = ticks.slice(-9);
   const gaps = last.slice(1).map((tick, i) => tick.at - last[i].at).sort((a, b) => a - b);

@@ -1,4 +1,4 @@
-/** The last day as lanes: where each group was, which nodes were silent, and every handover. */
+/** The last day as lanes: group locations, unreachable nodes and handovers. */
 
 import {at, button, clock, fit, hour, keyed, set, svg, text} from "./dom.js";
 
@@ -20,7 +20,7 @@ export function fitting(timeline, ranges) {
   return ranges.find((range) => range * 1000 >= (now - oldest) * 1.02) ?? ranges.at(-1);
 }
 
-/** Where everything goes, in a picture of that width; pure. */
+/** Computes the layout for a width. Pure. */
 export function layout(scene, now, range, width) {
   const from = now - range * 1000;
   const right = width - EDGE;
@@ -56,7 +56,7 @@ export function layout(scene, now, range, width) {
   return {lanes, ticks, height: y, right};
 }
 
-/** Draws it; `choose` is called with the handover that is clicked. */
+/** Draws the timeline. Calls `choose` with the clicked handover. */
 export function draw(root, scene, now, range, chosen, choose) {
   const width = Math.max(320, root.clientWidth || 640);
   const placed = layout(scene, now, range, width);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class BeatTraceTest {
 
   @Test
-  void theFirstLookMakesNothingUp() {
+  void firstPollHasNoTicks() {
     BeatTrace strip = BeatTrace.first(beat("boot", 900, 5_000), NOON);
 
     assertEquals(List.of(), strip.ticks());
@@ -24,7 +24,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void beatsAreAsFarApartAsTheNodeSaysHoweverLateTheLooksCome() {
+  void spacingFollowsTheNodeClock() {
     BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
     strip = strip.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(1_000));
     strip = strip.next(beat("boot", 12, 3_000), NOON.plusMillis(1_000), NOON.plusMillis(2_400));
@@ -34,7 +34,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void theLookThatComesSoonestAfterItsBeatPutsItWhereItBelongs() {
+  void pollWithLeastLagSetsTheTime() {
     BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
     strip = strip.next(beat("boot", 11, 2_000), NOON, NOON.plusMillis(700));
 
@@ -43,7 +43,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void beatsBetweenTwoLooksAreSpreadOverTheTimeBetweenThem() {
+  void missedBeatsAreSpreadEvenly() {
     BeatTrace strip =
         BeatTrace.first(beat("boot", 10, 1_000), NOON)
             .next(beat("boot", 13, 4_000), NOON, NOON.plusMillis(3_000));
@@ -54,7 +54,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void aLookThatFindsTheSameBeatAddsNothing() {
+  void unchangedBeatAddsNoTick() {
     BeatTrace strip = BeatTrace.first(beat("boot", 10, 1_000), NOON);
 
     BeatTrace later = strip.next(beat("boot", 10, 1_000), NOON, NOON.plusSeconds(9));
@@ -64,7 +64,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void aRebootIsABeatOfItsOwnKindAlthoughTheSequenceBeginsAnew() {
+  void rebootAddsABootTickDespiteSequenceReset() {
     BeatTrace strip =
         BeatTrace.first(beat("old", 10, 9_000), NOON)
             .next(beat("new", 1, 100), NOON, NOON.plusSeconds(5));
@@ -73,7 +73,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void theFirstBeatOfANodeThatWasNeverHeardIsABoot() {
+  void firstBeatOfAnUnseenNodeIsABoot() {
     BeatTrace strip =
         BeatTrace.first(beat(null, 0, 0), NOON).next(beat("b", 1, 50), NOON, NOON.plusSeconds(1));
 
@@ -91,7 +91,7 @@ final class BeatTraceTest {
   }
 
   @Test
-  void afterDaysTheStripIsAsLongAsBeforeAndInOrder() {
+  void traceStaysBoundedAndOrdered() {
     BeatTrace strip = BeatTrace.first(beat("boot", 0, 0), NOON);
     Instant before = NOON;
     for (int i = 1; i < 5_000; i++) {
@@ -102,7 +102,7 @@ final class BeatTraceTest {
     }
 
     List<Tick> ticks = strip.ticks();
-    assertTrue(ticks.size() <= BeatTrace.KEPT.toSeconds() + 1, "kept " + ticks.size());
+    assertTrue(ticks.size() <= BeatTrace.RETENTION.toSeconds() + 1, "kept " + ticks.size());
     for (int i = 1; i < ticks.size(); i++) {
       assertTrue(ticks.get(i).at().isAfter(ticks.get(i - 1).at()), "out of order at " + i);
     }

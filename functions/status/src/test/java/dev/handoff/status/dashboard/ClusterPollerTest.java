@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What looking costs, and what it tells when there is nothing to see; in virtual time. */
+/** Tests polling cost and error reporting, in virtual time. */
 final class ClusterPollerTest {
 
   private final Clock clock = new Clock();
@@ -25,9 +25,9 @@ final class ClusterPollerTest {
   private final ClusterPoller poller = new ClusterPoller(contact, clock);
 
   @Test
-  void whileNothingChangesOnlyThePulseIsTakenAndTheRestOncePerBeatTimeout() {
+  void idleClusterIsFullyReadOncePerBeatTimeout() {
     for (int second = 0; second < 60; second++) {
-      poller.look();
+      poller.poll();
       clock.passes(Duration.ofSeconds(1));
     }
 
@@ -37,33 +37,33 @@ final class ClusterPollerTest {
   }
 
   @Test
-  void aChangeIsReadWithTheNextPulse() {
-    DashboardSnapshot before = poller.look();
+  void nextPollReadsAChange() {
+    DashboardSnapshot before = poller.poll();
     contact.revision = "2";
     clock.passes(Duration.ofSeconds(1));
 
-    DashboardSnapshot after = poller.look();
+    DashboardSnapshot after = poller.poll();
 
     assertEquals(2, contact.statuses.get());
     assertEquals(before.number() + 1, after.sceneNumber());
   }
 
   @Test
-  void aSceneThatIsOldIsNotANewOne() {
-    poller.look();
+  void oldStateIsNotReportedAsNew() {
+    poller.poll();
     clock.passes(Duration.ofSeconds(1));
 
-    assertEquals(1, poller.look().sceneNumber());
+    assertEquals(1, poller.poll().sceneNumber());
   }
 
   @Test
-  void whileAGroupMovesEveryLookReadsEverything() {
+  void everyPollReadsEverythingDuringAMove() {
     contact.view =
         SampleViews.view(
-            SampleViews.group("moving", "b", "its services start", 0),
+            SampleViews.group("moving", "b", "starting services", 0),
             List.of(SampleViews.node("a", "present"), SampleViews.node("b", "present")));
     for (int i = 0; i < 4; i++) {
-      poller.look();
+      poller.poll();
       clock.passes(Duration.ofMillis(250));
     }
 
@@ -71,57 +71,57 @@ final class ClusterPollerTest {
   }
 
   @Test
-  void aJournalThatIsBehindTheRecordIsReadAgainUntilItHasCaughtUp() {
+  void laggingJournalIsReadAgain() {
     contact.newestEntry = 1;
-    poller.look();
+    poller.poll();
     clock.passes(Duration.ofSeconds(1));
     contact.journal = journal(1, new ClusterEvent.NodeReturned("a"));
 
-    DashboardSnapshot caughtUp = poller.look();
+    DashboardSnapshot caughtUp = poller.poll();
     clock.passes(Duration.ofSeconds(1));
-    poller.look();
+    poller.poll();
 
     assertEquals(1, Objects.requireNonNull(caughtUp.scene()).journal().size());
     assertEquals(2, contact.statuses.get());
   }
 
   @Test
-  void whatCannotBeReadIsToldWithTheLastThatWasAndAskedForLessOften() {
-    DashboardSnapshot good = poller.look();
+  void readErrorKeepsLastStateAndSlowsPolling() {
+    DashboardSnapshot good = poller.poll();
     contact.failure = new ClusterClientException("the store does not answer", false);
 
-    DashboardSnapshot first = poller.look();
-    DashboardSnapshot second = poller.look();
+    DashboardSnapshot first = poller.poll();
+    DashboardSnapshot second = poller.poll();
 
     assertEquals("the store does not answer", first.trouble());
     assertSame(good.scene(), first.scene());
     assertTrue(second.pace().compareTo(first.pace()) > 0);
     contact.failure = null;
-    assertNull(poller.look().trouble());
+    assertNull(poller.poll().trouble());
   }
 
   @Test
-  void aFaultOfOurOwnIsNoReasonToStopLooking() {
+  void internalErrorDoesNotStopPolling() {
     contact.fault = new IllegalStateException("broken");
 
-    assertEquals("IllegalStateException: broken", poller.look().trouble());
+    assertEquals("IllegalStateException: broken", poller.poll().trouble());
 
     contact.fault = null;
-    assertNotNull(poller.look().scene());
+    assertNotNull(poller.poll().scene());
   }
 
   @Test
-  void beatsOfATimeInWhichNobodyLookedAreNotMadeUp() {
-    poller.look();
+  void pollingGapAddsNoTicks() {
+    poller.poll();
     clock.passes(Duration.ofSeconds(1));
-    assertEquals(1, poller.look().strips().getFirst().ticks().size());
+    assertEquals(1, poller.poll().strips().getFirst().ticks().size());
 
     clock.passes(Duration.ofMinutes(5));
 
-    assertEquals(0, poller.look().strips().getFirst().ticks().size());
+    assertEquals(0, poller.poll().strips().getFirst().ticks().size());
   }
 
-  /** Moves only when it is told to. */
+  /** A manually advanced clock. */
   private static final class Clock implements Time {
     private Duration passed = Duration.ZERO;
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page as a browser asks for it, over HTTP. */
+/** Tests the dashboard over HTTP. */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DashboardServerTest {
 
@@ -54,7 +54,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void thePageAndAllThatItAsksForIsThere() throws Exception {
+  void servesThePageAndItsAssets() throws Exception {
     String html = get("").body();
 
     Matcher wanted = Pattern.compile("(?:src|href)=\"([^\"#]+)\"").matcher(html);
@@ -77,7 +77,7 @@ final class DashboardServerTest {
         "panel.js",
         "dom.js"
       })
-  void whatAScriptImportsIsThere(String script) throws Exception {
+  void servesAllScriptImports(String script) throws Exception {
     HttpResponse<String> reply = get(script);
 
     assertEquals("text/javascript; charset=utf-8", header(reply, "Content-Type"));
@@ -88,7 +88,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void nothingOnThePageLeadsOutside() throws Exception {
+  void pageHasNoExternalReferences() throws Exception {
     for (String name : new String[] {"", "page.css", "page.js", "dom.js", "picture.js"}) {
       assertFalse(
           get(name).body().replace("http://www.w3.org/2000/svg", "").contains("//www"), name);
@@ -103,12 +103,12 @@ final class DashboardServerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nothing", "../dashboard/page.js", "%2e%2e/page.js", "Page.class"})
-  void whatIsNotOfThePageIsNotGivenAway(String path) throws Exception {
+  void doesNotServeOtherFiles(String path) throws Exception {
     assertEquals(404, get(path).statusCode());
   }
 
   @Test
-  void whoDoesNotKnowTheAddressSeesNothing() throws Exception {
+  void requiresTheSecretUrl() throws Exception {
     URI root = page.address().resolve("/");
 
     HttpResponse<String> none = send(HttpRequest.newBuilder(root.resolve("state")));
@@ -125,7 +125,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void itListensOnLoopbackOnlyAndEachStartHasAnAddressOfItsOwn() throws Exception {
+  void listensOnLoopbackWithANewUrlEachStart() throws Exception {
     assertTrue(InetAddress.getByName(page.address().getHost()).isLoopbackAddress());
     try (DashboardServer other = DashboardServer.open(new FakeClient(), 0, new SystemTime())) {
       assertNotEquals(other.address().getPath(), page.address().getPath());
@@ -133,7 +133,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void aNameThatSomebodyElseGaveThisMachineIsRefused() throws Exception {
+  void rejectsForeignHostHeader() throws Exception {
     String reply = raw("GET " + page.address().getPath() + "state HTTP/1.1\r\nHost: evil.example");
 
     assertTrue(reply.startsWith("HTTP/1.1 403"), reply);
@@ -149,7 +149,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void withoutItsLastSlashTheAddressStillLeadsThere() throws Exception {
+  void redirectsWithoutTrailingSlash() throws Exception {
     String address = page.address().toString();
 
     HttpResponse<String> reply =
@@ -171,7 +171,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void aStateThatCannotBeReadIsNotMadeUp() throws Exception {
+  void unreadableStateIsAnError() throws Exception {
     contact.failure = new ClusterClientException("the store does not answer", false);
 
     assertEquals(503, get("state").statusCode());
@@ -179,7 +179,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void aFaultOfOurOwnIsAnAnswerToo() throws Exception {
+  void internalErrorGetsAResponse() throws Exception {
     contact.fault = new IllegalStateException("broken");
 
     assertEquals(500, get("explain/web").statusCode());
@@ -187,7 +187,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void whileNobodyWatchesNothingIsRead() throws Exception {
+  void doesNotPollWithoutWatchers() throws Exception {
     get("");
     get("page.js");
 
@@ -199,7 +199,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void anExplanationIsThatOfTheCommandLine() throws Exception {
+  void explanationMatchesTheCommandLine() throws Exception {
     JsonObject answer = JsonParser.parseString(get("explain/web").body()).getAsJsonObject();
 
     assertEquals("a", answer.get("owner").getAsString());
@@ -207,7 +207,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void eventsBeginWithAllThatIsKnownAndGoOnWithWhatIsNew() throws Exception {
+  void streamSendsFullStateThenChanges() throws Exception {
     try (Events events = new Events()) {
       assertEquals("web is served by a.", title(events.next("scene")));
       JsonObject first = events.next("pulse");
@@ -231,7 +231,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void whatCannotBeReadIsAnEventAndSoIsItsEnd() throws Exception {
+  void streamReportsReadErrorAndRecovery() throws Exception {
     try (Events events = new Events()) {
       events.next("scene");
       contact.failure = new ClusterClientException("the store does not answer", false);
@@ -244,7 +244,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void aBrowserThatComesLaterGetsTheSceneToo() throws Exception {
+  void laterBrowserGetsTheState() throws Exception {
     try (Events first = new Events();
         Events second = new Events()) {
       first.next("pulse");
@@ -254,7 +254,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void closingThePageEndsItsEventsAndItsContact() throws Exception {
+  void closeEndsStreamsAndClosesTheClient() throws Exception {
     try (Events events = new Events()) {
       events.next("pulse");
       page.close();
@@ -265,7 +265,7 @@ final class DashboardServerTest {
   }
 
   @Test
-  void aReportIsSavedUnderANameOfItsOwn() throws Exception {
+  void reportHasItsOwnFileName() throws Exception {
     contact.journal = journal(60, begun("a", "b", 4), 59, changed("a", "b", 4));
 
     HttpResponse<String> reply = get("report?group=web&epoch=4");
@@ -294,7 +294,7 @@ final class DashboardServerTest {
     return reply.headers().firstValue(name).orElse(null);
   }
 
-  /** The JDK's client does not let anybody choose a Host. */
+  /** Sends a raw request, because the JDK client cannot set Host. */
   private String raw(String head) throws IOException {
     try (Socket socket = new Socket(page.address().getHost(), page.address().getPort())) {
       socket
@@ -318,7 +318,7 @@ final class DashboardServerTest {
       lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
     }
 
-    /** The next event of that name; others are passed over. */
+    /** Skips to the next event with this name. */
     JsonObject next(String name) throws IOException {
       String event = null;
       while (true) {
@@ -334,7 +334,7 @@ final class DashboardServerTest {
       }
     }
 
-    /** To the end, however it comes. */
+    /** Reads until the stream ends or fails. */
     void drain() {
       try {
         String line = lines.readLine();

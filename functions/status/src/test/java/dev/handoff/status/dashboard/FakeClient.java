@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster that is as the test wants it, and counts what is read of it. */
+/** A configurable client that counts reads. */
 final class FakeClient implements ClusterClient {
 
-  volatile ClusterView view = SampleViews.calm();
+  volatile ClusterView view = SampleViews.healthy();
   volatile List<JournalEntry> journal = List.of();
   volatile String revision = "1";
   volatile long newestEntry;

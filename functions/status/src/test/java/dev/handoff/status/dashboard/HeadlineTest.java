@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 final class HeadlineTest {
 
   @Test
-  void whenAllIsWellItSaysWhoServesAndHowMuchMoreMayFail() {
-    Headline headline = Headline.of(SampleViews.calm());
+  void healthyClusterShowsOwnerAndRedundancy() {
+    Headline headline = Headline.of(SampleViews.healthy());
 
     assertEquals(Level.OK, headline.level());
     assertEquals("web is served by a.", headline.title());
@@ -22,7 +22,7 @@ final class HeadlineTest {
   }
 
   @Test
-  void aFailureThatCountsIsANoteWithTheCommandThatForgivesIt() {
+  void failureNoteNamesTheCleanupCommand() {
     Headline headline =
         Headline.of(
             view(
@@ -31,12 +31,12 @@ final class HeadlineTest {
 
     assertEquals(Level.OK, headline.level());
     assertEquals(
-        "httpd has failed on a, 1 of 2; 'handoff cleanup httpd a' forgives it.",
+        "httpd has failed on a, 1 of 2; 'handoff cleanup httpd a' resets it.",
         headline.notes().getFirst());
   }
 
   @Test
-  void aGroupWithoutAReserveNamesTheCommandThatGivesItOne() {
+  void groupWithoutStandbyNodeNamesTheFix() {
     Headline headline =
         Headline.of(
             view(
@@ -47,39 +47,39 @@ final class HeadlineTest {
     assertEquals("web is served by b.", headline.title());
     assertEquals(
         List.of(
-            "web has no reserve: no other node could take it.",
+            "web has no standby node: no other node can take over.",
             "web cannot run on a (httpd failed 2 of 2) until 'handoff cleanup httpd a'.",
             "2 of 2 nodes are online."),
         headline.notes());
   }
 
   @Test
-  void aSilentNodeIsTheFirstNoteOfAClusterThatServes() {
+  void unreachableNodeIsTheFirstNoteWhileServed() {
     Headline headline =
         Headline.of(
             view(
                 group("active", "a", null, 0), List.of(node("a", "present"), node("b", "silent"))));
 
     assertEquals(Level.DEGRADED, headline.level());
-    assertEquals("b is SILENT.", headline.notes().getFirst());
+    assertEquals("b is UNREACHABLE.", headline.notes().getFirst());
     assertTrue(headline.notes().getLast().startsWith("1 of 2 nodes are online;"));
   }
 
   @Test
-  void aGroupOnItsWayIsTheTitle() {
+  void movingGroupIsTheTitle() {
     Headline headline =
         Headline.of(
             view(
-                group("moving", "b", "its addresses move: a is silent", 0),
+                group("moving", "b", "moving addresses: a is silent", 0),
                 List.of(node("a", "silent"), node("b", "present"))));
 
     assertEquals(Level.MOVING, headline.level());
-    assertEquals("web moves: its addresses move: a is silent.", headline.title());
-    assertTrue(headline.notes().contains("a is SILENT."), headline.notes()::toString);
+    assertEquals("web moves: moving addresses: a is silent.", headline.title());
+    assertTrue(headline.notes().contains("a is UNREACHABLE."), headline.notes()::toString);
   }
 
   @Test
-  void whatIsNotServedComesBeforeEverythingElse() {
+  void outageComesFirst() {
     Headline headline =
         Headline.of(
             view(

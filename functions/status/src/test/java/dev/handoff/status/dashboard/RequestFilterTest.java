@@ -2,7 +2,7 @@ package dev.handoff.status.dashboard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.status.dashboard.RequestFilter.Asked;
+import dev.handoff.status.dashboard.RequestFilter.Request;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +37,7 @@ final class RequestFilterTest {
       @Nullable String site,
       @Nullable String mode,
       boolean allowed) {
-    var objection = RequestFilter.objection(new Asked(method, host, origin, site, mode));
+    var objection = RequestFilter.objection(new Request(method, host, origin, site, mode));
 
     assertEquals(allowed, objection.isEmpty(), objection::toString);
   }

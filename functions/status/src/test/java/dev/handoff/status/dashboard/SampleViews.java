@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of two nodes and one group, at noon, and what can have happened to it. */
+/** Sample views and events of a cluster with two nodes and one group, at noon. */
 public final class SampleViews {
 
   public static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
-  /** What was stored for it. */
+  /** The stored spec. */
   public static final ClusterSpec SPEC =
       ((SpecResult.Valid)
               SpecReader.read(
@@ -46,8 +46,8 @@ public final class SampleViews {
 
   private SampleViews() {}
 
-  /** All is well. */
-  public static ClusterView calm() {
+  /** Returns a healthy cluster. */
+  public static ClusterView healthy() {
     return view(group("active", "a", null, 0), List.of(node("a", "present"), node("b", "present")));
   }
 
@@ -73,7 +73,7 @@ public final class SampleViews {
     return new NodeView(name, presence, false, Map.of());
   }
 
-  /** The group, whose service runs on its owner and has failed so often on node a. */
+  /** Returns the group, running on its owner, with the given fail-count on node a. */
   static GroupView group(
       String state, @Nullable String owner, @Nullable String detail, int failures) {
     return new GroupView(

@@ -1,6 +1,6 @@
 package dev.handoff.status.dashboard;
 
-import dev.handoff.controller.PlayedCluster;
+import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Reads a cluster that is played in virtual time, as the command line reads an installation. */
-public record SimulatedClient(PlayedCluster cluster) implements ClusterClient {
+/** A client for a cluster that is simulated in virtual time. */
+public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient {
 
   /** Returns a reader of the page's title; the title is empty while the page is not live. */
   public Supplier<String> page() {
     ClusterPoller poller = new ClusterPoller(this, cluster.ports().time());
     return () -> {
-      DashboardSnapshot moment = poller.look();
+      DashboardSnapshot moment = poller.poll();
       DashboardState scene = moment.scene();
       return scene == null || moment.trouble() != null ? "" : scene.headline().title();
     };

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Test;
 
 final class TimelineTest {
 
-  private static final Instant YESTERDAY = NOON.minus(DashboardState.SHOWN);
+  private static final Instant YESTERDAY = NOON.minus(DashboardState.WINDOW);
 
   @Test
-  void aDayInWhichNothingHappenedIsOneSpanForEachGroupAndNode() {
+  void quietDayHasOneSpanPerLane() {
     List<Lane> lanes = lanes(List.of());
 
     assertEquals(List.of("web", "a", "b"), lanes.stream().map(Lane::name).toList());
@@ -64,7 +64,7 @@ final class TimelineTest {
   }
 
   @Test
-  void silenceBeginsWithTheLastBeatAndEndsWithTheNext() {
+  void unreachableSpanRunsFromLastBeatToNext() {
     Lane b =
         lanes(
                 journal(
@@ -79,8 +79,8 @@ final class TimelineTest {
   }
 
   @Test
-  void whatBeganBeforeTheDayIsCutAtItsBeginning() {
-    int yesterday = (int) DashboardState.SHOWN.toSeconds();
+  void olderSpansAreClipped() {
+    int yesterday = (int) DashboardState.WINDOW.toSeconds();
     Lane b =
         lanes(
                 journal(
@@ -93,7 +93,7 @@ final class TimelineTest {
   }
 
   @Test
-  void afterAHoldTheGroupIsWhereItWas() {
+  void spanResumesAfterAHold() {
     Hold hold = new Hold.StopFailed("a");
     Lane web =
         lanes(
@@ -127,9 +127,9 @@ final class TimelineTest {
     assertEquals(2, cluster.marks().size());
   }
 
-  /** Whatever a journal tells, in whatever order, the picture of it can be drawn. */
+  /** Any events in any order must give a valid timeline. */
   @Test
-  void spansNeverOverlapAndOnlyTheLastGoesOn() {
+  void spansNeverOverlapAndOnlyTheLastIsOpen() {
     for (long seed = 0; seed < 300; seed++) {
       List<JournalEntry> journal = randomJournal(new Random(seed));
       for (Lane lane : lanes(journal)) {
@@ -150,7 +150,7 @@ final class TimelineTest {
     List<JournalEntry> entries = new ArrayList<>();
     int ago = 100_000;
     for (int number = 1; number <= 40; number++) {
-      // Sometimes a little backwards: another function's clock.
+      // Time sometimes steps back, as with another function's clock.
       ago = Math.max(0, ago - random.nextInt(5_000) + (random.nextInt(8) == 0 ? 10 : 0));
       String node = random.nextBoolean() ? "a" : "b";
       Hold hold = new Hold.MoveLimitReached(3, NOON);
@@ -179,6 +179,6 @@ final class TimelineTest {
   }
 
   private static List<Lane> lanes(List<JournalEntry> entries) {
-    return Timeline.of(SampleViews.calm(), entries, YESTERDAY).lanes();
+    return Timeline.of(SampleViews.healthy(), entries, YESTERDAY).lanes();
   }
 }

@@ -41,7 +41,7 @@ final class HandoverFinderTest {
   }
 
   @Test
-  void whatHasNoEndYetIsUnderWay() {
+  void unfinishedHandoverIsUnderWay() {
     Handover open = HandoverFinder.of(journal(1, begun("a", "b", 4))).getFirst();
 
     assertEquals(Outcome.UNDER_WAY, open.outcome());
@@ -49,7 +49,7 @@ final class HandoverFinderTest {
   }
 
   @Test
-  void aStartThatFailedIsFollowedByAnHandoverOfItsOwn() {
+  void failedStartIsFollowedByANewHandover() {
     List<Handover> all =
         HandoverFinder.of(
             journal(
@@ -72,12 +72,12 @@ final class HandoverFinderTest {
   }
 
   @Test
-  void anEndWhoseDecisionIsNotInTheJournalAnyMoreIsPassedOver() {
+  void skipsAnEndWithoutItsDecision() {
     assertEquals(List.of(), HandoverFinder.of(journal(59, changed("a", "b", 4))));
   }
 
   @Test
-  void whoNamesNothingGetsTheLastFailoverAndNotTheMoveBackAfterIt() {
+  void defaultsToTheLastFailoverNotTheFailback() {
     List<Handover> all =
         HandoverFinder.of(
             journal(

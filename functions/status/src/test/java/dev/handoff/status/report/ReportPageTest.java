@@ -42,13 +42,13 @@ final class ReportPageTest {
           19, changed("b", "a", 5));
 
   @Test
-  void itTellsCauseCourseNodesDecisionAndAlerts() {
+  void showsCauseTimingNodesDecisionAndAlerts() {
     String html = ReportPage.html(report(JOURNAL));
 
     for (String said :
         List.of(
             "web: moved a → b in 900 ms (httpd failed 2 of 2)",
-            "It had noticed the fault within 40 ms. The cloud led 52.198.1.2 there after 600 ms.",
+            "It had noticed the fault within 40 ms. The cloud moved 52.198.1.2 there after 600 ms.",
             "It was served there 900 ms after the decision, 940 ms after the fault.",
             "httpd failed on a (exit code 1): failure 2 of 2, so it has to leave",
             "− 2 s",
@@ -62,7 +62,7 @@ final class ReportPageTest {
   }
 
   @Test
-  void aMoveThatSomebodyWantedHasNoFault() {
+  void plannedMoveHasNoFault() {
     List<JournalEntry> journal =
         journal(
             60,
@@ -78,7 +78,7 @@ final class ReportPageTest {
   }
 
   @Test
-  void whatIsLongAgoAndTheNextHandoverAreNotPartOfIt() {
+  void excludesOldEntriesAndTheNextHandover() {
     List<Long> numbers =
         report(JOURNAL).excerpt().entries().stream().map(JournalEntry::number).toList();
 
@@ -86,7 +86,7 @@ final class ReportPageTest {
   }
 
   @Test
-  void itNeedsNoScriptNoOtherFileAndNoNetwork() throws Exception {
+  void isSelfContained() throws Exception {
     String html = ReportPage.html(report(JOURNAL));
 
     for (String outside :
@@ -98,7 +98,7 @@ final class ReportPageTest {
   }
 
   @Test
-  void whatANodeSaidStaysText() throws Exception {
+  void escapesTextFromNodes() throws Exception {
     ClusterEvent hostile =
         new ClusterEvent.ResourceFailed("httpd", "a", 2, 2, "</pre><img src=x onerror='a()'>&\"");
 
@@ -117,7 +117,7 @@ final class ReportPageTest {
     return new HandoverReport(
         "a test",
         handover,
-        SampleViews.calm(),
+        SampleViews.healthy(),
         new Answer(
             "web",
             "b",
@@ -128,11 +128,11 @@ final class ReportPageTest {
             List.of(new NodeLine("b", "200", List.of("stickiness 200"), "chosen"))),
         excerpt,
         excerpt.entries().stream()
-            .flatMap(e -> Alerts.of(e, RECORD, SampleViews.calm().service()).stream())
+            .flatMap(e -> Alerts.of(e, RECORD, SampleViews.healthy().service()).stream())
             .toList());
   }
 
-  /** As strict as XML, but for the elements that HTML leaves open. */
+  /** Checks XML well-formedness, except for HTML void elements. */
   private static void isWellFormed(String html) throws Exception {
     String xml = html.replace("<!doctype html>", "").replaceAll("<meta ([^>]*)>", "<meta $1/>");
     DocumentBuilderFactory.newInstance()

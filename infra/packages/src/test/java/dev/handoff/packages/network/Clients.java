@@ -14,10 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Asks for {@code http://VIP/} every 20 ms, each time on a new connection, whatever became of the
- * last.
- */
+/** Requests {@code http://VIP/} every 20 ms on a new connection, regardless of earlier requests. */
 final class Clients implements AutoCloseable {
 
   private static final int PACE_MILLIS = 20;
@@ -25,12 +22,12 @@ final class Clients implements AutoCloseable {
   private static final String REQUEST = "GET / HTTP/1.0\r\nHost: vip\r\n\r\n";
 
   /**
-   * A good answer.
+   * A successful response.
    *
-   * @param asked when the question was sent, by the monotonic clock
-   * @param answered when the answer was complete, by the same clock: a packet that was lost while
-   *     nobody had the address may have been sent again
-   * @param node who answered
+   * @param asked monotonic time of the request
+   * @param answered monotonic time of completion; may include retransmissions while no node had the
+   *     address
+   * @param node the responding node
    */
   record Answer(long asked, long answered, String node) {}
 
@@ -56,7 +53,7 @@ final class Clients implements AutoCloseable {
                 asked, System.nanoTime(), answer.substring(answer.lastIndexOf("\r\n")).strip()));
       }
     } catch (IOException e) {
-      return; // No answer: that is what the gap is made of.
+      return; // A failed request shows up as a gap.
     }
   }
 
@@ -64,7 +61,7 @@ final class Clients implements AutoCloseable {
     answers.add(answer);
   }
 
-  /** Good answers to what was asked from a moment on, in the order of the questions. */
+  /** Returns the successful responses to requests since a time, in request order. */
   synchronized List<Answer> since(long moment) {
     return answers.stream()
         .filter(answer -> answer.asked >= moment)

@@ -86,7 +86,7 @@ final class Control implements AutoCloseable {
     return cloud.transport(spec("none"), node);
   }
 
-  /** From now on it looks without being asked. */
+  /** Starts automatic evaluations. */
   void start() {
     evaluations.start(SCHEDULE);
   }
@@ -126,7 +126,7 @@ final class Control implements AutoCloseable {
     return owner == null ? "nobody" : owner;
   }
 
-  /** The node that the cloud leads the address to. */
+  /** Returns the node that the address points to. */
   String addressAt() {
     ClusterSpec spec = record().spec();
     return cloud.addresses().locate(spec, spec.addresses().toList()).getFirst().place()
@@ -135,7 +135,7 @@ final class Control implements AutoCloseable {
         : "nowhere";
   }
 
-  /** Whether the group is where it should be, nothing is under way, and both nodes are well. */
+  /** Returns whether the group is in place, nothing is in progress, and both nodes are healthy. */
   boolean isSettled() {
     ClusterRecord record = record();
     Assignment assignment = record.group(GROUP);

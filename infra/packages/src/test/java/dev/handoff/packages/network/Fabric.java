@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
-/** The cloud's addresses made real: packets go where its tables say, right after each call. */
+/** Applies the cloud's address table to the real network after each call. */
 final class Fabric implements Addresses {
 
   private final Addresses cloud;
@@ -52,11 +52,11 @@ final class Fabric implements Addresses {
     return cloud.lateBound();
   }
 
-  /** One at a time: who has looked before a move must not lead packets after it. */
+  /** Synchronized, so that a stale read cannot reroute packets after a move. */
   private synchronized void follow(ClusterSpec spec, List<Address> addresses) {
     try {
       for (Located located : cloud.locate(spec, addresses)) {
-        wires.lead(located.place() instanceof Place.AtNode at ? machines.get(at.node()) : null);
+        wires.routeTo(located.place() instanceof Place.AtNode at ? machines.get(at.node()) : null);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * The packaged beacon on two machines with interfaces of their own, real web servers and real
- * clients. Every 10 ms somebody looks where the address is: it is never on two machines, and on
- * none only between the one that gives it up and the one that takes it; also where a beacon can do
- * nothing, and the kernel takes the address away. Each case begins where the group happens to be.
+ * Tests the packaged beacon on two machines with real interfaces, web servers and clients. The
+ * address is sampled every 10 ms. It must never be on both machines, and on neither only during a
+ * handover. This also holds when the beacon cannot act and the kernel removes the address. Each
+ * test starts wherever the group is.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
 class NetworkNamespacesTest {
 
-  /** Of the spec: when a node that is not heard of counts as silent, with room for a decision. */
+  /** The spec's node timeout, plus time for a decision. */
   private static final Duration MORE_THAN_TIMEOUT = Duration.ofSeconds(7);
 
-  /** What the unit of the package has systemd wait before it starts a beacon again. */
+  /** The restart delay of the packaged unit. */
   private static final Duration RESTART = Duration.ofMillis(500);
 
   private Stage stage;
@@ -50,11 +50,11 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     long before = node.web();
 
-    scene.deed("SIGKILL to nginx");
+    scene.recordAction("SIGKILL to nginx");
     node.killWeb();
 
     stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.endsInPlace();
+    scene.assertNotMoved();
   }
 
   @Test
@@ -63,14 +63,14 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     long before = node.web();
 
-    scene.deed("SIGKILL to nginx");
+    scene.recordAction("SIGKILL to nginx");
     node.killWeb();
     stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.deed("SIGKILL to nginx");
+    scene.recordAction("SIGKILL to nginx");
     node.killWeb();
 
     stage.await("the move", scene::hasMoved);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
   @Test
@@ -79,11 +79,11 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     long before = node.web();
 
-    scene.deed("SIGSTOP to nginx and its workers");
+    scene.recordAction("SIGSTOP to nginx and its workers");
     node.hangWeb();
 
     stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.endsInPlace();
+    scene.assertNotMoved();
   }
 
   @Test
@@ -91,11 +91,11 @@ class NetworkNamespacesTest {
     Scene scene = stage.scene("wrong status");
     stage.await("an answer", () -> scene.answered().contains(scene.holder().name()));
 
-    scene.deed("nginx answers 503 from now on");
+    scene.recordAction("nginx answers 503 from now on");
     scene.holder().failWeb();
 
     stage.await("the move", scene::hasMoved);
-    scene.endsMoved();
+    scene.assertMoved();
     assertTrue(detail(scene).startsWith("answered status 503 at http"), detail(scene));
   }
 
@@ -103,11 +103,11 @@ class NetworkNamespacesTest {
   void aServerThatRefusesItsPortLosesTheGroup() throws Exception {
     Scene scene = stage.scene("refused port");
 
-    scene.deed("nginx is reloaded to listen on another port");
+    scene.recordAction("nginx is reloaded to listen on another port");
     scene.holder().misconfigureWeb();
 
     stage.await("the move", scene::hasMoved);
-    scene.endsMoved();
+    scene.assertMoved();
     assertTrue(detail(scene).contains("Connection refused"), detail(scene));
   }
 
@@ -117,11 +117,11 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     long before = node.web();
 
-    scene.deed("nginx's pid file is removed");
+    scene.recordAction("nginx's pid file is removed");
     node.deletePidFile();
 
     stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.endsInPlace();
+    scene.assertNotMoved();
     assertEquals("there is no /mnt/web.pid", detail(scene));
   }
 
@@ -131,12 +131,12 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     long before = node.web();
 
-    scene.deed("ip addr del");
+    scene.recordAction("ip addr del");
     node.removeAddress();
 
     stage.await("the address", () -> scene.path().size() == 3);
     stage.await("the group", () -> stage.control().isUp(node.name()));
-    scene.endsPutBack();
+    scene.assertRestored();
     assertEquals(before, node.web());
   }
 
@@ -146,11 +146,11 @@ class NetworkNamespacesTest {
     Node node = scene.holder();
     String before = node.unit();
 
-    scene.deed("systemctl stop admin");
+    scene.recordAction("systemctl stop admin");
     node.stopUnit();
 
     stage.await("the restart", () -> scene.failures() == 1 && stage.control().isUp(node.name()));
-    scene.endsInPlace();
+    scene.assertNotMoved();
     assertNotEquals(before, node.unit());
   }
 
@@ -159,25 +159,25 @@ class NetworkNamespacesTest {
     Scene scene = stage.scene("unit stop, twice (threshold 2)");
     Node node = scene.holder();
 
-    scene.deed("systemctl stop admin");
+    scene.recordAction("systemctl stop admin");
     node.stopUnit();
     stage.await("the restart", () -> scene.failures() == 1 && stage.control().isUp(node.name()));
-    scene.deed("systemctl stop admin");
+    scene.recordAction("systemctl stop admin");
     node.stopUnit();
 
     stage.await("the move", scene::hasMoved);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
   @Test
   void aNodeThatLosesTheGatewayLosesTheGroup() throws Exception {
     Scene scene = stage.scene("gateway loss");
 
-    scene.deed("the gateway answers this node no more");
+    scene.recordAction("the gateway answers this node no more");
     scene.holder().loseGateway();
 
     stage.await("the move", scene::hasMoved);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
   @Test
@@ -188,15 +188,15 @@ class NetworkNamespacesTest {
     String unit = node.unit();
     long last = sequence(node);
 
-    scene.deed("SIGKILL to the beacon");
+    scene.recordAction("SIGKILL to the beacon");
     node.killBeacon();
     Thread.sleep(RESTART);
-    scene.deed("the beacon is started again, as its unit says");
+    scene.recordAction("the beacon is started again, as its unit says");
     node.startBeacon();
 
     stage.await("beats of the new beacon", () -> sequence(node) > last);
     Thread.sleep(MORE_THAN_TIMEOUT);
-    scene.endsInPlace();
+    scene.assertNotMoved();
     assertEquals(before, node.web());
     assertEquals(unit, node.unit());
     assertTrue(
@@ -209,49 +209,49 @@ class NetworkNamespacesTest {
     Scene scene = stage.scene("kill of the beacon, not started again; `fence: none`");
     Node node = scene.holder();
 
-    scene.deed("SIGKILL to the beacon");
+    scene.recordAction("SIGKILL to the beacon");
     node.killBeacon();
     stage.await("the move", scene::hasMoved);
-    scene.deed("the beacon is started again");
+    scene.recordAction("the beacon is started again");
     node.startBeacon();
 
     stage.await("one server", () -> !node.serves());
     stage.await("the node's return", stage.control()::isSettled);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
   @Test
-  void aBeaconThatIsFrozenLosesTheAddressAndThenLearnsWhatIsTrue() throws Exception {
+  void pausedBeaconLosesAddressAndCatchesUp() throws Exception {
     Scene scene = stage.scene("freeze of the beacon; `fence: none`");
     Node node = scene.holder();
 
-    scene.deed("SIGSTOP to the beacon");
+    scene.recordAction("SIGSTOP to the beacon");
     node.signalBeacon("STOP");
     stage.await("the move", scene::hasMoved);
-    scene.deed("SIGCONT to the beacon");
+    scene.recordAction("SIGCONT to the beacon");
     node.signalBeacon("CONT");
 
     stage.await("one server", () -> !node.serves());
     stage.await("the node's return", stage.control()::isSettled);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
   @Test
-  void aBeaconThatIsFrozenIsFencedBeforeAnotherTakesOver() throws Exception {
+  void pausedBeaconIsFencedBeforeTakeover() throws Exception {
     stage.control().apply("stop");
     try {
       Scene scene = stage.scene("freeze of the beacon; `fence: stop`");
       Node node = scene.holder();
 
-      scene.deed("SIGSTOP to the beacon");
+      scene.recordAction("SIGSTOP to the beacon");
       node.signalBeacon("STOP");
 
       stage.await("the move", scene::hasMoved);
       assertFalse(node.serves(), scene::seen);
-      scene.deed("the node boots");
+      scene.recordAction("the node boots");
       node.boot();
       stage.await("the node's return", stage.control()::isSettled);
-      scene.endsMoved();
+      scene.assertMoved();
     } finally {
       stage.control().apply("none");
     }
@@ -262,7 +262,7 @@ class NetworkNamespacesTest {
     Scene scene = stage.scene("cut of the path to the store");
     Node node = scene.holder();
 
-    scene.deed("the interface to the store goes down; clients reach the node as before");
+    scene.recordAction("the interface to the store goes down; clients reach the node as before");
     node.connectStore(false);
     long cut = System.nanoTime();
 
@@ -271,13 +271,13 @@ class NetworkNamespacesTest {
     assertTrue(
         stage.clients().since(cut).stream().anyMatch(a -> a.node().equals(node.name())),
         "no client reached the node after the cut");
-    scene.deed("the interface comes up again");
+    scene.recordAction("the interface comes up again");
     node.connectStore(true);
     stage.await("the node's return", stage.control()::isSettled);
-    scene.endsMoved();
+    scene.assertMoved();
   }
 
-  /** Another process serves in place of the one that was. */
+  /** Returns whether a new process is serving. */
   private boolean isBack(Node node, long before) throws IOException {
     return node.web() != before && node.serves() && stage.control().isUp(node.name());
   }

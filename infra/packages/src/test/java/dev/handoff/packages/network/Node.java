@@ -23,13 +23,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine: a network namespace with two interfaces, and a mount namespace in which the files of
- * the package lie over the system's own, a stand-in for systemctl over both, and the machine's own
- * folder at /mnt. A process that sleeps holds both; the others are started beside it.
+ * One machine: a network namespace with two interfaces, and a mount namespace. The package's files
+ * and a fake systemctl overlay the system, and /mnt is the machine's folder. A sleeping process
+ * holds both namespaces, and other processes join them.
  */
 final class Node implements EmbeddedFence.Machine {
 
-  /** One that nobody has waited for is still listed. */
+  /** Zombies are still listed. */
   private static final Pattern DEAD = Pattern.compile("(?m)^State:\\s*[ZX]");
 
   /** Where the machine reaches the store: without TLS a beacon talks to loopback only. */
@@ -97,7 +97,7 @@ final class Node implements EmbeddedFence.Machine {
     assumeTrue(
         holder.isAlive(),
         () -> "nothing can be mounted here: " + read(folder.resolve("holder.log")));
-    node.mend();
+    node.clearFaults();
     return node;
   }
 
@@ -118,7 +118,7 @@ final class Node implements EmbeddedFence.Machine {
     return name;
   }
 
-  /** Where the kernel shows the addresses that are this machine's own. */
+  /** Returns the kernel file that lists this machine's addresses. */
   Path addresses() {
     return Path.of("/proc/" + holder.pid() + "/net/fib_trie");
   }
@@ -127,7 +127,7 @@ final class Node implements EmbeddedFence.Machine {
   void boot() throws IOException, InterruptedException {
     boots++;
     off = false;
-    mend();
+    clearFaults();
     start("store.log", "/usr/sbin/nginx", "-c", "/mnt/store.conf", "-e", "/mnt/store.log");
     startBeacon();
   }
@@ -183,7 +183,7 @@ final class Node implements EmbeddedFence.Machine {
     signal("KILL", Long.toString(web()));
   }
 
-  /** Lets the server and all of its workers stand still. */
+  /** Pauses the server and all its workers. */
   void hangWeb() throws IOException, InterruptedException {
     signal("STOP", "-" + web());
   }
@@ -192,7 +192,7 @@ final class Node implements EmbeddedFence.Machine {
     Files.writeString(folder.resolve("web.fails"), "");
   }
 
-  /** The server is told to listen elsewhere, as by a wrong configuration that was rolled out. */
+  /** Makes the server listen elsewhere, like a bad configuration rollout. */
   void misconfigureWeb() throws IOException, InterruptedException {
     configure("web", 81);
     signal("HUP", Long.toString(web()));
@@ -206,7 +206,7 @@ final class Node implements EmbeddedFence.Machine {
     run("systemctl", "stop", "admin").orFail();
   }
 
-  /** What it sends to the gateway goes out, and nobody answers. */
+  /** Makes packets to the gateway go unanswered. */
   void loseGateway() throws IOException, InterruptedException {
     Wires.ip(
         "-n",
@@ -226,9 +226,9 @@ final class Node implements EmbeddedFence.Machine {
     Wires.ip("-n", namespace, "link", "set", "mgmt", connected ? "up" : "down");
   }
 
-  /** As it was before anything was done to it, also where a case ended half way. */
+  /** Restores the initial state, even after an aborted test. */
   void recover() throws IOException, InterruptedException {
-    mend();
+    clearFaults();
     if (off) {
       boot();
     } else if (beacon == null || !beacon.isAlive()) {
@@ -238,8 +238,8 @@ final class Node implements EmbeddedFence.Machine {
     }
   }
 
-  /** Ends everything that was done to it, but for what runs or does not. */
-  private void mend() throws IOException, InterruptedException {
+  /** Clears all injected faults, without starting or stopping processes. */
+  private void clearFaults() throws IOException, InterruptedException {
     Files.deleteIfExists(folder.resolve("web.fails"));
     configure("web", 80);
     configure("admin", 8081);
@@ -257,7 +257,7 @@ final class Node implements EmbeddedFence.Machine {
             .replace("@NODE@", name));
   }
 
-  /** Nothing runs any more and no interface has an address of a cluster. */
+  /** Stops all processes and removes all cluster addresses. */
   @Override
   public void powerOff() {
     off = true;

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Looks every 10 ms on which machines the VIP is, by what the kernel of each says of its addresses.
- */
+/** Samples every 10 ms which machines have the VIP, according to the kernel. */
 final class Sampler {
 
   static final int NONE = 0;
@@ -19,7 +17,7 @@ final class Sampler {
   private static final String LOCAL = "|-- " + Wires.VIP + "\n";
 
   /**
-   * One look.
+   * One sample.
    *
    * @param at by the monotonic clock
    * @param on a bit for each machine that has the address, the first machine's is 1
@@ -58,12 +56,12 @@ final class Sampler {
     samples.add(sample);
   }
 
-  /** The newest. */
+  /** Returns the latest sample. */
   synchronized int now() {
     return samples.isEmpty() ? NONE : samples.getLast().on;
   }
 
-  /** All from a moment on. */
+  /** Returns all samples since a time. */
   synchronized List<Sample> since(long moment) {
     if (!broken.isEmpty()) {
       throw new AssertionError("the sampler has ended: " + broken);

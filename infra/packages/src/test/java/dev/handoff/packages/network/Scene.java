@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One case from its first deed to its end: what was done, and all that was seen meanwhile. */
+/** Records the actions and observations of one test case. */
 final class Scene {
 
   private static final double MILLI = 1e6;
@@ -43,9 +43,9 @@ final class Scene {
     return other;
   }
 
-  /** Notes what is done right after. */
-  void deed(String words) {
-    deeds.add("%6.0f ms  ".formatted((System.nanoTime() - began) / MILLI) + words);
+  /** Records the next action. */
+  void recordAction(String description) {
+    deeds.add("%6.0f ms  ".formatted((System.nanoTime() - began) / MILLI) + description);
   }
 
   long failures() {
@@ -60,7 +60,7 @@ final class Scene {
     return stage.control().servesOn(other.name());
   }
 
-  /** The nodes that answered clients, in order, each once for a row of answers. */
+  /** Returns the nodes that answered clients, in order, without consecutive duplicates. */
   List<String> answered() {
     List<String> nodes = new ArrayList<>();
     for (Answer answer : stage.clients().since(began)) {
@@ -71,8 +71,8 @@ final class Scene {
     return nodes;
   }
 
-  /** The group was where it is all the time, and the address at every sampled moment. */
-  void endsInPlace() {
+  /** Asserts that the group and the address never moved. */
+  void assertNotMoved() {
     report();
     assertEquals(List.of(stage.bit(holder)), path(), this::seen);
     assertEquals(epoch, stage.control().assignment().epoch(), this::seen);
@@ -81,16 +81,16 @@ final class Scene {
     assertEquals(List.of(holder.name()), answered(), this::seen);
   }
 
-  /** The address was gone for a moment, came back to the same machine, and nothing failed. */
-  void endsPutBack() {
+  /** Asserts that the address was briefly missing and was restored in place without a failure. */
+  void assertRestored() {
     report();
     assertEquals(List.of(stage.bit(holder), Sampler.NONE, stage.bit(holder)), path(), this::seen);
     assertEquals(epoch, stage.control().assignment().epoch(), this::seen);
     assertEquals(0, failures(), this::seen);
   }
 
-  /** The address left one machine before it came to the other, once, and clients went with it. */
-  void endsMoved() {
+  /** Asserts that the address moved once, without overlap, and that clients followed. */
+  void assertMoved() {
     report();
     int from = stage.bit(holder);
     int to = stage.bit(other);
@@ -100,7 +100,7 @@ final class Scene {
     assertEquals(other.name(), stage.control().addressAt(), this::seen);
   }
 
-  /** What the samples say, each once for a row of equal ones. */
+  /** Returns the samples without consecutive duplicates. */
   List<Integer> path() {
     List<Integer> path = new ArrayList<>();
     for (Sample sample : samples()) {
@@ -120,7 +120,7 @@ final class Scene {
     stage.note(row());
   }
 
-  /** The longest time in which no good answer came. */
+  /** Returns the longest gap between successful responses. */
   private double clientGap() {
     long longest = 0;
     long before = began;
@@ -165,11 +165,11 @@ final class Scene {
         coarsest());
   }
 
-  /** All of it, for people. */
+  /** Formats all observations. */
   String seen() {
     List<String> lines = new ArrayList<>();
     lines.add("== " + title + ", served by " + holder.name());
-    deeds.forEach(deed -> lines.add("   done " + deed));
+    deeds.forEach(recordAction -> lines.add("   done " + recordAction));
     happenings().forEach(happening -> lines.add("   told " + happening));
     lines.add("   seen the address on " + stage.names(path()));
     lines.add("   seen answers of " + String.join(", then ", answered()));

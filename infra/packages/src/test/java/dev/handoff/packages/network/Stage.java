@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Two machines with packaged beacons, their networks, cloud and controller, and who looks on. */
+/** Two machines with packaged beacons, their networks, cloud, controller and observers. */
 final class Stage {
 
-  /** Far beyond what anything here takes. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** Much longer than any step takes. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(10);
 
@@ -38,7 +38,7 @@ final class Stage {
   private final Sampler sampler;
   private final Clients clients;
 
-  /** A condition that is looked at again and again. */
+  /** A condition to poll. */
   @FunctionalInterface
   interface Condition {
     boolean holds() throws IOException, InterruptedException;
@@ -65,7 +65,7 @@ final class Stage {
     assumeTrue(Programs.has("nsenter"), "nsenter (util-linux) is not installed");
     Path folder = Built.folder().resolve("network");
     Programs.run("rm", "-rf", folder.toString()).orFail();
-    Wires wires = Wires.lay();
+    Wires wires = Wires.create();
     Stage stage = null;
     try {
       stage = new Stage(wires, folder);
@@ -93,9 +93,7 @@ final class Stage {
         .findFirst();
   }
 
-  /**
-   * Begins a case on a cluster that is whole again, after everything of the last one is forgiven.
-   */
+  /** Restores the cluster, clears earlier failures, and begins a test case. */
   Scene scene(String title) throws IOException, InterruptedException {
     for (Node node : nodes) {
       node.recover();
@@ -130,9 +128,9 @@ final class Stage {
         .isPresent();
   }
 
-  /** Waits until something is so; fails with all that is known if it does not come about. */
+  /** Waits for a condition. Fails with diagnostics on timeout. */
   void await(String what, Condition condition) throws IOException, InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.holds()) {
       if (System.nanoTime() > end) {
         throw new AssertionError("waited in vain for " + what + "\n" + everything());
@@ -172,7 +170,7 @@ final class Stage {
     return nodes.stream().filter(node -> node.name().equals(name)).mapToInt(this::bit).sum();
   }
 
-  /** Samples in words. */
+  /** Formats samples. */
   String names(List<Integer> path) {
     return String.join(
         " → ",
@@ -186,7 +184,7 @@ final class Stage {
             .toList());
   }
 
-  /** Adds a line to the table that the whole run ends with. */
+  /** Adds a row to the final summary table. */
   void note(String row) {
     rows.add(row);
   }

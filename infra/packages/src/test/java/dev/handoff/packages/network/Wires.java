@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   (this process)
  * </pre>
  *
- * <p>The bridges lie in a third namespace. This process stays where it is, at the end of two veth
+ * <p>The bridges are in a third namespace. This process stays where it is, at the end of two veth
  * pairs. The names of all that is made carry its pid.
  */
 final class Wires {
@@ -39,10 +39,8 @@ final class Wires {
   private final String middle = id + "-net";
   private final List<String> namespaces = new ArrayList<>();
 
-  /**
-   * Lays the wires between this process and the bridges; skips the test where that is not possible.
-   */
-  static Wires lay() throws IOException, InterruptedException {
+  /** Connects this process to the bridges, or skips the test if that is impossible. */
+  static Wires create() throws IOException, InterruptedException {
     assumeTrue(Programs.isRoot(), "network namespaces need root");
     assumeTrue(Programs.has("ip"), "iproute2 is not installed");
     sweep();
@@ -59,7 +57,7 @@ final class Wires {
       wires.inMiddle("addr", "add", GATEWAY + "/24", "dev", "data");
       wires.ownEnd("data", CLIENTS);
       wires.ownEnd("mgmt", STORE);
-      wires.lead(null);
+      wires.routeTo(null);
       return wires;
     } catch (IOException | InterruptedException | RuntimeException | Error e) {
       wires.close();
@@ -67,7 +65,7 @@ final class Wires {
     }
   }
 
-  /** Removes what a run that was killed has left, by the pid in its names. */
+  /** Removes leftovers of killed runs, identified by the pid in their names. */
   private static void sweep() throws IOException, InterruptedException {
     for (String namespace : abandoned(Programs.run("ip", "netns", "list").orFail().said(), "-")) {
       remove(namespace);
@@ -77,7 +75,7 @@ final class Wires {
     }
   }
 
-  /** With all that runs there. */
+  /** Removes a namespace and its processes. */
   private static void remove(String namespace) throws IOException, InterruptedException {
     Programs.run("ip", "netns", "pids", namespace)
         .said()
@@ -146,12 +144,11 @@ final class Wires {
   }
 
   /**
-   * Leads what clients send to the VIP to a machine, whoever answers ARP: as the network of a cloud
-   * does, which believes its own tables only.
+   * Routes client traffic for the VIP to a machine regardless of ARP, like a cloud network.
    *
    * @param number of the machine; null: nowhere
    */
-  void lead(@Nullable Integer number) throws IOException, InterruptedException {
+  void routeTo(@Nullable Integer number) throws IOException, InterruptedException {
     String mac = number == null ? NOBODY : mac(number);
     ip("neigh", "replace", VIP, "lladdr", mac, "dev", id + "d", "nud", "permanent");
   }
@@ -172,7 +169,7 @@ final class Wires {
     Programs.run(command).orFail();
   }
 
-  /** Takes all away; a veth goes with its other end. */
+  /** Removes everything. Deleting one end of a veth pair deletes both. */
   void close() throws IOException, InterruptedException {
     for (String bridge : List.of("d", "m")) {
       Programs.run("ip", "link", "del", id + bridge);

@@ -74,7 +74,7 @@ class YearOfUpkeepTest {
 
   @BeforeEach
   void buildsTheCluster() throws Exception {
-    wires = Wires.lay();
+    wires = Wires.create();
     for (Map.Entry<String, Integer> machine : MACHINES.entrySet()) {
       String name = machine.getKey();
       String namespace = wires.machine(name, machine.getValue());

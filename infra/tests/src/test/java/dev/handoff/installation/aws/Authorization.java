@@ -17,17 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What AWS asks IAM about a recorded request, by the Service Authorization Reference: the action,
- * each resource that the request names, and the condition keys that exist for them. Names of
- * tables, functions and topics become those of the installation that the policies are filled in
- * for, and whatever can have a tag has the installation's.
+ * Maps a recorded request to IAM's action, resources and condition keys, per the Service
+ * Authorization Reference. Tables, functions and topics get the test installation's names, and
+ * taggable resources get its tag.
  */
 final class Authorization {
 
   private static final String INSTANCE = "arn:aws:ec2:eu-central-1:111122223333:instance/";
   private static final String SELF = INSTANCE + "i-1";
 
-  /** What a request does not name; {@code Id} is that of a stack. */
+  /** Defaults for names that a request omits. {@code Id} is a stack id. */
   private static final Map<String, Set<String>> INSTALLATION =
       Map.of(
           "Partition", Set.of("aws"),
@@ -44,7 +43,7 @@ final class Authorization {
     this.operations = operations;
   }
 
-  /** The question that AWS asks before it carries out a request. */
+  /** Returns the IAM check for a request. */
   Request of(RecordedRequest request, Operation operation) {
     String action = operation.action();
     List<ResourceType> types = operations.resourceTypes(action);
@@ -70,7 +69,7 @@ final class Authorization {
     return new Request(action, innermost(resources), context);
   }
 
-  /** A query of an index needs the right to the index, and none to its table. */
+  /** An index query needs permission on the index only, not its table. */
   private static List<Resource> innermost(List<Resource> resources) {
     return resources.stream()
         .filter(outer ->

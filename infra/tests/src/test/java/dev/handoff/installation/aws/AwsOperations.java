@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What AWS publishes about its operations and actions, as far as this repository needs it. */
+/** An extract of AWS's published data on operations and actions. */
 final class AwsOperations {
 
   private static final String FILE = "/dev/handoff/installation/aws-operations.json";

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the parameters of a request against AWS's service model: names, nesting, types, values of
- * enumerations, and what is required.
+ * Validates request parameters against AWS's service model: names, nesting, types, enum values and
+ * required fields.
  */
 final class ParameterCheck {
 
-  /** What a recorder writes in the place of data; it may stand for any text. */
+  /** The recorder's placeholder for data. Matches any text. */
   private static final String HIDDEN = "…";
 
   private final JsonObject shapes;
@@ -25,7 +25,7 @@ final class ParameterCheck {
     this.shapes = shapes;
   }
 
-  /** What is wrong with a request for this operation; nothing: AWS knows all its parameters. */
+  /** Returns the request's validation errors, if any. */
   static List<String> faults(JsonObject service, Operation operation) {
     JsonObject parameters = operation.parameters();
     if (service.has("version")) {
@@ -140,7 +140,9 @@ final class ParameterCheck {
     return !entries.isEmpty();
   }
 
-  /** The elements of {@code {"1": …, "2": …}}, which may lie below a name; none: it is no list. */
+  /**
+   * Returns the elements of a possibly nested {@code {"1": …, "2": …}}; empty if it is not a list.
+   */
   private static List<JsonElement> numbered(JsonElement value, JsonObject shape) {
     JsonElement list = value;
     if (shape.has("below")) {

@@ -24,10 +24,10 @@ record RecordedRequest(String role, String service, String operation, JsonObject
       List.of("node-beacon", "functions/aws", "functions/console");
 
   /**
-   * All that the build has recorded.
+   * Returns all recorded requests.
    *
-   * <p>Where the tests of a module have not run, the calling test is skipped; a build that runs all
-   * says {@code -Dhandoff.recordings=required}, and then it fails.
+   * <p>Skips the calling test if a module's tests have not run. With {@code
+   * -Dhandoff.recordings=required}, as in a full build, it fails instead.
    */
   static List<RecordedRequest> all() {
     return MODULES.stream()

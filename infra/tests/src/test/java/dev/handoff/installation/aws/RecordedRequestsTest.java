@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Holds every request that a test of this build has sent to AWS against AWS's service models and
- * against the shipped policy of the role that sent it. Local servers check neither.
+ * Checks every recorded AWS request against AWS's service models and the shipped policy of its
+ * role. Local servers check neither.
  */
 class RecordedRequestsTest {
 
@@ -59,7 +59,7 @@ class RecordedRequestsTest {
   private static List<RecordedRequest> requests = List.of();
   private static Set<Question> questions = Set.of();
 
-  /** What AWS asks IAM about a role. */
+  /** An IAM check for a role. */
   private record Question(String role, Request request) {}
 
   @BeforeAll
@@ -94,7 +94,7 @@ class RecordedRequestsTest {
   }
 
   @Test
-  void everyRoleMayDoWhatItDoes() {
+  void policiesAllowEveryRecordedRequest() {
     for (Question question : questions) {
       List<String> policies = ROLES.getOrDefault(question.role(), List.of());
       Questions.keep(policies.stream().map(Policies::document).toList(), question.request(), true);
@@ -103,7 +103,7 @@ class RecordedRequestsTest {
     assertEquals(Set.of(), refused(SHIPPED));
   }
 
-  /** What the roles ask for and these policies do not allow. */
+  /** Returns the requests that these policies deny. */
   private static Set<Question> refused(Map<String, Policy> policies) {
     Set<Question> refused = new LinkedHashSet<>(questions);
     refused.removeIf(question ->
@@ -170,7 +170,7 @@ class RecordedRequestsTest {
 
   @Test
   @SuppressWarnings("SystemOut")
-  void printsWhatEachRoleAsksAwsFor() {
+  void printsRequestsByRole() {
     Map<String, Set<String>> operations = new TreeMap<>();
     for (RecordedRequest request : requests) {
       OPERATIONS

@@ -1,4 +1,4 @@
-/** Holds what tests have sent to AWS against AWS's own data and the shipped policies. */
+/** Checks recorded AWS requests against AWS's data and the shipped policies. */
 @NullMarked
 package dev.handoff.installation.aws;
 

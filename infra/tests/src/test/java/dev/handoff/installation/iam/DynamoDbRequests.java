@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What DynamoDB asks IAM about a call. {@code dynamodb:LeadingKeys} holds the partition keys of all
- * items that the call names; a transaction is asked about item by item, under the actions that the
- * single calls have.
+ * Maps a DynamoDB call to IAM checks. {@code dynamodb:LeadingKeys} holds the partition keys of all
+ * its items. A transaction is checked per item, with the single-item actions.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html">fine-grained
@@ -41,7 +40,7 @@ final class DynamoDbRequests {
     this.partitionKey = partitionKey;
   }
 
-  /** All that must be allowed for the call to be carried out. */
+  /** Returns the checks that the call must pass. */
   List<Request> of(String operation, JsonObject input) {
     return switch (operation) {
       case "GetItem", "UpdateItem", "DeleteItem" ->

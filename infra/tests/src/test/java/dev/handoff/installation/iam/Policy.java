@@ -14,7 +14,7 @@ import java.util.stream.StreamSupport;
 /** A policy document. */
 public record Policy(List<Statement> statements) {
 
-  /** Reads a policy in which nothing is left to be filled in. */
+  /** Parses a policy without placeholders. */
   public static Policy of(JsonObject document) {
     List<Statement> statements = new ArrayList<>();
     for (JsonElement each : document.getAsJsonArray("Statement")) {
@@ -58,13 +58,13 @@ public record Policy(List<Statement> statements) {
     return new Policy(all);
   }
 
-  /** Whether all of this is allowed, and nothing of it denied. */
+  /** Whether the whole request is allowed and no part is denied. */
   public boolean allows(Request request) {
     return request.resources().stream()
         .allMatch(resource -> says(true, request, resource) && !says(false, request, resource));
   }
 
-  /** Whether anything of this is denied, whoever else may allow it. */
+  /** Whether any part of the request is explicitly denied. */
   public boolean denies(Request request) {
     return request.resources().stream().anyMatch(resource -> says(false, request, resource));
   }

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Keeps questions about policies with the answers of the evaluator in this package, in {@code
- * target/iam-questions.jsonl}. {@code .ci/iam-simulate} asks another evaluator the same.
+ * Records policy checks and this evaluator's results in {@code target/iam-questions.jsonl}. {@code
+ * .ci/iam-simulate} repeats them with another evaluator.
  */
 public final class Questions {
 
@@ -23,7 +23,7 @@ public final class Questions {
   private Questions() {}
 
   /**
-   * Keeps a question.
+   * Records a check.
    *
    * @param policies documents of one role
    */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What somebody asks of AWS.
+ * A request to authorize.
  *
  * @param action for example {@code ec2:AssociateAddress}
  * @param resources all that the action touches; each must be allowed
@@ -26,7 +26,7 @@ public record Request(String action, List<Resource> resources, Map<String, List<
     return new Request(action, List.of(new Resource(arn, Map.of())), Map.of());
   }
 
-  /** The same, touching one more, which has this tag. */
+  /** Returns a copy with another tagged resource. */
   public Request and(String arn, String tag, String value) {
     List<Resource> all = new ArrayList<>(resources);
     all.add(new Resource(arn, Map.of("aws:ResourceTag/" + tag, List.of(value))));
@@ -38,7 +38,7 @@ public record Request(String action, List<Resource> resources, Map<String, List<
     return new Request(action, List.of(), Map.of()).and(arn, tag, value);
   }
 
-  /** The same, where this holds. */
+  /** Returns a copy with this condition key. */
   public Request where(String key, String... values) {
     Map<String, List<String>> more = new HashMap<>(context);
     more.put(key, List.of(values));

@@ -26,7 +26,7 @@ public record Statement(
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^}]+)}");
 
-  /** The same without one of its actions or resources. */
+  /** Returns a copy without one action or resource. */
   public Statement without(String part) {
     return new Statement(
         sid,
@@ -36,7 +36,7 @@ public record Statement(
         conditions);
   }
 
-  /** Whether it speaks of this. */
+  /** Whether the statement applies to this request. */
   boolean matches(String action, String arn, Map<String, List<String>> context) {
     return actions.stream().anyMatch(pattern -> like(pattern, action, true))
         && resources.stream().anyMatch(pattern -> like(pattern, arn, false))
@@ -69,7 +69,7 @@ public record Statement(
     };
   }
 
-  /** What contains a variable that has no value here equals nothing. */
+  /** A value with an unset variable matches nothing. */
   private static boolean isOneOf(
       List<String> wanted, String value, Map<String, List<String>> context) {
     return known(wanted, context)
@@ -77,7 +77,7 @@ public record Statement(
         .anyMatch(value::equals);
   }
 
-  /** A wildcard that the value of a variable brings stands for itself. */
+  /** A wildcard in a variable's value is literal. */
   private static boolean isLikeOneOf(
       List<String> wanted, String value, Map<String, List<String>> context) {
     return known(wanted, context)
@@ -93,7 +93,7 @@ public record Statement(
         });
   }
 
-  /** Those of the values whose variables all have a value here. */
+  /** Returns the values whose variables are all set. */
   private static Stream<String> known(List<String> wanted, Map<String, List<String>> context) {
     return wanted.stream()
         .filter(each ->

@@ -1,3 +1,3 @@
-/** Decides by policies as IAM does: the part of its language that the policies here use. */
+/** Evaluates the subset of IAM's policy language that Handoff uses. */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.installation.iam;

@@ -4,13 +4,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A request, as Oracle's authorization sees it.
+ * A request to authorize.
  *
- * @param subject who asks, as a policy names him
+ * @param subject the caller, as named in policies
  * @param operation such as {@code UpdatePrivateIp}
- * @param permissions that the operation asks for; all of them are needed
- * @param compartment of what it is about
- * @param variables what the request says beside that, such as {@code target.stream.id}
+ * @param permissions all required permissions
+ * @param compartment the target's compartment
+ * @param variables request variables, such as {@code target.stream.id}
  */
 record ApiCall(
     String subject,

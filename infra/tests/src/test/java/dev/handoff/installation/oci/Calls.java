@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that no recording has, by the policies' names: {@code calls.yaml}.
+ * Unrecorded calls from {@code calls.yaml}, by policy name.
  *
  * @param made by Oracle's own services
  * @param refused to everybody who has the policy
@@ -18,12 +18,12 @@ record Calls(
 
   private static final Calls FILE = PermissionTable.load("calls.yaml", Calls.class);
 
-  /** What Oracle's own services ask for by this policy; empty if they do not use it. */
+  /** Returns the calls that Oracle's services make under this policy, if any. */
   static List<ApiCall> made(String policy) {
     return read(FILE.made, policy);
   }
 
-  /** What this policy must not allow. */
+  /** Returns the calls that this policy must deny. */
   static List<ApiCall> refused(String policy) {
     return read(FILE.refused, policy);
   }

@@ -6,21 +6,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What follows {@code where} in a policy statement. */
+/** The {@code where} clause of a policy statement. */
 sealed interface Condition {
 
-  /** Whether it holds; what a request does not tell makes a comparison false, as Oracle has it. */
+  /** Evaluates the condition. As in OCI, a comparison with a missing variable is false. */
   boolean holds(Map<String, String> request);
 
-  /** The same with one part of it left out, in each way in which that can be done. */
+  /** Returns all variants with one part removed. */
   List<Condition> weakened();
 
-  /** The same without one alternative of an {@code any}, for each of them by its value. */
+  /** Returns all variants with one {@code any} alternative removed, keyed by its value. */
   default Map<String, Condition> narrowed() {
     return Map.of();
   }
 
-  /** Nothing is asked. */
+  /** No condition. */
   record Always() implements Condition {
     @Override
     public boolean holds(Map<String, String> request) {
@@ -33,7 +33,7 @@ sealed interface Condition {
     }
   }
 
-  /** {@code variable = 'value'}, whatever the case, as Oracle compares. */
+  /** {@code variable = 'value'}, case-insensitive as in OCI. */
   record Equals(String variable, String value) implements Condition {
     @Override
     public boolean holds(Map<String, String> request) {

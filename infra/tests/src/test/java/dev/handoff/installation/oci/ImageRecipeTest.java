@@ -21,7 +21,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What of the function's image can be looked at without building it. */
+/** Checks the function's image without building it. */
 final class ImageRecipeTest {
 
   private static final Path FOLDER = Policies.root().resolve("infra/oci-image");
@@ -41,7 +41,7 @@ final class ImageRecipeTest {
   }
 
   @Test
-  void thisJavaTakesItsOptions() throws Exception {
+  void jvmAcceptsTheOptions() throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     Process process =
@@ -61,7 +61,7 @@ final class ImageRecipeTest {
   }
 
   @Test
-  void bothArchivesAreMadeWithTheOptionsThatTheyAreUsedWith() throws IOException {
+  void archivesUseTheRuntimeOptions() throws IOException {
     String options = "@/function/java.options";
 
     assertTrue(entry().contains(options), entry().toString());
@@ -72,7 +72,7 @@ final class ImageRecipeTest {
   }
 
   @Test
-  void theRehearsalPlaysWhatTheImageStarts() throws IOException {
+  void warmUpRunsTheEntryPoint() throws IOException {
     String rehearsed = find("-XX:ArchiveClassesAtExit=\\S+ (.+?) \\\\$");
 
     assertEquals(
@@ -93,7 +93,7 @@ final class ImageRecipeTest {
   }
 
   @Test
-  void itRunsAsTheUserThatOracleRunsItAs() throws IOException {
+  void runsAsOraclesFunctionUser() throws IOException {
     assertEquals("1000:1000", find("^USER (.+)$"));
     assertEquals("1000", find("groupadd --gid (\\d+) fn"));
     assertEquals("1000", find("useradd --uid (\\d+) --gid fn fn"));

@@ -11,12 +11,12 @@ final class Message {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /** Adds a field; false is what a reader assumes where there is none. */
+  /** Adds a field. The default is false. */
   Message add(int field, boolean value) {
     return add(field, value ? 1 : 0);
   }
 
-  /** Adds a field; 0 is what a reader assumes where there is none. */
+  /** Adds a field. The default is 0. */
   Message add(int field, int value) {
     if (value != 0) {
       varint((field << 3) | VARINT);

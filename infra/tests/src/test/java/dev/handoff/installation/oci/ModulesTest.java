@@ -9,7 +9,7 @@ import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
-import dev.handoff.installation.Program.Ending;
+import dev.handoff.installation.Program.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The real Terraform checks the modules for Oracle Cloud against an extract of the provider's
- * schema, and runs the tests that lie beside them. Nothing of Oracle Cloud is asked.
+ * Validates the OCI modules with the real Terraform against an extract of the provider's schema,
+ * and runs their tests. Makes no calls to Oracle Cloud.
  */
 final class ModulesTest {
 
@@ -50,7 +50,7 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise(module);
 
-    Ending flush = terraform(module, "test", "-no-color");
+    Result flush = terraform(module, "test", "-no-color");
 
     assertEquals(0, flush.code(), flush::output);
     assertTrue(
@@ -62,14 +62,14 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise("examples/oci-private-ip");
 
-    Ending flush = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Result flush = terraform("examples/oci-private-ip", "validate", "-no-color");
 
     assertEquals(0, flush.code(), flush::output);
   }
 
   /** As `terraform output -raw spec` would write it, from what the mock made. */
   @Test
-  void theSpecOfTheExampleIsOne() throws IOException {
+  void exampleSpecIsValid() throws IOException {
     Infra.copy(folder);
     initialise("examples/oci-private-ip");
 
@@ -94,7 +94,7 @@ final class ModulesTest {
     assertTrue(graph.contains("\"oci_core_instance.client\" -> " + urls), graph);
   }
 
-  /** The check itself: it must see what a wrong name, type or omission is. */
+  /** Verifies that the check catches a wrong name, a wrong type or an omission. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -115,7 +115,7 @@ final class ModulesTest {
     Files.writeString(path, changed);
     initialise("examples/oci-private-ip");
 
-    Ending flush = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Result flush = terraform("examples/oci-private-ip", "validate", "-no-color");
 
     String told = flush.output().replaceAll("[\\s│]+", " ");
     assertNotEquals(0, flush.code(), told);
@@ -126,17 +126,17 @@ final class ModulesTest {
   void everythingIsFormatted() throws IOException {
     Infra.copy(folder);
 
-    Ending flush = terraform("", "fmt", "-check", "-recursive", "-diff");
+    Result flush = terraform("", "fmt", "-check", "-recursive", "-diff");
 
     assertEquals(0, flush.code(), flush::output);
   }
 
   private void initialise(String module) throws IOException {
-    Ending flush = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
+    Result flush = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
     assertEquals(0, flush.code(), flush::output);
   }
 
-  private Ending terraform(String module, String... words) throws IOException {
+  private Result terraform(String module, String... words) throws IOException {
     String[] all = new String[words.length + 1];
     all[0] = "-chdir=" + folder.resolve("terraform").resolve(module);
     System.arraycopy(words, 0, all, 1, words.length);

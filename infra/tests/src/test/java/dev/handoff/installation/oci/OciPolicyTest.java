@@ -22,9 +22,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What an installation on Oracle Cloud must not let its parts do, by an evaluator of our own and
- * Oracle's published tables. Whether it lets them do what they need, {@link RecordedRequestsTest}
- * looks at.
+ * Checks that OCI policies deny forbidden calls, using our own evaluator and Oracle's published
+ * tables. {@link RecordedRequestsTest} checks the required calls.
  */
 final class OciPolicyTest {
 
@@ -38,12 +37,12 @@ final class OciPolicyTest {
 
   @ParameterizedTest(name = "{0}: {1} {2}")
   @MethodSource("calls")
-  void aPolicyAllowsItsDutyAndNothingElse(String policy, ApiCall call, boolean allowed) {
+  void policyHasLeastPrivilege(String policy, ApiCall call, boolean allowed) {
     assertEquals(allowed, Policy.of(List.of(policy)).allows(call));
   }
 
   @Test
-  void aNodeInvokesTheFunctionThatTakesNoCommandsAndOperatorsTheOther() {
+  void nodesInvokeEventFunctionAndOperatorsCommandFunction() {
     assertEquals(Set.of(OciPolicies.FUNCTION), invoked("node"));
     assertEquals(Set.of(OciPolicies.FUNCTION), invoked("schedule"));
     assertEquals(Set.of(OciPolicies.FUNCTION), invoked("connector"));
@@ -86,8 +85,7 @@ final class OciPolicyTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("widenings")
-  void aStatementThatIsWidenedAllowsSomethingThatMustBeDenied(
-      String policy, PolicyStatement widened) {
+  void widenedStatementAllowsAForbiddenRequest(String policy, PolicyStatement widened) {
     Policy alone = new Policy(List.of(widened));
     assertTrue(
         Calls.refused(policy).stream().anyMatch(alone::allows), widened + " passes unnoticed");

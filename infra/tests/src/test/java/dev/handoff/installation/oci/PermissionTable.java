@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * What Oracle's policy reference says of verbs and operations: {@code permissions.yaml}.
+ * Verbs and operations from Oracle's policy reference, in {@code permissions.yaml}.
  *
  * @param verbs for each kind of resource what each verb adds to those before it
  * @param families kinds that stand for several others

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Statements that hold together: Oracle's policies only allow, so any of them may. */
+/** A set of statements. Oracle's policies only allow, so one match is enough. */
 record Policy(List<PolicyStatement> statements) {
 
   /** The shipped files of these names. */
@@ -25,7 +25,7 @@ record Policy(List<PolicyStatement> statements) {
         .toList();
   }
 
-  /** The same with another statement, or none, in the place of one. */
+  /** Returns a copy with one statement replaced or removed. */
   Policy replacing(PolicyStatement statement, Stream<PolicyStatement> others) {
     List<PolicyStatement> all = new ArrayList<>(statements);
     all.remove(statement);

@@ -79,16 +79,15 @@ record PolicyStatement(
         && condition.holds(request);
   }
 
-  /** What it grants where the condition holds. */
+  /** Returns the permissions granted if the condition holds. */
   Set<String> granted() {
     return permissions.isEmpty() ? PermissionTable.of(verb, type) : permissions;
   }
 
   /**
-   * The same with a little less: a weaker verb, a permission or an alternative of the condition
-   * left out.
+   * Returns variants with a weaker verb, or without one permission or condition alternative.
    *
-   * @return for each of them what was taken away
+   * @return the variants, keyed by the removed part
    */
   Map<String, PolicyStatement> narrowed() {
     Map<String, PolicyStatement> narrowed = new TreeMap<>();

@@ -13,8 +13,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The extract of the provider's schema in {@code provider.yaml}, whose head tells its form, as a
- * message {@code GetProviderSchema.Response} of Terraform's plugin protocol 5.
+ * Encodes the schema extract in {@code provider.yaml} as a {@code GetProviderSchema.Response} of
+ * Terraform's plugin protocol 5. The file's header describes its format.
  */
 final class ProviderSchema {
 

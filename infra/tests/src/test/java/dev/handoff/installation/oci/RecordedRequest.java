@@ -17,8 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the tests of a module have sent to the local server of Oracle Cloud, as {@code
- * OciRequestRecorder} writes it.
+ * A request to the local OCI server, as written by {@code OciRequestRecorder}.
  *
  * @param role who asked: controller, node or operator; "controller moving KIND" has no other rights
  *     to addresses
@@ -39,7 +38,7 @@ record RecordedRequest(
   private static final List<String> MODULES =
       List.of("node-beacon", "functions/oci", "functions/console");
 
-  /** Which part of a path says what a policy can compare. */
+  /** Maps path segments to policy variables. */
   private static final Map<String, String> TARGETS =
       Map.of(
           "b", "target.bucket.name",
@@ -47,12 +46,12 @@ record RecordedRequest(
           "streams", "target.stream.id",
           "functions", "target.function.id");
 
-  /** The files that are not there: their modules' tests have not run. */
+  /** Returns the recordings that are missing because their tests have not run. */
   static List<Path> missing() {
     return files().stream().filter(file -> !Files.exists(file)).toList();
   }
 
-  /** All that was recorded, each request once. */
+  /** Returns all distinct recorded requests. */
   static List<RecordedRequest> all() {
     Set<RecordedRequest> all = new HashSet<>();
     for (Path file : files()) {
@@ -83,7 +82,7 @@ record RecordedRequest(
     return operation.split(" ", 2)[1];
   }
 
-  /** The same as authorization sees it, in the installation of {@link OciPolicies}. */
+  /** Converts this to an authorization request for the installation of {@link OciPolicies}. */
   ApiCall as(String name) {
     return new ApiCall(
         subject(),

@@ -23,16 +23,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every request that any test of this build has sent to Oracle Cloud's services: do the services
- * know it, and do the shipped policies allow it, by Oracle's published tables? No local server
- * checks either. And the other way round: is there a right that no request needs?
+ * Checks that every recorded OCI request is valid and that the shipped policies allow it, per
+ * Oracle's published tables. No local server checks either. Also finds unused permissions.
  *
- * <p>Runs after the tests of all other modules. Where some of them have not run, it is skipped;
- * {@code -Dhandoff.recordings=required} makes that a failure.
+ * <p>Runs after the tests of all other modules, and is skipped if some have not run. {@code
+ * -Dhandoff.recordings=required} makes that a failure.
  */
 final class RecordedRequestsTest {
 
-  /** What HTTP, the signature and the SDK itself send with every request. */
+  /** Headers that HTTP, the signature and the SDK add to every request. */
   private static final Set<String> OF_EVERY_REQUEST =
       Set.of(
           "accept",
@@ -77,8 +76,8 @@ final class RecordedRequestsTest {
   }
 
   @Test
-  @SuppressWarnings("SystemOut") // The list is for people.
-  void everyRequestIsOneThatTheServicesKnow() {
+  @SuppressWarnings("SystemOut") // Prints the list for review.
+  void everyRequestMatchesTheServiceModel() {
     Map<String, Set<String>> operations = new TreeMap<>();
     List<String> unknown = new ArrayList<>();
     for (RecordedRequest request : REQUESTS) {
@@ -91,7 +90,7 @@ final class RecordedRequestsTest {
     assertEquals(List.of(), unknown);
   }
 
-  /** What the service does not know of a request. */
+  /** Returns the parts of a request that the service does not know. */
   private static List<String> unknown(RecordedRequest request) {
     ApiOperation operation = operation(request);
     return Stream.of(
@@ -148,11 +147,11 @@ final class RecordedRequestsTest {
   }
 
   /**
-   * Takes each verb, permission and alternative out of each statement. A request must then be
-   * refused, or docs/permissions.md says why the right is granted all the same.
+   * Removes each verb, permission and alternative from each statement. A request must then be
+   * denied, or docs/permissions.md must explain the grant.
    */
   @Test
-  void everythingThatIsGrantedIsNeededByARequestOrExplained() throws IOException {
+  void everyGrantIsNeededOrExplained() throws IOException {
     Set<String> unneeded = new TreeSet<>();
     for (String policy : OciPolicies.NAMES) {
       for (PolicyStatement statement : OciPolicies.statements(policy)) {
@@ -179,7 +178,7 @@ final class RecordedRequestsTest {
     return String.join("\n", all);
   }
 
-  /** Whether all is allowed also with these in the place of a statement. */
+  /** Whether all requests are still allowed if these replace a statement. */
   private static boolean isEnough(
       String policy, PolicyStatement statement, Stream<PolicyStatement> others) {
     List<PolicyStatement> instead = others.toList();

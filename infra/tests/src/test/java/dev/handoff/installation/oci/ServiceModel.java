@@ -95,7 +95,7 @@ final class ServiceModel {
             reading.hasBody ? request.substring(1, request.length() - 1) : ""));
   }
 
-  /** What the instructions so far have said of the request. */
+  /** The request details collected from the instructions so far. */
   private static final class Reading {
     private final List<String> constants = new ArrayList<>();
     private final List<String> path = new ArrayList<>();
@@ -116,7 +116,7 @@ final class ServiceModel {
           constants.clear();
         }
         default -> {
-          // Says nothing of the request.
+          // Not relevant to the request.
         }
       }
     }
@@ -126,7 +126,7 @@ final class ServiceModel {
         case "serviceDetails" -> name = constants.get(1);
         case "basePath" ->
             path.addAll(List.of(constants.getFirst().replaceAll("/$", "").split("/")));
-        // What is no constant is a member of the request.
+        // A non-constant value is a request field.
         case "appendPathParam" -> path.add(constants.isEmpty() ? "*" : constants.getFirst());
         case "appendQueryParam", "appendEnumQueryParam", "appendListQueryParam" ->
             query.add(constants.getFirst());
@@ -134,7 +134,7 @@ final class ServiceModel {
             headers.add(constants.getFirst().toLowerCase(Locale.ROOT));
         case "hasBody" -> hasBody = true;
         default -> {
-          // About the answer.
+          // Concerns the response.
         }
       }
     }

@@ -16,12 +16,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * Stands in for the Terraform provider {@code oracle/oci} where that cannot be had: a server of
- * Terraform's plugin protocol 5 that knows an extract of the provider's schema, and nothing else.
+ * A stub for when the Terraform provider {@code oracle/oci} is unavailable. It serves only a schema
+ * extract, over plugin protocol 5.
  *
- * <p>Terraform is told by {@code TF_REATTACH_PROVIDERS} where it listens. It then checks every
- * configuration against that schema as it does with a real provider, and plans and applies with its
- * own {@code mock_provider}, which asks a provider for its schema only.
+ * <p>Terraform finds it through {@code TF_REATTACH_PROVIDERS} and validates configurations against
+ * that schema. Plan and apply use {@code mock_provider}, which needs only the schema.
  */
 final class StandInProvider implements AutoCloseable {
 

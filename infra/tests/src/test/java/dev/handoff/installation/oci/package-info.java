@@ -1,3 +1,3 @@
-/** What is installed on Oracle Cloud: its policies, and its Terraform modules. */
+/** Tests of the OCI policies and Terraform modules. */
 @org.jspecify.annotations.NullMarked
 package dev.handoff.installation.oci;

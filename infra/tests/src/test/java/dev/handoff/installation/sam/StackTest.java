@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The template in the hands of AWS's own tools, and on a local AWS API server. */
+/** Tests the template with AWS's tools and a local AWS API server. */
 class StackTest {
 
-  /** What {@code moto_server} cannot create by CloudFormation; docs/aws.md lists it too. */
+  /** Resource types that {@code moto_server}'s CloudFormation lacks. Also listed in docs/aws.md. */
   private static final Set<String> UNKNOWN_TO_MOTO =
       Set.of(
           "AWS::CloudWatch::Alarm",
@@ -54,15 +54,15 @@ class StackTest {
   void cfnLintFindsNothingInTheTemplate() {
     Program lint = Program.require("cfn-lint", "--", Template.FILE.toString());
 
-    assertEquals(new Program.Ending(0, ""), lint.run(folder));
+    assertEquals(new Program.Result(0, ""), lint.run(folder));
   }
 
   @Test
-  void cfnLintFindsNothingInWhatBecomesOfIt() throws IOException {
+  void cfnLintAcceptsTheTransformedTemplate() throws IOException {
     Program lint = Program.require("cfn-lint", "--", "plain.json");
     Files.writeString(folder.resolve("plain.json"), plain().toString());
 
-    assertEquals(new Program.Ending(0, ""), lint.run(folder));
+    assertEquals(new Program.Result(0, ""), lint.run(folder));
   }
 
   /**
@@ -140,7 +140,7 @@ class StackTest {
     JsonObject resources = template.getAsJsonObject("Resources");
     for (String name : Set.copyOf(resources.keySet())) {
       JsonObject resource = resources.getAsJsonObject(name);
-      boolean conditional = resource.has("Condition"); // nobody is mailed, nothing is fenced
+      boolean conditional = resource.has("Condition"); // no mail and no fencing
       if (conditional || UNKNOWN_TO_MOTO.contains(resource.get("Type").getAsString())) {
         resources.remove(name);
       }
@@ -149,8 +149,8 @@ class StackTest {
   }
 
   /**
-   * The source of the function's events is its alias, which there is not; and the server does not
-   * leave out what has no value of a list.
+   * Works around two server limits: the alias for the event source does not exist, and lists keep
+   * entries that have no value.
    */
   private static String textFor(JsonObject template) {
     return Template.chosen(template, false)

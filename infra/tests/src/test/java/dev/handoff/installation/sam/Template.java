@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/** The SAM template, and what an installation called handoff makes of its functions. */
+/** The SAM template, with intrinsic functions resolved for an installation named handoff. */
 final class Template {
 
   static final Path FILE = Policies.root().resolve("infra/sam/template.yaml");
@@ -73,13 +73,13 @@ final class Template {
     return policy(resource, false);
   }
 
-  /** The same, where the tables have a key of their own or have not. */
+  /** Returns a resource's policy, with or without a custom table key. */
   JsonObject policy(String resource, boolean hasKey) {
     JsonElement policy = chosen(properties(resource).get("PolicyDocument"), hasKey);
     return resolved(policy).getAsJsonObject();
   }
 
-  /** The same with each choice made, as if all its conditions held or none did. */
+  /** Resolves conditionals as if all conditions were true, or all false. */
   static JsonElement chosen(JsonElement element, boolean hasKey) {
     if (element instanceof JsonArray array) {
       JsonArray all = new JsonArray();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the SAM template says. */
+/** Tests the contents of the SAM template. */
 class TemplateTest {
 
   private static final String FUNCTION_ROLE = "arn:aws:iam::111122223333:role/handoff-function";
@@ -30,14 +30,14 @@ class TemplateTest {
     "NodePolicy, node", "ViewerPolicy, viewer", "OperatorPolicy, operator",
     "ReleasePolicy, release", "OperationsKeyPolicy, operations-key"
   })
-  void itsPoliciesAreThoseOfTheRepository(String resource, String policy) {
+  void policiesMatchTheRepository(String resource, String policy) {
     assertEquals(
         Policies.document(policy).get("Statement"), template.policy(resource).get("Statement"));
   }
 
   @ParameterizedTest
   @CsvSource({"FunctionPolicy, function", "NodePolicy, node", "ViewerPolicy, viewer"})
-  void whoUsesTablesWithAKeyOfTheirOwnMayUseTheKey(String resource, String policy) {
+  void tableUsersMayUseTheCustomKey(String resource, String policy) {
     JsonArray both = Policies.document(policy).getAsJsonArray("Statement").deepCopy();
     both.addAll(Policies.document("key").getAsJsonArray("Statement"));
 
@@ -70,7 +70,7 @@ class TemplateTest {
   }
 
   @Test
-  void whatComesLateIsNotDoneAtAll() {
+  void lateEventsAreDropped() {
     JsonObject asynchronous =
         template.properties("Controller").getAsJsonObject("EventInvokeConfig");
     JsonObject retries = event("EveryMinute").getAsJsonObject("RetryPolicy");
@@ -84,7 +84,7 @@ class TemplateTest {
   }
 
   @Test
-  void whatFailsIsHeardOfAlsoWhenTheQueueDoesNotTakeIt() {
+  void deadLetterDeliveryFailureRaisesAnAlarm() {
     JsonObject lies = template.properties("SomethingFailed");
     JsonObject lost = template.properties("FailureLost");
 
@@ -137,7 +137,7 @@ class TemplateTest {
   }
 
   @Test
-  void whatTheCommandLineNeedsIsOneOutput() {
+  void cliSettingsAreOneOutput() {
     JsonObject deployment = JsonParser.parseString(template.output("Deployment")).getAsJsonObject();
 
     assertEquals(

@@ -2,9 +2,9 @@ package dev.handoff.installation.terraform;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.aws.local.LambdaRuntimeApi.Answer;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
@@ -13,16 +13,16 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The function of an installation, run as Lambda would, with the two nodes of a cluster. Its tables
- * are those of DynamoDB Local: {@code moto_server} takes records of a stream away from whoever
- * reads it once a function is subscribed to it, and lets two writers win one compare-and-swap.
+ * Runs an installation's function as Lambda would, with a two-node cluster. Uses DynamoDB Local,
+ * because {@code moto_server} hides stream records from readers once a function subscribes, and
+ * lets two writers win one compare-and-swap.
  */
 final class Installed implements AutoCloseable {
 
   private final LocalFunction function;
   private final ClusterSpec spec;
-  final PlayedNode first;
-  final PlayedNode second;
+  final FakeNode first;
+  final FakeNode second;
 
   Installed(URI server, String name, ClusterSpec spec) throws IOException {
     this.function = LocalFunction.start(server, name);

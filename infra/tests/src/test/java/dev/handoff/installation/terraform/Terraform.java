@@ -43,7 +43,7 @@ final class Terraform {
     environment.put("TF_IN_AUTOMATION", "1");
     environment.put("TF_CLI_CONFIG_FILE", TerraformMirror.configuration(copy).toString());
     Terraform terraform = new Terraform(copy.resolve("terraform/" + module), environment);
-    Program.Ending ready = terraform.program("init", "-input=false", "-no-color").run(copy);
+    Program.Result ready = terraform.program("init", "-input=false", "-no-color").run(copy);
     Assumptions.assumeTrue(
         ready.code() == 0, () -> "terraform init found no provider aws:\n" + ready.output());
     return terraform;
@@ -55,8 +55,8 @@ final class Terraform {
     return this;
   }
 
-  /** Runs the tests that lie beside it. */
-  Program.Ending test() {
+  /** Runs the module's tests. */
+  Program.Result test() {
     return program("test", "-no-color").run(folder);
   }
 
@@ -74,7 +74,7 @@ final class Terraform {
     program(words.toArray(String[]::new)).output(folder);
   }
 
-  /** What the next apply would change, by address of the resource. */
+  /** Returns the addresses of the resources that the next apply would change. */
   Set<String> changes() {
     Path plan = folder.resolve("next.plan");
     program("plan", "-input=false", "-no-color", "-out=" + plan).output(folder);
@@ -91,7 +91,7 @@ final class Terraform {
     return changed;
   }
 
-  /** Resources that Terraform thinks are there. */
+  /** Lists the resources in Terraform's state. */
   List<String> state() {
     return program("state", "list").output(folder).lines().toList();
   }

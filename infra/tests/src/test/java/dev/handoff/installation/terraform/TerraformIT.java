@@ -40,16 +40,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
- * From an empty account to an address that has moved, and back: the real Terraform applies an
- * example to a local AWS API server, and the zip that it deploys runs against what it has made. Two
- * at a time: Terraform spends most of its time waiting.
+ * Applies an example to a local AWS API server with the real Terraform, moves an address with the
+ * deployed zip, and tears it down. Runs two tests at a time, because Terraform mostly waits.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class TerraformIT {
 
   /**
-   * What the server does not give back as it got it, so that Terraform wants to set it again: see
-   * docs/aws.md. None of it has to do with where an address is.
+   * Resources that drift because the server does not return them as written. None affects an
+   * address's location. See docs/aws.md.
    */
   private static final Set<String> DRIFTS_ON_MOTO =
       Set.of(
@@ -118,7 +117,7 @@ class TerraformIT {
         "acceptance/aws"
       })
   void theTestsOfAModulePass(String module) throws Exception {
-    Program.Ending flush = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
+    Program.Result flush = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
 
     assertEquals(0, flush.code(), flush::output);
     assertTrue(flush.output().contains(" passed, 0 failed."), flush::output);
@@ -130,7 +129,7 @@ class TerraformIT {
         name,
         "artifact",
         LocalFunction.artifact().toAbsolutePath().toString(),
-        // The oldest provider of those that the module allows knows no later one.
+        // The newest runtime that the oldest supported provider knows.
         "runtime",
         "java21",
         "deletion_protection",
@@ -159,7 +158,7 @@ class TerraformIT {
     return new Place.AtNode(spec.nodes().get(node).name());
   }
 
-  /** Where the server says that the address is. */
+  /** Reads the address's location from the server. */
   private static Place place(URI server, String name, ClusterSpec spec, Address address)
       throws IOException {
     try (Ec2Query ec2 =

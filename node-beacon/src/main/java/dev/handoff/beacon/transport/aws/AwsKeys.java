@@ -3,13 +3,13 @@ package dev.handoff.beacon.transport.aws;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What calls to AWS are signed with.
+ * AWS signing credentials.
  *
- * @param token of a session; null: the keys are a user's own
+ * @param token the session token; null for a user's keys
  */
 record AwsKeys(String accessKey, String secretKey, @Nullable String token) {
 
-  /** Names nothing that is secret. */
+  /** Omits secrets. */
   @Override
   public String toString() {
     return "AwsKeys[" + accessKey + "]";

@@ -4,34 +4,34 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that another service knows, such as the instance metadata. That service may come up later
- * than the beacon: it is asked until it answers, and then not again.
+ * A value from another service, such as the instance metadata. The service may start after the
+ * beacon, so the lookup is retried until it succeeds, and then cached.
  */
 final class CachedValue<T> {
 
-  private final Question<T> question;
-  private @Nullable T known;
+  private final Loader<T> loader;
+  private @Nullable T cached;
 
-  CachedValue(Question<T> question) {
-    this.question = question;
+  CachedValue(Loader<T> loader) {
+    this.loader = loader;
   }
 
-  /** Asks for the value. */
+  /** Loads the value. */
   @FunctionalInterface
-  interface Question<T> {
-    T ask() throws IOException;
+  interface Loader<T> {
+    T load() throws IOException;
   }
 
   /**
    * Returns the value.
    *
-   * @throws IOException if it is not known yet, and the question was not answered
+   * @throws IOException if it is not cached and the lookup fails
    */
   synchronized T get() throws IOException {
-    T value = known;
+    T value = cached;
     if (value == null) {
-      value = question.ask();
-      known = value;
+      value = loader.load();
+      cached = value;
     }
     return value;
   }

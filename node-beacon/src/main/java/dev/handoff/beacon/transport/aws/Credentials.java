@@ -2,13 +2,13 @@ package dev.handoff.beacon.transport.aws;
 
 import java.io.IOException;
 
-/** Who signs a call, asked anew for each: credentials of an instance change every few hours. */
+/** Provides keys for each request, because instance credentials rotate every few hours. */
 interface Credentials {
 
   /**
-   * Returns keys that are valid now.
+   * Returns currently valid keys.
    *
-   * @throws IOException if there are none to be had
+   * @throws IOException if none are available
    */
   AwsKeys get() throws IOException;
 }

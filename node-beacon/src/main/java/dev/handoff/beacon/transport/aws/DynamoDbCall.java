@@ -59,7 +59,7 @@ final class DynamoDbCall {
       URI url = base.getPath().isEmpty() ? base.resolve("/") : base;
       String body = input.toString();
       Answer answer = post(url, operation, body);
-      boolean clockWasWrong = clock.hear(answer.header("date"));
+      boolean clockWasWrong = clock.adjust(answer.header("date"));
       if (!answer.isOk() && clockWasWrong) {
         answer = post(url, operation, body);
       }

@@ -24,20 +24,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Beats in a DynamoDB table. The node's role may write under the node's own key only. What the node
- * obeys lies under another key, which only the controller may write:
+ * Stores beats in a DynamoDB table. The node's role may write only under the node's key. Orders and
+ * plan use another key, which only the controller may write:
  *
  * <ul>
  *   <li>{@code KEY | beat}: {@code beat} as JSON; {@code by}, which is {@code node}; {@code urgent}
- *       only while the newest beat is urgent, so that the stream's filter passes nothing else to
- *       the controller.
+ *       only while the latest beat is urgent, so that the stream filter passes nothing else to the
+ *       controller.
  *   <li>{@code controller/KEY | orders}: {@code orders} as JSON.
  *   <li>{@code controller/KEY | plan}: {@code plan} as JSON.
  * </ul>
  *
- * <p>A beat takes two calls: an update, then a read of the orders, which can bring the peers' beats
- * as well. It counts as acknowledged when the orders were read: a node that cannot read them is as
- * good as cut off.
+ * <p>A beat takes two calls: an update, then a read of the orders and optionally the peers' beats.
+ * It is acknowledged once the orders are read, because a node that cannot read them is effectively
+ * isolated.
  */
 public final class DynamoDbTransport implements Transport {
 
@@ -55,9 +55,9 @@ public final class DynamoDbTransport implements Transport {
   }
 
   /**
-   * As a configuration says; nobody is asked anything before the first call.
+   * Opens the transport without sending any request.
    *
-   * @param config of which {@code dynamo} is the transport
+   * @param config the configuration that contains {@code dynamo}
    */
   public static DynamoDbTransport open(BeaconConfig config, TransportConfig.DynamoDb dynamo) {
     ServerClock clock = new ServerClock(InstantSource.system());
@@ -119,8 +119,8 @@ public final class DynamoDbTransport implements Transport {
   }
 
   /**
-   * Reads the orders, and the peers with them. A peer's item may be too large to read, or closed to
-   * this node. That must not keep it from its orders: then they are read alone.
+   * Reads the orders together with the peers' beats. If a peer's item is too large or access is
+   * denied, reads only the orders.
    */
   private Reply acknowledged(ItemKey orders, List<Plan.Peer> peers) throws StoreUnavailable {
     if (peers.isEmpty()) {
@@ -165,7 +165,7 @@ public final class DynamoDbTransport implements Transport {
     return keys;
   }
 
-  /** A beat that cannot be read is left out: it is no evidence, and must not hide the others. */
+  /** Skips malformed beats. They prove nothing and must not hide the others. */
   private static List<PeerBeat> beats(List<Plan.Peer> peers, Batch batch) {
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : peers) {
@@ -176,7 +176,7 @@ public final class DynamoDbTransport implements Transport {
           beats.add(new PeerBeat(peer.key(), beat.boot(), beat.sequence()));
         }
       } catch (MalformedEvent _) {
-        // Left out.
+        // Skipped.
       }
     }
     return beats;

@@ -16,16 +16,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instance metadata service of EC2, version 2 only: every question carries a session token.
+ * Client for EC2's instance metadata service, version 2 only: every request carries a session
+ * token.
  *
- * <p>Credentials of the instance's role are kept, and renewed {@link #EARLY} before they expire. A
- * renewal that fails is repeated with each call, while the old ones are used for as long as they
- * are valid.
+ * <p>Role credentials are cached and renewed {@link #RENEWAL_MARGIN} before they expire. A failed
+ * renewal is retried with each call, and the old credentials are used while they are valid.
  */
 public final class InstanceMetadata implements Credentials, LocalAddresses {
 
-  /** AWS brings new credentials at least five minutes before the old ones expire. */
-  static final Duration EARLY = Duration.ofMinutes(5);
+  /** AWS issues new credentials at least five minutes before the old ones expire. */
+  static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final String ROLES = "/latest/meta-data/iam/security-credentials/";
@@ -49,7 +49,7 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
     this.clock = clock;
   }
 
-  /** Who tells which addresses lead to this machine. */
+  /** Returns a lookup of this machine's assigned addresses. */
   public static LocalAddresses localAddresses(URI metadata) {
     return new InstanceMetadata(metadata, InstantSource.system());
   }
@@ -57,7 +57,7 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
   @Override
   public synchronized AwsKeys get() throws IOException {
     RoleCredentials known = current;
-    if (known == null || !isValid(known, EARLY)) {
+    if (known == null || !isValid(known, RENEWAL_MARGIN)) {
       known = renewed(known);
       current = known;
     }
@@ -65,9 +65,9 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
   }
 
   /**
-   * The instance's own ARN, under which the store keeps its beats.
+   * Returns the instance ARN, which is its key in the store.
    *
-   * @throws IOException if the service does not tell
+   * @throws IOException if the lookup fails
    */
   String instanceArn() throws IOException {
     String session = session();
@@ -75,7 +75,7 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
     return String.join(
         ":",
         "arn",
-        ask(PARTITION, session).strip(),
+        fetch(PARTITION, session).strip(),
         "ec2",
         document.region,
         document.accountId,
@@ -83,23 +83,23 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
   }
 
   /**
-   * Where DynamoDB is in a region: its domain differs between the partitions of AWS.
+   * Returns the regional DynamoDB endpoint. Its domain depends on the AWS partition.
    *
    * @throws IOException if the service does not answer
    */
   URI dynamoDb(String region) throws IOException {
-    return URI.create("https://dynamodb." + region + "." + ask(DOMAIN, session()).strip());
+    return URI.create("https://dynamodb." + region + "." + fetch(DOMAIN, session()).strip());
   }
 
   @Override
   public List<String> of(String mac) throws IOException {
-    return ask(INTERFACES + mac + "/local-ipv4s", session()).lines().map(String::strip).toList();
+    return fetch(INTERFACES + mac + "/local-ipv4s", session()).lines().map(String::strip).toList();
   }
 
   private RoleCredentials renewed(@Nullable RoleCredentials old) throws IOException {
     try {
       String session = session();
-      String role = ask(ROLES, session).lines().findFirst().orElse("").strip();
+      String role = fetch(ROLES, session).lines().findFirst().orElse("").strip();
       if (role.isEmpty()) {
         throw new IOException("the instance has no role; give it an instance profile");
       }
@@ -122,16 +122,16 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
     return body(HttpCall.send("PUT", URI.create(base + SESSION), lifetime, "", TIMEOUT), SESSION);
   }
 
-  private String ask(String path, String session) throws IOException {
+  private String fetch(String path, String session) throws IOException {
     Map<String, List<String>> headers = Map.of("X-aws-ec2-metadata-token", List.of(session));
     return body(HttpCall.send("GET", URI.create(base + path), headers, "", TIMEOUT), path);
   }
 
   private <T> T read(String path, String session, Class<T> type) throws IOException {
     try {
-      return Json.read(ask(path, session), type);
+      return Json.read(fetch(path, session), type);
     } catch (MalformedEvent e) {
-      throw new IOException(base + path + " makes no sense: " + e.getMessage(), e);
+      throw new IOException(base + path + " is malformed: " + e.getMessage(), e);
     }
   }
 

@@ -3,20 +3,20 @@ package dev.handoff.beacon.transport.aws;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import java.io.IOException;
 
-/** Under which the store keeps this node's items. */
+/** The key of this node's items in the store. */
 @FunctionalInterface
 interface NodeKey {
 
   /**
-   * The key.
+   * Returns the key.
    *
    * @throws StoreUnavailable if it is not known yet
    */
   String get() throws StoreUnavailable;
 
   /**
-   * The instance's own ARN. Its metadata service may come up later than the beacon, which does not
-   * wait for it: services are looked after meanwhile.
+   * Uses the instance ARN. The metadata service may start after the beacon, which manages its
+   * services without waiting for it.
    */
   static NodeKey ofInstance(InstanceMetadata metadata) {
     CachedValue<String> arn = new CachedValue<>(metadata::instanceArn);
@@ -25,7 +25,8 @@ interface NodeKey {
         return arn.get();
       } catch (IOException e) {
         throw new StoreUnavailable(
-            "the instance metadata service did not answer who this is: " + e.getMessage(), e);
+            "cannot read the instance ARN from the instance metadata service: " + e.getMessage(),
+            e);
       }
     };
   }

@@ -22,14 +22,14 @@ record NodeTable(DynamoDbCall call, String name) {
   record ItemKey(String node, String kind) {}
 
   /**
-   * What one call read.
+   * Result of a batch read. A key in neither collection has no item.
    *
-   * @param found a key that is in neither has no item
-   * @param unread what a throttled table left out
+   * @param found the items read
+   * @param unread keys skipped because of throttling
    */
   record Batch(Map<ItemKey, JsonObject> found, Set<ItemKey> unread) {
 
-    /** An attribute of an item; null: there is no such item, or no such text in it. */
+    /** Returns a string attribute; null if the item or attribute is missing. */
     @Nullable String text(ItemKey key, String attribute) {
       return NodeTable.text(found.get(key), attribute);
     }

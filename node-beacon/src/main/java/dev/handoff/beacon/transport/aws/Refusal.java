@@ -3,8 +3,8 @@ package dev.handoff.beacon.transport.aws;
 import dev.handoff.beacon.transport.StoreUnavailable;
 
 /**
- * DynamoDB answered, but not with what was asked for: an error, or more than a beacon reads. The
- * network works, so that another request may succeed.
+ * DynamoDB returned an error or an oversized response. The network works, so another request may
+ * succeed.
  */
 final class Refusal extends StoreUnavailable {
 

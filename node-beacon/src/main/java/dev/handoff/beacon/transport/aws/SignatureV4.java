@@ -19,9 +19,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs calls of DynamoDB's JSON protocol as AWS's page "Create a signed AWS API request"
- * (Signature Version 4) asks. A test compares it with the SDK's signer; decision 0014 tells why
- * this is not that one.
+ * Signs DynamoDB requests as described in AWS's "Create a signed AWS API request" (Signature
+ * Version 4). A test compares it with the SDK's signer. Decision 0014 explains why the SDK is not
+ * used.
  */
 final class SignatureV4 {
 
@@ -29,12 +29,12 @@ final class SignatureV4 {
   private static final String SERVICE = "dynamodb";
   private static final String HMAC = "HmacSHA256";
 
-  /** The letters of a date as {@code 20261123T101500Z} that are its day. */
+  /** Length of the day in a date such as {@code 20261123T101500Z}. */
   private static final int DAY = 8;
 
   private final String region;
 
-  /** Found once: to find them is a third of what a signature costs. */
+  /** Cached, because the lookup is a third of the signing cost. */
   private final MessageDigest sha;
 
   private final Mac mac;
@@ -49,13 +49,13 @@ final class SignatureV4 {
       this.sha = MessageDigest.getInstance("SHA-256");
       this.mac = Mac.getInstance(HMAC);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256 and " + HMAC, e);
+      throw new IllegalStateException("the JVM lacks SHA-256 or " + HMAC, e);
     }
   }
 
   /**
-   * The headers that make a {@code POST} a signed one. {@code Host} is signed, too, as the
-   * connection will send it.
+   * Returns the signed headers of a {@code POST}. Also signs {@code Host}, which the connection
+   * sends.
    *
    * @param target the operation, as {@code X-Amz-Target} names it
    * @param now AWS refuses a date that is more than five minutes off its own
@@ -108,7 +108,7 @@ final class SignatureV4 {
     return known.key;
   }
 
-  /** Encoded once more than it is sent, as everywhere but in S3. */
+  /** Encodes the path a second time, as all services except S3 require. */
   private static String path(URI url) {
     StringBuilder path = new StringBuilder();
     for (byte letter : url.getRawPath().getBytes(StandardCharsets.UTF_8)) {
@@ -132,7 +132,7 @@ final class SignatureV4 {
     try {
       mac.init(key);
     } catch (InvalidKeyException e) {
-      throw new IllegalStateException("a key of bytes is good for " + HMAC, e);
+      throw new IllegalStateException("invalid key for " + HMAC, e);
     }
     return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
   }

@@ -1,4 +1,4 @@
-/** Beats by AWS: three items of a DynamoDB table for each node. */
+/** AWS transport: three DynamoDB items per node. */
 @NullMarked
 package dev.handoff.beacon.transport.aws;
 

@@ -8,19 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question that is asked again and again. To sign is what costs most of a call (some ten
- * milliseconds of a core, because the beacon's code is not optimized), and nothing of such a
- * question changes but its date, which a service takes for five minutes: so one signature serves
- * for {@link #LASTS}.
+ * A repeated GET that reuses its signature for {@link #SIGNATURE_TTL}. Signing is most of a call's
+ * cost (some ten milliseconds of CPU, because the beacon's code is not optimized). Only the date
+ * changes, and services accept a date for five minutes.
  */
 final class CachedSignatureGet {
 
-  static final Duration LASTS = Duration.ofMinutes(1);
+  static final Duration SIGNATURE_TTL = Duration.ofMinutes(1);
 
   private final OciRequest request;
   private volatile @Nullable Signed last;
 
-  /** Signed headers, and when and by whom they were signed. */
+  /** Signed headers, with the key and time of signing. */
   record Signed(SigningKey key, Instant at, Map<String, List<String>> headers) {}
 
   CachedSignatureGet(URI url) {
@@ -31,17 +30,17 @@ final class CachedSignatureGet {
     return request;
   }
 
-  /** What it was signed with last; null: nothing that may be used again. */
+  /** Returns the cached signature, or null. */
   @Nullable Signed last() {
     return last;
   }
 
-  /** Its signed headers, which may be those of last time. */
+  /** Returns signed headers, cached if possible. */
   Signed signed(SigningKey key, Instant now) {
     Signed known = last;
     if (known != null
         && known.key.equals(key)
-        && Duration.between(known.at, now).abs().compareTo(LASTS) < 0) {
+        && Duration.between(known.at, now).abs().compareTo(SIGNATURE_TTL) < 0) {
       return known;
     }
     Signed fresh = new Signed(key, now, RequestSignature.headers(request, key, now));
@@ -49,8 +48,8 @@ final class CachedSignatureGet {
     return fresh;
   }
 
-  /** Signs anew next time. */
-  void forget() {
+  /** Clears the cached signature. */
+  void invalidate() {
     last = null;
   }
 }

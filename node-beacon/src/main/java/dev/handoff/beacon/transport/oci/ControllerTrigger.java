@@ -9,78 +9,77 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the controller's function: it says only "look at this cluster", and does not wait for what
- * comes of it (a detached invocation).
+ * Asks the controller's function to evaluate this cluster, without waiting for the result (a
+ * detached invocation).
  *
- * <p>A beat with news is followed by a call, which must not be lost: one that fails is owed, and
- * each later beat tries again, a little less often each time. It never costs a beat its
- * acknowledgement: if the function is away for an hour, nodes go on as before, and isolate
- * themselves no more than if all were well. Without news the function is called once in a while
- * too: nothing else would have it look when a deadline passes, and it stays warm.
+ * <p>An urgent beat triggers a call that must not be lost. A failed call is retried with later
+ * beats, with backoff. It never affects a beat's acknowledgement, so an outage of the function does
+ * not make nodes isolate themselves. Periodic calls let the controller notice expired deadlines and
+ * keep the function warm.
  */
 final class ControllerTrigger {
 
-  /** A function that is not warm may take some seconds before it takes the call. */
+  /** A cold function may need several seconds to accept the call. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(200);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
 
-  /** {@link #FIRST_PAUSE}, doubled so often, is longer than {@link #LONGEST_PAUSE}. */
-  private static final int MOST_DOUBLINGS = 6;
+  /** After this many doublings, {@link #INITIAL_BACKOFF} exceeds {@link #MAX_BACKOFF}. */
+  private static final int MAX_DOUBLINGS = 6;
 
   private static final int ACCEPTED = 202;
 
   private final OciCall call;
   private final OciRequest urgent;
   private final OciRequest routine;
-  private final @Nullable Duration every;
+  private final @Nullable Duration interval;
   private final HostEnvironment host;
 
-  /** Grows with each beat that has news. */
-  private long news;
+  /** Number of urgent beats. */
+  private long urgentBeats;
 
-  /** The news that an accepted call has covered. */
+  /** Number of urgent beats covered by an accepted call. */
   private long covered;
 
-  private boolean underWay;
+  private boolean inFlight;
   private int failures;
   private long notBefore = Long.MIN_VALUE;
   private long accepted;
 
   /**
-   * @param function below which it is invoked
-   * @param every how often it is called without news; zero: never
+   * @param function the function's base URL
+   * @param interval interval of routine calls; zero: never
    */
   ControllerTrigger(
-      OciCall call, URI function, String cluster, Duration every, HostEnvironment host) {
+      OciCall call, URI function, String cluster, Duration interval, HostEnvironment host) {
     this.call = call;
     URI invoke = URI.create(function + "/actions/invoke");
     this.urgent = detached(invoke, "beat", cluster);
     this.routine = detached(invoke, "tick", cluster);
-    this.every = every.isZero() ? null : every;
+    this.interval = interval.isZero() ? null : interval;
     this.host = host;
     this.accepted = host.nanos().getAsLong();
   }
 
-  /** The store holds a beat. */
-  void beatStored(boolean hasNews) {
+  /** Called after a beat is stored. */
+  void beatStored(boolean isUrgent) {
     synchronized (this) {
-      if (hasNews) {
-        news++;
+      if (isUrgent) {
+        urgentBeats++;
         notBefore = Long.MIN_VALUE;
       }
-      if (underWay || !isDue()) {
+      if (inFlight || !isDue()) {
         return;
       }
-      underWay = true;
+      inFlight = true;
     }
     host.aside().execute(this::catchUp);
   }
 
   /**
-   * Calls, and waits until it is known that the call has arrived: for a node that leaves, and has
-   * no later beat.
+   * Calls the function and waits until it accepts. Used by a leaving node, which sends no more
+   * beats.
    *
    * @throws StoreUnavailable if the call was refused, or it is not known whether it arrived
    */
@@ -101,18 +100,19 @@ final class ControllerTrigger {
 
   private boolean isDue() {
     long now = host.nanos().getAsLong();
-    boolean owed = news > covered || (every != null && now - accepted >= every.toNanos());
-    return owed && (notBefore == Long.MIN_VALUE || now - notBefore >= 0);
+    boolean pending =
+        urgentBeats > covered || (interval != null && now - accepted >= interval.toNanos());
+    return pending && (notBefore == Long.MIN_VALUE || now - notBefore >= 0);
   }
 
-  /** Calls until no news has come during the call. */
+  /** Repeats the call while urgent beats arrive during it. */
   private void catchUp() {
     boolean more = true;
     while (more) {
       long known = newest();
       @Nullable StoreUnavailable failure = null;
       try {
-        send(isNews(known) ? urgent : routine);
+        send(hasPendingUrgent(known) ? urgent : routine);
       } catch (StoreUnavailable e) {
         failure = e;
       }
@@ -120,15 +120,15 @@ final class ControllerTrigger {
     }
   }
 
-  private synchronized boolean isNews(long known) {
+  private synchronized boolean hasPendingUrgent(long known) {
     return known > covered;
   }
 
   private synchronized long newest() {
-    return news;
+    return urgentBeats;
   }
 
-  /** Whether to call at once again. */
+  /** Returns whether to call again immediately. */
   private synchronized boolean ended(long known, @Nullable StoreUnavailable failure) {
     long now = host.nanos().getAsLong();
     if (failure == null) {
@@ -139,25 +139,25 @@ final class ControllerTrigger {
       notBefore = Long.MIN_VALUE;
       covered = known;
       accepted = now;
-      underWay = news > covered;
-      return underWay;
+      inFlight = urgentBeats > covered;
+      return inFlight;
     }
     if (failures == 0) {
       host.log().accept(failure.getMessage() + "; each beat tries again");
     }
     notBefore = now + pause(failures);
     failures++;
-    underWay = false;
+    inFlight = false;
     return false;
   }
 
   private static long pause(int failures) {
-    long doubled = FIRST_PAUSE.toNanos() << Math.min(failures, MOST_DOUBLINGS);
-    return Math.min(doubled, LONGEST_PAUSE.toNanos());
+    long doubled = INITIAL_BACKOFF.toNanos() << Math.min(failures, MAX_DOUBLINGS);
+    return Math.min(doubled, MAX_BACKOFF.toNanos());
   }
 
   /**
-   * @param reason {@code beat}: it has news; {@code tick}: it is time to look at everything again
+   * @param reason {@code beat} for an urgent beat, {@code tick} for a periodic full evaluation
    */
   private static OciRequest detached(URI invoke, String reason, String cluster) {
     JsonObject which = new JsonObject();

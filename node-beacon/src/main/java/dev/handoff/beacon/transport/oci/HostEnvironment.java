@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * What is needed of the machine.
+ * Dependencies on the host.
  *
  * @param nanos a monotonic clock
- * @param aside carries out what takes long
- * @param log receives, from many threads, what goes wrong, and when it is right again
+ * @param aside runs slow work in the background
+ * @param log receives errors and recoveries, from many threads
  */
 record HostEnvironment(LongSupplier nanos, Executor aside, Consumer<String> log) {}

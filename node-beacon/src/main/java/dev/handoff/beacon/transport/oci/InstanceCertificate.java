@@ -20,8 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What Oracle Cloud gives to each instance, and changes several times a day, so that it can show
- * who it is.
+ * The identity certificate of an instance. Oracle Cloud rotates it several times a day.
  *
  * @param certificate in base64, exactly as it was given
  * @param intermediate of the authority that signed it
@@ -31,27 +30,27 @@ record InstanceCertificate(String certificate, String intermediate, SigningKey k
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Version 2 of the metadata service answers only those who say this. */
+  /** Required by version 2 of the metadata service. */
   private static final Map<String, List<String>> AUTHORIZATION =
       Map.of("Authorization", List.of("Bearer Oracle"));
 
-  /** Where the subject of an instance's certificate names the tenancy. */
+  /** Matches the tenancy in the certificate's subject. */
   private static final Pattern TENANCY = Pattern.compile("OU=opc-tenant:([^,+]+)");
 
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
   /**
-   * Asks the metadata service.
+   * Fetches the certificate.
    *
-   * @param metadata its address, without a path
-   * @throws IOException if it does not answer, or the answers make no sense
+   * @param metadata the metadata service's URL, without a path
+   * @throws IOException if it is unreachable or a response is malformed
    */
   static InstanceCertificate of(URI metadata) throws IOException {
     URI folder = URI.create(metadata + "/opc/v2/identity/");
     try {
-      byte[] certificate = Pem.of(ask(folder, "cert.pem")).der();
-      byte[] intermediate = Pem.of(ask(folder, "intermediate.pem")).der();
-      PrivateKey key = Pem.of(ask(folder, "key.pem")).rsaKey();
+      byte[] certificate = Pem.of(fetch(folder, "cert.pem")).der();
+      byte[] intermediate = Pem.of(fetch(folder, "intermediate.pem")).der();
+      PrivateKey key = Pem.of(fetch(folder, "key.pem")).rsaKey();
       String id = tenancy(certificate) + "/fed-x509-sha256/" + fingerprint(certificate);
       return new InstanceCertificate(
           BASE64.encodeToString(certificate),
@@ -62,7 +61,7 @@ record InstanceCertificate(String certificate, String intermediate, SigningKey k
     }
   }
 
-  private static String ask(URI folder, String name) throws IOException {
+  private static String fetch(URI folder, String name) throws IOException {
     URI url = folder.resolve(name);
     Answer answer = HttpCall.send("GET", url, AUTHORIZATION, "", TIMEOUT);
     if (!answer.isOk()) {

@@ -21,40 +21,39 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instance itself as the caller ("instance principal"): with the certificate that the metadata
- * service gives it, it asks the identity service for a token that goes with a key of its own, and
- * signs calls with that key.
+ * Instance principal authentication. Uses the certificate from the metadata service to get a token
+ * for a session key from the identity service, and signs calls with that key.
  *
- * <p>A token is renewed {@link #EARLY} before it ends, aside, so that no beat waits for it. A
- * renewal that fails is repeated, while the old token is used for as long as it is valid. A beacon
- * that is replaced leaves it to the next one.
+ * <p>The token is renewed in the background {@link #RENEWAL_MARGIN} before it expires, so no beat
+ * waits for it. A failed renewal is retried, and the old token is used while it is valid. The token
+ * survives a beacon restart.
  */
 final class InstancePrincipal implements OciCredentials {
 
-  static final Duration EARLY = Duration.ofMinutes(5);
-  static final Duration PAUSE = Duration.ofSeconds(10);
+  static final Duration RENEWAL_MARGIN = Duration.ofMinutes(5);
+  static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   private static final int BITS = 2048;
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
   private final Sources sources;
   private final ServerClock clock;
-  private final Executor aside;
+  private final Executor executor;
   private final Consumer<String> log;
   private final AtomicReference<@Nullable KeyPair> unused = new AtomicReference<>();
   private volatile @Nullable Session session;
   private volatile Attempt last = new Attempt(Instant.MIN, null);
-  private boolean underWay;
-  private boolean isLookedFor;
+  private boolean renewing;
+  private boolean cacheChecked;
 
   /**
-   * Whom it asks.
+   * Dependencies.
    *
    * @param metadata the instance metadata service
    * @param federation the identity service, for example {@code
    *     https://auth.eu-frankfurt-1.oraclecloud.com}
-   * @param pairs makes key pairs
-   * @param kept where tokens outlive the beacon; null: nowhere
+   * @param pairs generates key pairs
+   * @param kept persists tokens across restarts; null: no cache
    */
   record Sources(
       URI metadata,
@@ -63,20 +62,20 @@ final class InstancePrincipal implements OciCredentials {
       Supplier<KeyPair> pairs,
       @Nullable SessionTokenCache kept) {}
 
-  /** A token with its key, and when to look for the next one. */
+  /** A token with its key and renewal time. */
   private record Session(SigningKey key, Instant renewal, Instant end) {}
 
-  /** The newest attempt to get a token, and what it failed of; null: it did not. */
+  /** The latest attempt to get a token. The failure is null on success. */
   private record Attempt(Instant at, @Nullable IOException failure) {}
 
   /**
-   * @param clock decides when a token ends; wrong times are mended by the services' answers
-   * @param host what takes long is done aside, and why a renewal failed is logged
+   * @param clock decides when a token expires; corrected by responses
+   * @param host runs background renewals and logs their errors
    */
   InstancePrincipal(Sources sources, ServerClock clock, HostEnvironment host) {
     this.sources = sources;
     this.clock = clock;
-    this.aside = host.aside();
+    this.executor = host.aside();
     this.log = host.log();
   }
 
@@ -87,13 +86,13 @@ final class InstancePrincipal implements OciCredentials {
     if (known == null || !now.isBefore(known.end)) {
       return renewedNow(known, last);
     }
-    if (!now.isBefore(known.renewal) && begins(now)) {
-      aside.execute(this::renewAside);
+    if (!now.isBefore(known.renewal) && tryBeginRenewal(now)) {
+      executor.execute(this::renewInBackground);
     }
     return known.key;
   }
 
-  /** A token may have been revoked; but one that is brand-new is not the reason. */
+  /** Renews a token that may have been revoked, unless it was just issued. */
   @Override
   public synchronized boolean refused(SigningKey key) {
     Session known = session;
@@ -112,7 +111,7 @@ final class InstancePrincipal implements OciCredentials {
     }
   }
 
-  /** One at a time; who has waited for an attempt that failed does not make another one. */
+  /** Renews one at a time. A caller that waited for a failed attempt does not retry. */
   private synchronized SigningKey renewedNow(@Nullable Session before, Attempt seen)
       throws IOException {
     Session known = session;
@@ -131,20 +130,20 @@ final class InstancePrincipal implements OciCredentials {
     return renew().key;
   }
 
-  /** What the beacon before this one has left; null: nothing that is still valid. */
+  /** Returns the previous beacon's session if it is still valid, or null. */
   private @Nullable Session found() {
     SessionTokenCache kept = sources.kept;
-    if (kept == null || isLookedFor) {
+    if (kept == null || cacheChecked) {
       return null;
     }
-    isLookedFor = true;
+    cacheChecked = true;
     try {
       SessionTokenCache.Content content = kept.read();
       return content == null || !clock.instant().isBefore(content.token().expires())
           ? null
           : session(content.token(), content.key());
     } catch (IOException e) {
-      log.accept("the instance's token of before cannot be used: " + e.getMessage());
+      log.accept("the cached instance token cannot be used: " + e.getMessage());
       return null;
     }
   }
@@ -159,19 +158,19 @@ final class InstancePrincipal implements OciCredentials {
     }
   }
 
-  private synchronized boolean begins(Instant now) {
-    if (underWay || isTooSoon(now)) {
+  private synchronized boolean tryBeginRenewal(Instant now) {
+    if (renewing || isTooSoon(now)) {
       return false;
     }
-    underWay = true;
+    renewing = true;
     return true;
   }
 
   private boolean isTooSoon(Instant now) {
-    return now.isBefore(last.at.plus(PAUSE));
+    return now.isBefore(last.at.plus(RETRY_INTERVAL));
   }
 
-  private void renewAside() {
+  private void renewInBackground() {
     try {
       renew();
     } catch (IOException e) {
@@ -182,7 +181,7 @@ final class InstancePrincipal implements OciCredentials {
   }
 
   private synchronized void ended() {
-    underWay = false;
+    renewing = false;
   }
 
   private Session renew() throws IOException {
@@ -196,7 +195,7 @@ final class InstancePrincipal implements OciCredentials {
       keep(token, keys.getPrivate());
       return fresh;
     } catch (IOException e) {
-      unused.set(keys); // It costs a second of CPU to find two primes.
+      unused.set(keys); // Generating a key pair costs a second of CPU.
       last = new Attempt(clock.instant(), e);
       throw e;
     }
@@ -205,7 +204,8 @@ final class InstancePrincipal implements OciCredentials {
   private SecurityToken token(KeyPair keys) throws IOException {
     InstanceCertificate certificate = InstanceCertificate.of(sources.metadata);
     OciRequest request =
-        OciRequest.post(URI.create(sources.federation + "/v1/x509"), question(certificate, keys));
+        OciRequest.post(
+            URI.create(sources.federation + "/v1/x509"), requestBody(certificate, keys));
     OciCall call = new OciCall(sources.http, OciCredentials.fixed(certificate.key()), clock);
     Answer answer = call.send(request);
     if (!answer.isOk()) {
@@ -217,33 +217,33 @@ final class InstancePrincipal implements OciCredentials {
 
   private Session session(SecurityToken token, PrivateKey key) {
     Instant now = clock.instant();
-    Duration lasts = Duration.between(now, token.expires());
-    Duration half = lasts.dividedBy(2);
-    Duration early = EARLY.compareTo(half) < 0 ? EARLY : half;
+    Duration lifetime = Duration.between(now, token.expires());
+    Duration half = lifetime.dividedBy(2);
+    Duration early = RENEWAL_MARGIN.compareTo(half) < 0 ? RENEWAL_MARGIN : half;
     return new Session(
         new SigningKey("ST$" + token.text(), key), token.expires().minus(early), token.expires());
   }
 
-  private static String question(InstanceCertificate certificate, KeyPair keys) {
+  private static String requestBody(InstanceCertificate certificate, KeyPair keys) {
     JsonArray intermediates = new JsonArray();
     intermediates.add(certificate.intermediate());
-    JsonObject question = new JsonObject();
-    question.addProperty("certificate", certificate.certificate());
-    question.addProperty("publicKey", BASE64.encodeToString(keys.getPublic().getEncoded()));
-    question.add("intermediateCertificates", intermediates);
-    question.addProperty("purpose", "DEFAULT");
-    question.addProperty("fingerprintAlgorithm", "SHA256");
-    return question.toString();
+    JsonObject requestBody = new JsonObject();
+    requestBody.addProperty("certificate", certificate.certificate());
+    requestBody.addProperty("publicKey", BASE64.encodeToString(keys.getPublic().getEncoded()));
+    requestBody.add("intermediateCertificates", intermediates);
+    requestBody.addProperty("purpose", "DEFAULT");
+    requestBody.addProperty("fingerprintAlgorithm", "SHA256");
+    return requestBody.toString();
   }
 
-  /** Makes a pair of the kind that the identity service wants. */
+  /** Generates a key pair for the identity service. */
   static KeyPair pair() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
       generator.initialize(BITS);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has RSA", e);
+      throw new IllegalStateException("RSA is not available", e);
     }
   }
 }

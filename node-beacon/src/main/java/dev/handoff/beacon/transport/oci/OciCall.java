@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Signed calls. One that is answered with 401 (NotAuthenticated) is made once more if there is
- * something to do better: a clock that was wrong, a token that the service does not know any more,
- * a signature that was used before.
+ * Sends signed requests. Retries once after a 401 (NotAuthenticated) with a fixable cause: clock
+ * skew, a stale token or a reused signature.
  */
 final class OciCall {
 
@@ -26,7 +25,7 @@ final class OciCall {
   private final OciCredentials credentials;
   private final ServerClock clock;
 
-  /** Whether the services take a signature more than once, as nothing says that they do not. */
+  /** Whether the services accept a reused signature. Assumed until one is rejected. */
   private volatile boolean repeatable = true;
 
   OciCall(StoreHttp http, OciCredentials credentials, ServerClock clock) {
@@ -40,9 +39,9 @@ final class OciCall {
   }
 
   /**
-   * Makes a call; the answer may be a refusal.
+   * Sends a request. The response may be an error.
    *
-   * @throws IOException if no complete answer came, or there is nothing to sign with
+   * @throws IOException if no complete response arrived, or no key is available
    */
   Answer send(OciRequest request) throws IOException {
     return send(
@@ -50,9 +49,9 @@ final class OciCall {
   }
 
   /**
-   * The same, for calls that take longer.
+   * Sends a request with a custom timeout.
    *
-   * @param timeout of the connection, and again of each read
+   * @param timeout connect and read timeout
    */
   Answer send(OciRequest request, Duration timeout) throws IOException {
     return send(key ->
@@ -60,30 +59,30 @@ final class OciCall {
   }
 
   /**
-   * Asks a question once more.
+   * Sends a repeated GET.
    *
-   * @param headers that are sent but not signed
-   * @throws IOException if no complete answer came, or there is nothing to sign with
+   * @param headers sent but not signed
+   * @throws IOException if no complete response arrived, or no key is available
    */
-  Answer ask(CachedSignatureGet question, Map<String, String> headers) throws IOException {
+  Answer sendCached(CachedSignatureGet query, Map<String, String> headers) throws IOException {
     return send(key -> {
       if (!repeatable) {
-        question.forget();
+        query.invalidate();
       }
-      CachedSignatureGet.Signed before = question.last();
-      CachedSignatureGet.Signed used = question.signed(key, clock.instant());
-      Answer answer = get(question, used, headers);
+      CachedSignatureGet.Signed before = query.last();
+      CachedSignatureGet.Signed used = query.signed(key, clock.instant());
+      Answer answer = get(query, used, headers);
       if (answer.status() != NOT_AUTHENTICATED || !used.equals(before)) {
         return answer;
       }
-      question.forget();
-      Answer second = get(question, question.signed(key, clock.instant()), headers);
+      query.invalidate();
+      Answer second = get(query, query.signed(key, clock.instant()), headers);
       repeatable = second.status() == NOT_AUTHENTICATED;
       return second;
     });
   }
 
-  /** In a service's own words, for example {@code 404 BucketNotFound: there is no bucket 'b'}. */
+  /** Formats a service error, for example {@code 404 BucketNotFound: there is no bucket 'b'}. */
   static String refusal(Answer answer) {
     String id = answer.header("opc-request-id");
     String code = code(answer);
@@ -104,7 +103,7 @@ final class OciCall {
   private Answer send(Attempt attempt) throws IOException {
     SigningKey key = credentials.get();
     Answer answer = attempt.by(key);
-    boolean wasWrong = clock.hear(answer.header("date"));
+    boolean wasWrong = clock.adjust(answer.header("date"));
     if (answer.status() == NOT_AUTHENTICATED && (wasWrong || credentials.refused(key))) {
       return attempt.by(credentials.get());
     }
@@ -112,9 +111,9 @@ final class OciCall {
   }
 
   private Answer get(
-      CachedSignatureGet question, CachedSignatureGet.Signed signed, Map<String, String> unsigned)
+      CachedSignatureGet query, CachedSignatureGet.Signed signed, Map<String, String> unsigned)
       throws IOException {
-    return http.send("GET", question.request().url(), all(signed.headers(), unsigned), "");
+    return http.send("GET", query.request().url(), all(signed.headers(), unsigned), "");
   }
 
   private Map<String, List<String>> signed(OciRequest request, SigningKey key) {

@@ -6,21 +6,20 @@ import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import org.jspecify.annotations.Nullable;
 
-/** Who signs a call, asked anew for each: an instance's token lasts less than an hour. */
+/** Provides the key for each request, because an instance token lasts less than an hour. */
 interface OciCredentials {
 
   /**
-   * Returns a key that is valid now; the same object for as long as it is.
+   * Returns a valid key, and the same object while it stays valid.
    *
-   * @throws IOException if there is none to be had
+   * @throws IOException if none is available
    */
   SigningKey get() throws IOException;
 
   /**
-   * A service does not know this key, although it should be valid. Takes as long as it takes to get
-   * another one.
+   * Reports that a service rejected this key. Blocks while it gets a new one.
    *
-   * @return whether {@link #get} has a better one now
+   * @return whether {@link #get} now returns a new key
    */
   boolean refused(SigningKey key);
 

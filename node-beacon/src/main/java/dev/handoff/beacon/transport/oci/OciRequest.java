@@ -4,9 +4,9 @@ import java.net.URI;
 import java.util.Map;
 
 /**
- * One call, not signed yet.
+ * An unsigned request.
  *
- * @param headers that are sent but not signed, which the services do not ask for
+ * @param headers headers that need no signature
  * @param body JSON; empty: none
  */
 record OciRequest(String method, URI url, Map<String, String> headers, String body) {

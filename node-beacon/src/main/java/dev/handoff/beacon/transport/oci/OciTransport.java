@@ -25,15 +25,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Beats by Oracle Cloud.
+ * The Oracle Cloud transport.
  *
  * <ul>
- *   <li>A beat is a message in the node's own stream, to which it alone may write; then the orders
- *       are read, which costs little when they have not changed. The beat counts as acknowledged
- *       when both are done: a node that cannot hear what it is told is as good as cut off.
- *   <li>After a beat with news the controller's function is called ({@link ControllerTrigger}). A
- *       beat does not wait for that, except the last one of a node that leaves.
- *   <li>Peers are read from their streams, whose OCIDs are their keys.
+ *   <li>A beat is a message in a stream that only this node may write. Then the orders are read,
+ *       which is cheap if they are unchanged. The beat is acknowledged after both steps, because a
+ *       node that cannot read its orders is effectively isolated.
+ *   <li>An urgent beat triggers the controller's function ({@link ControllerTrigger}). Only the
+ *       last beat of a leaving node waits for that.
+ *   <li>Peers are read from their streams. A peer's key is its stream's OCID.
  *   <li>Orders and plan are objects that the controller writes.
  * </ul>
  */
@@ -50,30 +50,30 @@ public final class OciTransport implements Transport {
 
   /**
    * @param streams opens a peer's stream by its key
-   * @param log receives what a caller would not learn otherwise
+   * @param log receives problems that are not returned to the caller
    */
   OciTransport(
       OwnStream own,
-      Told told,
+      ControllerObjects objects,
       ControllerTrigger trigger,
       Function<String, PeerStream> streams,
       Consumer<String> log) {
     this.own = own;
-    this.orders = told.orders;
-    this.plan = told.plan;
+    this.orders = objects.orders;
+    this.plan = objects.plan;
     this.trigger = trigger;
     this.streams = streams;
     this.log = log;
   }
 
-  /** What the controller tells this node. */
-  record Told(StoredObject<Orders> orders, StoredObject<Plan> plan) {}
+  /** The objects that the controller writes for this node. */
+  record ControllerObjects(StoredObject<Orders> orders, StoredObject<Plan> plan) {}
 
   /**
-   * As a configuration says; nobody is asked anything before the first call.
+   * Opens the transport without sending any request.
    *
-   * @param beacon of which {@code config} is the transport
-   * @param log receives, from many threads, what a caller would not learn otherwise
+   * @param beacon the configuration that contains {@code config}
+   * @param log receives problems that are not returned to the caller, from many threads
    */
   public static OciTransport open(BeaconConfig beacon, OciConfig config, Consumer<String> log) {
     String cluster = beacon.cluster();
@@ -97,7 +97,7 @@ public final class OciTransport implements Transport {
     OciConfig.Bucket bucket = config.bucket();
     return new OciTransport(
         new OwnStream(call, stream(config.stream(), config.stream().id())),
-        new Told(
+        new ControllerObjects(
             new StoredObject<>(call, object(bucket, cluster, node, "orders"), Orders.class),
             new StoredObject<>(call, object(bucket, cluster, node, "plan"), Plan.class)),
         new ControllerTrigger(
@@ -137,7 +137,7 @@ public final class OciTransport implements Transport {
     }
   }
 
-  /** A peer whose stream is not there, or closed to this node, is told once and left out. */
+  /** Skips a peer whose stream is missing or inaccessible, and logs that once. */
   @Override
   public List<PeerBeat> peers(List<Plan.Peer> wanted) throws StoreUnavailable {
     peers.keySet().retainAll(wanted.stream().map(Plan.Peer::key).toList());
@@ -148,9 +148,9 @@ public final class OciTransport implements Transport {
         if (beat != null) {
           beats.add(beat);
         }
-        tell(peer, null);
+        logOnce(peer, null);
       } catch (PeerStream.Inaccessible e) {
-        tell(peer, e.getMessage());
+        logOnce(peer, e.getMessage());
       }
     }
     return beats;
@@ -165,11 +165,11 @@ public final class OciTransport implements Transport {
     return held;
   }
 
-  private synchronized void tell(Plan.Peer peer, @Nullable String trouble) {
-    if (trouble == null) {
+  private synchronized void logOnce(Plan.Peer peer, @Nullable String error) {
+    if (error == null) {
       inaccessible.remove(peer.key());
     } else if (inaccessible.add(peer.key())) {
-      log.accept("node " + peer.node() + " is not watched: " + trouble);
+      log.accept("node " + peer.node() + " is not watched: " + error);
     }
   }
 }

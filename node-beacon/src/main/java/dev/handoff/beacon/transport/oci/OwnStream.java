@@ -21,7 +21,7 @@ final class OwnStream {
   private final URI url;
 
   /**
-   * @param url of the stream, below which its messages are
+   * @param url the stream's base URL
    */
   OwnStream(OciCall call, URI url) {
     this.call = call;
@@ -52,26 +52,26 @@ final class OwnStream {
     }
   }
 
-  /** The answer is 200 even if the one message of the request was not taken. */
+  /** The status is 200 even if the message was rejected. */
   private static void checkEach(JsonObject output) throws StoreUnavailable {
     JsonArray entries = output.getAsJsonArray("entries");
     if (entries == null || entries.isEmpty()) {
-      throw new StoreUnavailable("PutMessages does not say what became of the beat");
+      throw new StoreUnavailable("PutMessages returned no result for the beat");
     }
     JsonObject entry = entries.get(0).getAsJsonObject();
-    if (isThere(entry.get("error")) || !isThere(entry.get("offset"))) {
+    if (isPresent(entry.get("error")) || !isPresent(entry.get("offset"))) {
       throw new StoreUnavailable(
-          "PutMessages did not take the beat: %s: %s"
+          "PutMessages rejected the beat: %s: %s"
               .formatted(text(entry.get("error")), text(entry.get("errorMessage"))));
     }
   }
 
-  private static boolean isThere(JsonElement element) {
+  private static boolean isPresent(JsonElement element) {
     return element != null && !element.isJsonNull();
   }
 
   private static String text(JsonElement element) {
-    return isThere(element) ? element.getAsString() : "no reason given";
+    return isPresent(element) ? element.getAsString() : "no reason given";
   }
 
   private static String base64(String text) {

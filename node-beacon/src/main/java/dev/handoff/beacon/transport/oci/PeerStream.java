@@ -25,38 +25,36 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest beat of another node's stream, which has one partition.
+ * Reads the latest beat from a peer's single-partition stream.
  *
- * <p>A cursor is a place in the stream. It is made once, some seconds back, or further and further
- * back if nothing is there; after that each reading goes on where it stands, and it is moved on
- * after some messages, so that most readings are the same question ({@link CachedSignatureGet}). A
- * service forgets cursors after five minutes, and answers 400 to one that it does not know: then a
- * new one begins after the last message that was seen. A reading is one call as a rule, because all
- * who read a partition have five a second together. What has piled up beyond measure is skipped:
- * only the newest beat tells anything.
+ * <p>The first cursor starts a few seconds back, and further back if it finds nothing. It advances
+ * only after several messages, so most reads repeat the same request ({@link CachedSignatureGet}).
+ * Cursors expire after five minutes, and the service then returns 400. A new cursor starts after
+ * the last message seen. A read is usually one call, because all readers of a partition share five
+ * calls per second. An oversized backlog is skipped, because only the latest beat matters.
  */
 final class PeerStream {
 
-  /** Where a first cursor begins: so far back, or twice as far each time that nothing is found. */
-  private static final Duration FIRST_BACK = Duration.ofSeconds(15);
+  /** How far back the first cursor starts. Doubles each time nothing is found. */
+  private static final Duration INITIAL_LOOKBACK = Duration.ofSeconds(15);
 
-  /** How often that is doubled: what is older than a quarter of an hour is no news. */
+  /** Limits the lookback. Beats older than a quarter of an hour do not matter. */
   private static final int DOUBLINGS = 6;
 
-  /** A cursor that is older is not used: the beacon stood still. */
-  static final Duration CURSOR_ENDS = Duration.ofMinutes(4);
+  /** An older cursor is discarded: the beacon was paused. */
+  static final Duration MAX_CURSOR_AGE = Duration.ofMinutes(4);
 
-  /** After so long a cursor is moved on even if it need not be. */
-  static final Duration CURSOR_LASTS = Duration.ofMinutes(1);
+  /** A cursor is always advanced after this time. */
+  static final Duration CURSOR_REFRESH_INTERVAL = Duration.ofMinutes(1);
 
   /** How many messages are read again before the cursor is moved on. */
   static final int READ_AGAIN = 4;
 
-  /** So many messages fit into an answer unless beats are larger than 7 KB. */
-  private static final int MOST_MESSAGES = 100;
+  /** This many messages fit into a response unless beats exceed 7 KB. */
+  private static final int MAX_MESSAGES = 100;
 
-  /** After so many calls a reading leaves the rest for the next one: others read, too. */
-  private static final int MOST_CALLS = 2;
+  /** Calls per read. The rest waits for the next read, because readers share the limit. */
+  private static final int MAX_CALLS = 2;
 
   private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
@@ -68,13 +66,13 @@ final class PeerStream {
   private final AtomicReference<Position> position = new AtomicReference<>(new Position());
 
   /**
-   * How far the stream has been read.
+   * The read position.
    *
-   * @param question the one to ask next; null: there is no cursor
-   * @param since when that cursor was made or moved, in nanoseconds
-   * @param offset of the newest message; -1: none has been seen
-   * @param beat of that message; null: it cannot be read
-   * @param searched how many places to begin have been tried
+   * @param question the next request; null: no cursor
+   * @param since when the cursor was created or advanced, in nanoseconds
+   * @param offset of the latest message; -1: none yet
+   * @param beat of that message; null: unreadable
+   * @param searched the number of start positions tried
    */
   private record Position(
       @Nullable CachedSignatureGet question,
@@ -116,8 +114,8 @@ final class PeerStream {
   }
 
   /**
-   * @param url of the stream, below which its messages and cursors are
-   * @param key under which the plan names the peer
+   * @param url the stream's base URL
+   * @param key the peer's key in the plan
    * @param nanos a monotonic clock
    */
   PeerStream(OciCall call, URI url, String key, LongSupplier nanos) {
@@ -128,11 +126,11 @@ final class PeerStream {
   }
 
   /**
-   * Reads on to the end.
+   * Reads to the end of the stream.
    *
-   * @return the newest beat; null: there is none, or none that can be read
-   * @throws StoreUnavailable if it cannot be said what it is
-   * @throws Inaccessible if asking again would not help
+   * @return the latest beat; null if missing or unreadable
+   * @throws StoreUnavailable if it cannot be determined
+   * @throws Inaccessible if a retry would not help
    */
   @Nullable PeerBeat newest() throws StoreUnavailable, Inaccessible {
     try {
@@ -142,17 +140,17 @@ final class PeerStream {
     }
   }
 
-  /** Of readings that run side by side the one that has seen more is kept. */
+  /** Keeps the furthest position of concurrent reads. */
   private Position keep(Position read) {
     return position.accumulateAndGet(
         read, (known, fresh) -> known.offset > fresh.offset ? known : fresh);
   }
 
   private Position read(Position from) throws IOException, StoreUnavailable, Inaccessible {
-    boolean old = nanos.getAsLong() - from.since > CURSOR_ENDS.toNanos();
+    boolean old = nanos.getAsLong() - from.since > MAX_CURSOR_AGE.toNanos();
     Position now = old ? from.withoutCursor() : from;
     boolean fresh = false;
-    for (int i = 0; i < MOST_CALLS; i++) {
+    for (int i = 0; i < MAX_CALLS; i++) {
       CachedSignatureGet question = now.question;
       if (question == null) {
         question = cursor(now);
@@ -161,17 +159,17 @@ final class PeerStream {
       }
       Answer answer;
       try {
-        answer = call.ask(question, Map.of());
+        answer = call.sendCached(question, Map.of());
       } catch (HttpCall.TooLarge _) {
         return now.at(cursor("LATEST", null, null), nanos.getAsLong());
       }
-      if (mayBeForgotten(answer) && !fresh) {
+      if (mayBeExpired(answer) && !fresh) {
         now = now.withoutCursor();
         continue;
       }
       JsonArray messages = JsonParser.parseString(checked(answer)).getAsJsonArray();
-      now = taken(now, messages, answer.header("opc-next-cursor"));
-      if (messages.size() < MOST_MESSAGES) {
+      now = advance(now, messages, answer.header("opc-next-cursor"));
+      if (messages.size() < MAX_MESSAGES) {
         now = now.isSearched() ? now : now.searchedFurther();
         if (now.isSearched()) {
           return now;
@@ -182,19 +180,19 @@ final class PeerStream {
     return now;
   }
 
-  /** Whether another cursor may help: 400 is usual, and what else it could be nobody promises. */
-  private static boolean mayBeForgotten(Answer answer) {
+  /** Returns whether a new cursor may help. Status 400 is usual but not guaranteed. */
+  private static boolean mayBeExpired(Answer answer) {
     int status = answer.status();
     return status >= BAD_REQUEST && status < 500 && status != 401 && status != 429;
   }
 
-  /** Makes a cursor: after what has been seen, or else some time back. */
+  /** Creates a cursor after the last message seen, or else at an earlier time. */
   private CachedSignatureGet cursor(Position from)
       throws IOException, StoreUnavailable, Inaccessible {
     if (from.offset >= 0) {
       return cursor("AFTER_OFFSET", from.offset, null);
     }
-    Duration back = FIRST_BACK.multipliedBy(1L << Math.min(from.searched, DOUBLINGS));
+    Duration back = INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searched, DOUBLINGS));
     Instant time = call.clock().instant().minus(back).truncatedTo(ChronoUnit.MILLIS);
     return cursor("AT_TIME", null, time);
   }
@@ -212,7 +210,7 @@ final class PeerStream {
     }
     Answer answer = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
     if (answer.status() == BAD_REQUEST && offset != null) {
-      return cursor("LATEST", null, null); // That message is older than all that is kept.
+      return cursor("LATEST", null, null); // That message is past the retention period.
     }
     JsonObject output = JsonParser.parseString(checked(answer)).getAsJsonObject();
     return question(output.get("value").getAsString());
@@ -221,10 +219,10 @@ final class PeerStream {
   private CachedSignatureGet question(String cursor) {
     String value = URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     return new CachedSignatureGet(
-        URI.create(url + "/messages?cursor=" + value + "&limit=" + MOST_MESSAGES));
+        URI.create(url + "/messages?cursor=" + value + "&limit=" + MAX_MESSAGES));
   }
 
-  private Position taken(Position before, JsonArray messages, @Nullable String next) {
+  private Position advance(Position before, JsonArray messages, @Nullable String next) {
     long offset = before.offset;
     PeerBeat beat = before.beat;
     if (!messages.isEmpty()) {
@@ -237,7 +235,8 @@ final class PeerStream {
     }
     Position after = new Position(before.question, before.since, offset, beat, before.searched);
     long now = nanos.getAsLong();
-    boolean stays = messages.size() < READ_AGAIN && now - before.since < CURSOR_LASTS.toNanos();
+    boolean stays =
+        messages.size() < READ_AGAIN && now - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
     return stays || next == null ? after : after.at(question(next), now);
   }
 

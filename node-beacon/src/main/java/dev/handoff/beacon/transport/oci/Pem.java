@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The first thing of a PEM file (RFC 7468): what it is, and its bytes. */
+/** The first block of a PEM file (RFC 7468): its label and bytes. */
 final class Pem {
 
   private static final Pattern FORM =
@@ -33,14 +33,14 @@ final class Pem {
   }
 
   /**
-   * Reads a text.
+   * Parses PEM text.
    *
-   * @throws InvalidKeyException if there is nothing of that form in it
+   * @throws InvalidKeyException if it contains no PEM block
    */
   static Pem of(String text) throws InvalidKeyException {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.find()) {
-      throw new InvalidKeyException("not PEM: no -----BEGIN … ----- that is ended");
+      throw new InvalidKeyException("not PEM: no complete -----BEGIN … ----- block");
     }
     try {
       return new Pem(matcher.group(1), Base64.getMimeDecoder().decode(matcher.group(2)));

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Signs requests as Oracle's page "Request Signatures" (version 1) asks: RSA with SHA-256 over the
- * date, the request target and the host, and for a request with a body also over its length, type
- * and digest. Decision 0014 tells why this is not the SDK's signer.
+ * Signs requests as described in Oracle's "Request Signatures" (version 1): RSA with SHA-256 over
+ * the date, request target and host, plus the length, type and digest of any body. Decision 0014
+ * explains why the SDK is not used.
  */
 final class RequestSignature {
 
@@ -32,8 +32,8 @@ final class RequestSignature {
   private RequestSignature() {}
 
   /**
-   * The headers that make a request a signed one. {@code Host} and {@code Content-Length} are
-   * signed, too, as the connection will send them.
+   * Returns the signed headers. Also signs {@code Host} and {@code Content-Length}, which the
+   * connection sends.
    *
    * @param now a service refuses a date that is more than five minutes off its own
    */
@@ -78,7 +78,7 @@ final class RequestSignature {
     try {
       return BASE64.encodeToString(MessageDigest.getInstance("SHA-256").digest(body));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 
@@ -89,7 +89,7 @@ final class RequestSignature {
       signature.update(text.getBytes(StandardCharsets.UTF_8));
       return BASE64.encodeToString(signature.sign());
     } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException("cannot be signed with: " + key, e);
+      throw new IllegalArgumentException("cannot sign with " + key, e);
     }
   }
 }

@@ -38,11 +38,11 @@ record SecurityToken(String text, Instant expires) {
         | ClassCastException
         | NullPointerException
         | ArrayIndexOutOfBoundsException e) {
-      throw new IOException("the identity service answered with no token that makes sense", e);
+      throw new IOException("the identity service returned no valid token", e);
     }
   }
 
-  /** It stays out of logs. */
+  /** Keeps the token out of logs. */
   @Override
   public String toString() {
     return "SecurityToken[until " + expires + "]";

@@ -15,19 +15,19 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token and its key, in a file, so that a beacon that is replaced goes on with them: to get new
- * ones takes a second of CPU, in which the node would be silent. Whoever could read the file could
- * as well ask the metadata service, as all of an instance can. It is of use only for as long as the
- * machine is booted: a machine that is made from a copy of this one's disk is somebody else.
+ * Saves a token and its key in a file for the next beacon. Getting new ones takes a second of CPU,
+ * during which the node sends no beats. The file adds no risk, because any local process can query
+ * the metadata service. It is valid for one boot only, because a machine cloned from this disk has
+ * another identity.
  */
 final class SessionTokenCache {
 
-  private static final Path KERNELS_BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private final Path file;
   private final String boot;
 
-  /** What the file holds. */
+  /** The file's content. */
   record Content(SecurityToken token, PrivateKey key) {}
 
   /**
@@ -38,20 +38,20 @@ final class SessionTokenCache {
     this.boot = boot;
   }
 
-  /** In that folder, for the kernel's own boot; null: the kernel does not tell it. */
+  /** Returns the cache for the current boot, or null if the kernel has no boot id. */
   static @Nullable SessionTokenCache in(Path folder) {
     try {
       return new SessionTokenCache(
-          folder.resolve("oci-session.json"), Files.readString(KERNELS_BOOT).strip());
+          folder.resolve("oci-session.json"), Files.readString(BOOT_ID).strip());
     } catch (IOException _) {
       return null; // Not Linux; then each beacon gets a token of its own.
     }
   }
 
   /**
-   * What was kept in this boot; null: nothing.
+   * Returns the content saved during this boot, or null.
    *
-   * @throws IOException if there is something that makes no sense
+   * @throws IOException if the file is corrupt
    */
   @Nullable Content read() throws IOException {
     try {
@@ -73,9 +73,9 @@ final class SessionTokenCache {
   }
 
   /**
-   * Keeps these in place of the ones before, readable for the beacon's user only.
+   * Replaces the content. Only the beacon's user can read the file.
    *
-   * @throws IOException if that cannot be done
+   * @throws IOException if the write fails
    */
   void write(Content content) throws IOException {
     JsonObject kept = new JsonObject();

@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport.oci;
 import java.security.PrivateKey;
 
 /**
- * Whose signature it is.
+ * A private key and its id.
  *
  * @param id by which the service finds the public key: {@code TENANCY/USER/FINGERPRINT}, {@code
  *     TENANCY/fed-x509-sha256/FINGERPRINT} or {@code ST$TOKEN}
@@ -11,7 +11,7 @@ import java.security.PrivateKey;
  */
 record SigningKey(String id, PrivateKey key) {
 
-  /** A token is as good as a key, and stays out of logs. */
+  /** Keeps the token out of logs: it is a secret. */
   @Override
   public String toString() {
     return "SigningKey[" + id.substring(0, Math.min(id.length(), 3)) + "…]";

@@ -10,9 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that somebody else writes and this node reads, again and again: its content comes only
- * when it has changed. Readings may run side by side; none brings anything older than what an
- * earlier one has brought.
+ * An object that this node polls. Its content is downloaded only when it has changed. Reads may run
+ * concurrently, and never return older content than an earlier read.
  */
 final class StoredObject<T> {
 
@@ -20,69 +19,69 @@ final class StoredObject<T> {
   private static final int NOT_FOUND = 404;
 
   private final OciCall call;
-  private final CachedSignatureGet question;
+  private final CachedSignatureGet query;
   private final Class<T> type;
   private long readings;
-  private Held<T> held = new Held<>(0, null, null);
+  private Cached<T> cached = new Cached<>(0, null, null);
 
   /**
-   * What a reading found.
+   * Result of a read.
    *
-   * @param reading its number: they are counted as they begin
-   * @param tag the object's ETag; null: there is none
+   * @param reading its sequence number, in start order
+   * @param tag the object's ETag, or null
    */
-  private record Held<T>(long reading, @Nullable String tag, @Nullable T value) {}
+  private record Cached<T>(long reading, @Nullable String tag, @Nullable T value) {}
 
   StoredObject(OciCall call, URI url, Class<T> type) {
     this.call = call;
-    this.question = new CachedSignatureGet(url);
+    this.query = new CachedSignatureGet(url);
     this.type = type;
   }
 
   /**
-   * Reads it.
+   * Reads the object.
    *
-   * @return its content; null: there is no such object
-   * @throws StoreUnavailable if it cannot be said what it is
+   * @return its content; null if it does not exist
+   * @throws StoreUnavailable if it cannot be determined
    */
   @Nullable T read() throws StoreUnavailable {
-    Held<T> before = begin();
+    Cached<T> before = begin();
     Map<String, String> condition =
         before.tag == null ? Map.of() : Map.of("If-None-Match", before.tag);
     try {
-      Answer answer = call.ask(question, condition);
+      Answer answer = call.sendCached(query, condition);
       if (answer.isOk()) {
         T value = Json.read(answer.body(), type);
-        return end(new Held<>(before.reading, answer.header("etag"), value));
+        return end(new Cached<>(before.reading, answer.header("etag"), value));
       }
       if (answer.status() == NOT_MODIFIED) {
         return end(before);
       }
       if (answer.status() == NOT_FOUND && OciCall.code(answer).equals("ObjectNotFound")) {
-        return end(new Held<>(before.reading, null, null));
+        return end(new Cached<>(before.reading, null, null));
       }
       throw new StoreUnavailable(this + " cannot be read: " + OciCall.refusal(answer));
     } catch (IOException e) {
       throw new StoreUnavailable(this + ": " + e, e);
     } catch (MalformedEvent e) {
-      throw new StoreUnavailable(this + " makes no sense: " + e.getMessage(), e);
+      throw new StoreUnavailable(this + " is malformed: " + e.getMessage(), e);
     }
   }
 
-  /** What is held now, under the number of the reading that begins. */
-  private synchronized Held<T> begin() {
-    return new Held<>(++readings, held.tag, held.value);
+  /** Returns the cached value with a new sequence number. */
+  private synchronized Cached<T> begin() {
+    return new Cached<>(++readings, cached.tag, cached.value);
   }
 
-  private synchronized @Nullable T end(Held<T> found) {
-    if (found.reading > held.reading) {
-      held = found;
+  private synchronized @Nullable T end(Cached<T> found) {
+    if (found.reading > cached.reading) {
+      cached = found;
     }
-    return held.value;
+    return cached.value;
   }
 
   @Override
   public String toString() {
-    return question.request().url().toString();
+    return query.request().url().toString();
   }
 }

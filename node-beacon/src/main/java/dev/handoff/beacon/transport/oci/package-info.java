@@ -1,6 +1,6 @@
 /**
- * Beats by Oracle Cloud: a stream for each node, orders and plan in Object Storage, and a function
- * that is called when there is news.
+ * Oracle Cloud transport: a stream for each node, orders and plan in Object Storage, and a function
+ * that urgent beats trigger.
  */
 @NullMarked
 package dev.handoff.beacon.transport.oci;

@@ -54,7 +54,7 @@ class DynamoDbCallTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-PT1H", "PT6M", "P400D"})
-  void aMachineWithAWrongClockIsHeardAtItsFirstCall(Duration ahead) throws Exception {
+  void firstCallSucceedsDespiteClockSkew(Duration ahead) throws Exception {
     DynamoDbCall call = call(ahead);
 
     call.send("UpdateItem", new JsonObject());
@@ -64,7 +64,7 @@ class DynamoDbCallTest {
   }
 
   @Test
-  void aRefusalForAnotherReasonIsNotRepeated() {
+  void doesNotRetryOtherErrors() {
     DynamoDbCall call = call(Duration.ZERO);
 
     Refusal thrown = assertThrows(Refusal.class, () -> call.send("Scan", new JsonObject()));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInfo;
 /** Against DynamoDB Local, with the table that the controller uses too. */
 class DynamoDbTransportTest {
 
-  /** Those of the test itself, whose requests are not recorded. */
+  /** The test's own credentials. Its requests are not recorded. */
   private static final Credentials TEST =
       () -> new AwsKeys(AwsRequestRecorder.TEST, "secret", null);
 
@@ -81,7 +81,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void aNodeThatDoesNotKnowItsKeyYetGoesOnTrying() {
+  void retriesUntilNodeKeyIsKnown() {
     AtomicBoolean known = new AtomicBoolean();
     DynamoDbTransport early =
         new DynamoDbTransport(
@@ -89,12 +89,12 @@ class DynamoDbTransportTest {
             "nodes",
             () -> {
               if (!known.getAndSet(true)) {
-                throw new StoreUnavailable("nobody tells who this is");
+                throw new StoreUnavailable("the node key is unknown");
               }
               return node;
             });
 
-    assertEquals(new Reply.Failed("nobody tells who this is"), early.publish(Beats.beat(1, false)));
+    assertEquals(new Reply.Failed("the node key is unknown"), early.publish(Beats.beat(1, false)));
     assertInstanceOf(Reply.Acknowledged.class, early.publish(Beats.beat(1, false)));
   }
 
@@ -121,7 +121,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void bringsTheOrdersThatTheControllerWrote() throws Exception {
+  void returnsControllerOrders() throws Exception {
     Orders orders = new Orders("boot", 3, "v1", List.of());
     put("controller/" + node, "orders", "orders", Json.write(orders));
 
@@ -129,7 +129,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void doesNotObeyWhatLiesUnderTheNodesOwnKey() throws Exception {
+  void ignoresOrdersUnderNodesOwnKey() throws Exception {
     Orders forged = new Orders("boot", 3, "v1", List.of());
     put(node, "beat", "orders", Json.write(forged));
     put(node, "orders", "orders", Json.write(forged));
@@ -154,7 +154,7 @@ class DynamoDbTransportTest {
 
   /** A node may write up to 400 KB into its item, which JSON can make six times as long. */
   @Test
-  void aPeerWithTooMuchInItsItemDoesNotKeepThisNodeFromItsOrders() throws Exception {
+  void oversizedPeerItemDoesNotBlockOrders() throws Exception {
     Orders orders = new Orders("boot", 3, "v1", List.of());
     put("controller/" + node, "orders", "orders", Json.write(orders));
     put(INSTANCES + "flood", "beat", "beat", "\u0001".repeat(390_000));
@@ -187,7 +187,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void leavesOutAPeerWhoseBeatMakesNoSense() throws Exception {
+  void skipsMalformedPeerBeat() throws Exception {
     transport.publish(Beats.beat(7, false));
     put(INSTANCES + "damaged", "beat", "beat", "{");
 
@@ -207,7 +207,7 @@ class DynamoDbTransportTest {
   }
 
   @Test
-  void saysThatThereIsNoPlan() {
+  void reportsMissingPlan() {
     StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
 
     assertEquals("table nodes holds no plan of " + node, thrown.getMessage());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against a small fake of EC2's instance metadata service, which is not to be had elsewhere. */
+/** Uses a fake instance metadata service, because the real one exists only on EC2. */
 class InstanceMetadataTest {
 
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -60,23 +60,23 @@ class InstanceMetadataTest {
   }
 
   @Test
-  void keepsThemUntilShortlyBeforeTheyExpire() throws Exception {
+  void cachesCredentialsUntilNearExpiry() throws Exception {
     metadata.get();
-    now = expires.minus(InstanceMetadata.EARLY).minusMillis(1);
+    now = expires.minus(InstanceMetadata.RENEWAL_MARGIN).minusMillis(1);
 
     assertEquals("AKIA1", metadata.get().accessKey());
   }
 
   @Test
-  void renewsThemBeforeTheyExpire() throws Exception {
+  void renewsCredentialsBeforeExpiry() throws Exception {
     metadata.get();
-    now = expires.minus(InstanceMetadata.EARLY);
+    now = expires.minus(InstanceMetadata.RENEWAL_MARGIN);
 
     assertEquals("AKIA2", metadata.get().accessKey());
   }
 
   @Test
-  void usesTheOldOnesWhileTheServiceIsAway() throws Exception {
+  void usesOldCredentialsDuringOutage() throws Exception {
     metadata.get();
     now = expires.minusMillis(1);
     broken = true;
@@ -94,7 +94,7 @@ class InstanceMetadataTest {
   }
 
   @Test
-  void saysThatTheInstanceHasNoRole() {
+  void reportsMissingRole() {
     roles = "";
 
     IOException thrown = assertThrows(IOException.class, metadata::get);
@@ -103,12 +103,12 @@ class InstanceMetadataTest {
   }
 
   @Test
-  void knowsTheInstancesOwnArn() throws Exception {
+  void readsInstanceArn() throws Exception {
     assertEquals("arn:aws:ec2:eu-central-1:123456789012:instance/i-0a1b", metadata.instanceArn());
   }
 
   @Test
-  void knowsWhichAddressesLeadToAnInterface() throws Exception {
+  void listsAddressesOfInterface() throws Exception {
     assertEquals(List.of("10.0.0.1", "10.0.0.200"), metadata.of("02:00:00:00:00:01"));
   }
 

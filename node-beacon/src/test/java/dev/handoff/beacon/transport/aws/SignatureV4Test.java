@@ -64,7 +64,7 @@ class SignatureV4Test {
   }
 
   @Test
-  void agreesOnWhateverIsSent() {
+  void matchesSdkForAnyRequest() {
     Random random = new Random(20261123);
     for (int i = 0; i < 500; i++) {
       String region = List.of("us-east-1", "cn-north-1", "eu-south-2").get(random.nextInt(3));

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.transport.StoreUnavailable;
-import dev.handoff.beacon.transport.oci.PlayedOci.Call;
-import dev.handoff.beacon.transport.oci.PlayedOci.Reply;
+import dev.handoff.beacon.transport.oci.FakeOci.Call;
+import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Calls of the function happen when the test lets them. */
+/** The test controls when function calls run. */
 class ControllerTriggerTest {
 
   private static final Duration EVERY = Duration.ofMinutes(1);
@@ -26,12 +26,12 @@ class ControllerTriggerTest {
   private final Queue<Runnable> aside = new ArrayDeque<>();
   private final List<String> log = new ArrayList<>();
   private long nanos;
-  private PlayedOci oci;
+  private FakeOci oci;
   private ControllerTrigger trigger;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new PlayedOci();
+    oci = new FakeOci();
     trigger = summons(EVERY);
   }
 
@@ -41,7 +41,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void newsCallTheFunctionWithoutWaitingForIt() {
+  void urgentBeatTriggersDetachedCall() {
     trigger.beatStored(true);
     runAll();
 
@@ -52,7 +52,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void anOrdinaryBeatDoesNot() {
+  void routineBeatTriggersNoCall() {
     trigger.beatStored(false);
     runAll();
 
@@ -60,7 +60,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void itIsCalledOnceInAWhileWithoutNews() {
+  void callsPeriodically() {
     nanos += EVERY.toNanos();
     trigger.beatStored(false);
     runAll();
@@ -73,7 +73,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void notWhereThatIsNotWanted() {
+  void periodicCallsCanBeDisabled() {
     trigger = summons(Duration.ZERO);
     nanos += Duration.ofDays(1).toNanos();
     trigger.beatStored(false);
@@ -83,7 +83,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void aCallThatFailsIsOwedAndTheNextBeatMakesIt() {
+  void nextBeatRetriesFailedCall() {
     oci.fault(1, call -> true, Reply.error(503, "ServiceUnavailable"));
     trigger.beatStored(true);
     runAll();
@@ -104,7 +104,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void aFunctionThatIsAwayIsTriedLessAndLessOften() {
+  void retriesWithBackoff() {
     oci.fault(1_000, call -> true, Reply.error(429, "TooManyRequests"));
     trigger.beatStored(true);
     runAll();
@@ -121,7 +121,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void freshNewsDoNotWaitForThat() {
+  void urgentBeatSkipsBackoff() {
     oci.fault(10, call -> true, Reply.error(429, "TooManyRequests"));
     for (int i = 0; i < 10; i++) {
       trigger.beatStored(true);
@@ -132,7 +132,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void newsThatComeDuringACallAreFollowedByAnother() {
+  void urgentBeatDuringCallTriggersAnother() {
     trigger.beatStored(true);
     oci.afterReply(call -> {
       oci.afterReply(later -> {});
@@ -144,7 +144,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void oneCallServesForAllNewsBeforeIt() {
+  void oneCallCoversEarlierUrgentBeats() {
     trigger.beatStored(true);
     trigger.beatStored(true);
     runAll();
@@ -153,7 +153,7 @@ class ControllerTriggerTest {
   }
 
   @Test
-  void whoLeavesLearnsWhetherTheCallArrived() throws Exception {
+  void leavingNodeGetsCallResult() throws Exception {
     trigger.now();
     assertEquals(1, calls().size());
 

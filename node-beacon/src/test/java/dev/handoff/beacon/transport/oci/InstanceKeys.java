@@ -11,20 +11,17 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/**
- * A certificate with its key, whose subject is written as that of an instance. It stands for the
- * intermediate one, too.
- */
+/** An instance certificate with its key. Also serves as the intermediate certificate. */
 record InstanceKeys(X509Certificate x509, PrivateKey privateKey) {
 
   static final String TENANCY = "ocid1.tenancy.oc1..t";
 
   /**
-   * Makes one, by the JDK's own tool.
+   * Generates one with the JDK's tool.
    *
    * @param file where the keys are put
    */
-  static InstanceKeys made(Path file) throws Exception {
+  static InstanceKeys generate(Path file) throws Exception {
     KeyStore pair =
         SelfSigned.pair(
             file,

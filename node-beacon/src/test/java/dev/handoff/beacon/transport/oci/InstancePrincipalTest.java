@@ -41,27 +41,27 @@ class InstancePrincipalTest {
 
   private static InstanceKeys keys;
 
-  /** To make one takes a second. */
+  /** Generating a pair takes a second. */
   private static KeyPair[] pairs;
 
   private final Queue<Runnable> aside = new ArrayDeque<>();
   private final List<String> log = new ArrayList<>();
   private final Instant start = Instant.now();
   private Instant now = start;
-  private PlayedIdentity identity;
+  private FakeIdentity identity;
   private InstancePrincipal principal;
   private @Nullable SessionTokenCache kept;
   private int made;
 
   @BeforeAll
   static void makesACertificate() throws Exception {
-    keys = InstanceKeys.made(folder.resolve("instance.p12"));
-    pairs = new KeyPair[] {InstancePrincipal.pair(), PlayedOci.KEYS};
+    keys = InstanceKeys.generate(folder.resolve("instance.p12"));
+    pairs = new KeyPair[] {InstancePrincipal.pair(), FakeOci.KEYS};
   }
 
   @BeforeEach
   void opensTheServices() throws IOException {
-    identity = new PlayedIdentity(keys, () -> now.plus(LASTS));
+    identity = new FakeIdentity(keys, () -> now.plus(LASTS));
     principal = principal(() -> pairs[made++ % pairs.length]);
   }
 
@@ -71,7 +71,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void itsCertificateGetsATokenForAKeyOfItsOwn() throws Exception {
+  void exchangesCertificateForSessionToken() throws Exception {
     SigningKey key = principal.get();
 
     assertEquals("ST$" + identity.tokens().getLast(), key.id());
@@ -92,7 +92,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void itAsksAsTheIdentityServiceWantsIt() throws Exception {
+  void sendsValidTokenRequest() throws Exception {
     principal.get();
 
     assertEquals(keys.certificate(), identity.question().get("certificate").getAsString());
@@ -105,18 +105,18 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aTokenIsKeptUntilShortlyBeforeItEnds() throws Exception {
+  void cachesTokenUntilNearExpiry() throws Exception {
     SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.EARLY).minusSeconds(2);
+    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN).minusSeconds(2);
 
     assertEquals(first, principal.get());
     assertEquals(0, aside.size());
   }
 
   @Test
-  void itIsRenewedAsideWhileTheOldOneIsUsed() throws Exception {
+  void renewsTokenInBackground() throws Exception {
     SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.EARLY);
+    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN);
 
     assertEquals(first, principal.get());
     assertEquals(first, principal.get());
@@ -128,16 +128,16 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aRenewalThatFailsIsRepeatedWhileTheOldOneIsUsed() throws Exception {
+  void retriesFailedRenewalAndKeepsOldToken() throws Exception {
     SigningKey first = principal.get();
-    now = start.plus(LASTS).minus(InstancePrincipal.EARLY);
+    now = start.plus(LASTS).minus(InstancePrincipal.RENEWAL_MARGIN);
     identity.breakDown(true);
 
     assertEquals(first, principal.get());
     aside.remove().run();
     assertEquals(first, principal.get());
     assertEquals(0, aside.size(), "not again at once");
-    now = now.plus(InstancePrincipal.PAUSE);
+    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
     assertEquals(first, principal.get());
     assertEquals(1, aside.size());
 
@@ -147,7 +147,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void itDoesNotSignWithATokenThatHasEnded() throws Exception {
+  void doesNotSignWithExpiredToken() throws Exception {
     principal.get();
     now = start.plus(LASTS);
     identity.breakDown(true);
@@ -161,7 +161,7 @@ class InstancePrincipalTest {
   @Test
   void aTokenThatIsRefusedIsReplaced() throws Exception {
     SigningKey first = principal.get();
-    now = now.plus(InstancePrincipal.PAUSE);
+    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
 
     assertTrue(principal.refused(first));
 
@@ -180,7 +180,7 @@ class InstancePrincipalTest {
   @Test
   void aTokenThatIsRefusedIsKeptWhereThereIsNoOther() throws Exception {
     SigningKey first = principal.get();
-    now = now.plus(InstancePrincipal.PAUSE);
+    now = now.plus(InstancePrincipal.RETRY_INTERVAL);
     identity.breakDown(true);
 
     assertFalse(principal.refused(first));
@@ -190,7 +190,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void saysThatTheIdentityServiceGaveNoToken() {
+  void reportsMissingToken() {
     identity.refuse(true);
 
     IOException thrown = assertThrows(IOException.class, principal::get);
@@ -203,24 +203,23 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void saysThatATokenMakesNoSense() {
+  void reportsMalformedToken() {
     for (String answer : List.of("{}", "{\"token\": \"abc\"}", "{\"token\": \"a.b.c\"}", "")) {
       identity.answer(answer);
 
       IOException thrown = assertThrows(IOException.class, principal::get);
 
-      assertEquals(
-          "the identity service answered with no token that makes sense", thrown.getMessage());
+      assertEquals("the identity service returned no valid token", thrown.getMessage());
     }
   }
 
   @Test
-  void aTokenDoesNotShowInWords() throws Exception {
+  void toStringHidesToken() throws Exception {
     assertEquals("SigningKey[ST$…]", principal.get().toString());
   }
 
   @Test
-  void aPairThatNoTokenWasGivenForServesAgain() throws Exception {
+  void reusesKeyPairAfterFailure() throws Exception {
     identity.breakDown(true);
     assertThrows(IOException.class, principal::get);
     assertThrows(IOException.class, principal::get);
@@ -232,7 +231,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aBeaconGoesOnWithTheTokenOfTheOneBefore(@TempDir Path state) throws Exception {
+  void reusesCachedTokenAfterRestart(@TempDir Path state) throws Exception {
     SigningKey left = keeping(state, "boot-1").get();
 
     SigningKey found = keeping(state, "boot-1").get();
@@ -246,7 +245,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aTokenOfBeforeIsRenewedInItsTime(@TempDir Path state) throws Exception {
+  void renewsCachedTokenOnTime(@TempDir Path state) throws Exception {
     SigningKey left = keeping(state, "boot-1").get();
     now = start.plus(LASTS).minusSeconds(30);
 
@@ -267,7 +266,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aTokenOfBeforeThatHasEndedIsNotUsed(@TempDir Path state) throws Exception {
+  void ignoresExpiredCachedToken(@TempDir Path state) throws Exception {
     SigningKey left = keeping(state, "boot-1").get();
     now = start.plus(LASTS);
 
@@ -275,7 +274,7 @@ class InstancePrincipalTest {
   }
 
   @Test
-  void aFileThatIsDamagedIsToldAndReplaced(@TempDir Path state) throws Exception {
+  void logsAndReplacesCorruptCache(@TempDir Path state) throws Exception {
     for (String damage : List.of("{", "{}", "{\"boot\": \"boot-1\"}")) {
       Files.writeString(state.resolve("session.json"), damage);
       log.clear();
@@ -283,7 +282,7 @@ class InstancePrincipalTest {
       keeping(state, "boot-1").get();
 
       assertEquals(1, log.size(), log::toString);
-      assertTrue(log.getFirst().startsWith("the instance's token of before cannot be used: "));
+      assertTrue(log.getFirst().startsWith("the cached instance token cannot be used: "));
     }
     keeping(state, "boot-1").get();
     assertEquals(1, log.size(), log::toString);

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.transport.HttpCall.Answer;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.oci.PlayedOci.Call;
-import dev.handoff.beacon.transport.oci.PlayedOci.Reply;
+import dev.handoff.beacon.transport.oci.FakeOci.Call;
+import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +26,12 @@ class OciCallTest {
 
   private static final String MESSAGE = "{\"messages\": [{\"value\": \"\"}]}";
 
-  private PlayedOci oci;
+  private FakeOci oci;
   private CachedSignatureGet question;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new PlayedOci();
+    oci = new FakeOci();
     oci.put("nodes/web/a/orders", "content");
     question = new CachedSignatureGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
   }
@@ -42,47 +42,48 @@ class OciCallTest {
   }
 
   @Test
-  void aRepeatedQuestionIsSignedOnce() throws Exception {
+  void signsRepeatedRequestOnce() throws Exception {
     OciCall call = oci.call();
 
-    call.ask(question, Map.of());
-    call.ask(question, Map.of());
+    call.sendCached(question, Map.of());
+    call.sendCached(question, Map.of());
 
     assertEquals(1, signatures().distinct().count());
     assertEquals(2, signatures().count());
   }
 
   @Test
-  void itIsSignedAnewAfterAWhile() throws Exception {
+  void signsAgainAfterTtl() throws Exception {
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.ask(question, Map.of());
-    // The service's answer sets the clock; what counts is how far this one has gone on.
-    now[0] = now[0].plus(CachedSignatureGet.LASTS);
+    call.sendCached(question, Map.of());
+    // The response sets the clock, so only elapsed time matters.
+    now[0] = now[0].plus(CachedSignatureGet.SIGNATURE_TTL);
 
-    call.ask(question, Map.of());
+    call.sendCached(question, Map.of());
 
     assertEquals(2, signatures().distinct().count());
   }
 
   @Test
-  void aServiceThatTakesASignatureOnceIsNotAskedTwiceWithIt() throws Exception {
-    oci.wantFreshSignatures();
+  void stopsReusingSignaturesAfterRejection() throws Exception {
+    oci.requireFreshSignatures();
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.ask(question, Map.of());
-    now[0] = now[0].plusSeconds(1); // A date has whole seconds, and RSA signs the same alike.
+    call.sendCached(question, Map.of());
+    now[0] =
+        now[0].plusSeconds(1); // Dates have whole seconds, and RSA signatures are deterministic.
 
-    assertEquals(200, call.ask(question, Map.of()).status());
+    assertEquals(200, call.sendCached(question, Map.of()).status());
     assertEquals(3, oci.calls("GET", "/o/nodes").size());
     now[0] = now[0].plusSeconds(1);
 
-    assertEquals(200, call.ask(question, Map.of()).status());
+    assertEquals(200, call.sendCached(question, Map.of()).status());
     assertEquals(4, oci.calls("GET", "/o/nodes").size());
   }
 
   @Test
-  void aWrongClockIsSetByTheAnswerThatRefusesIt() throws Exception {
+  void rejectionCorrectsClockSkew() throws Exception {
     InstantSource wrong = () -> Instant.now().minus(SKEW);
     oci.fault(1, call -> true, Reply.error(401, "NotAuthenticated"));
     OciCall call = oci.call(wrong);
@@ -96,9 +97,9 @@ class OciCallTest {
   }
 
   @Test
-  void aKeyThatIsRefusedIsReplacedWhereThereIsABetterOne() throws Exception {
-    SigningKey better = new SigningKey("better", PlayedOci.KEYS.getPrivate());
-    SigningKey[] current = {PlayedOci.KEY};
+  void replacesRejectedKeyIfPossible() throws Exception {
+    SigningKey better = new SigningKey("better", FakeOci.KEYS.getPrivate());
+    SigningKey[] current = {FakeOci.KEY};
     OciCredentials credentials =
         new OciCredentials() {
           @Override
@@ -114,17 +115,17 @@ class OciCallTest {
         };
     oci.fault(
         9,
-        call -> call.header("authorization").contains(PlayedOci.KEY.id()),
+        call -> call.header("authorization").contains(FakeOci.KEY.id()),
         Reply.error(401, "NotAuthenticated"));
     OciCall call =
         new OciCall(new StoreHttp(List.of()), credentials, new ServerClock(InstantSource.system()));
 
     assertEquals(200, call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders"))).status());
-    assertEquals(200, call.ask(question, Map.of()).status());
+    assertEquals(200, call.sendCached(question, Map.of()).status());
   }
 
   @Test
-  void aRefusalIsToldInTheServicesWords() throws Exception {
+  void reportsServiceErrorMessage() throws Exception {
     oci.fault(
         1,
         call -> true,

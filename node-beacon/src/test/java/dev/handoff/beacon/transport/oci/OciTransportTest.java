@@ -13,7 +13,7 @@ import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport.Reply;
-import dev.handoff.beacon.transport.oci.PlayedOci.Call;
+import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As it is wired for a configuration, with an API key. */
+/** Tests the transport as built from a configuration with an API key. */
 class OciTransportTest {
 
   private static final String OWN = "ocid1.stream.oc1.a";
@@ -44,14 +44,14 @@ class OciTransportTest {
   @TempDir Path folder;
 
   private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
-  private PlayedOci oci;
+  private FakeOci oci;
   private OciTransport transport;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new PlayedOci();
+    oci = new FakeOci();
     Path key = folder.resolve("key.pem");
-    Files.writeString(key, Pems.of("PRIVATE KEY", PlayedOci.KEYS.getPrivate().getEncoded()));
+    Files.writeString(key, Pems.of("PRIVATE KEY", FakeOci.KEYS.getPrivate().getEncoded()));
     transport = open(config(oci.url(), key));
   }
 
@@ -70,12 +70,12 @@ class OciTransportTest {
     Call call = oci.calls("POST", "/messages").getFirst();
     String key =
         call.json().getAsJsonArray("messages").get(0).getAsJsonObject().get("key").getAsString();
-    assertEquals("a", PlayedOci.decoded(key));
+    assertEquals("a", FakeOci.decoded(key));
     assertTrue(call.header("authorization").contains("keyId=\"ocid1.tenancy.t/ocid1.user.u/f\""));
   }
 
   @Test
-  void theAnswerBringsTheOrders() {
+  void replyContainsOrders() {
     oci.put("nodes/web/a/orders", Json.write(ORDERS));
 
     assertEquals(new Reply.Acknowledged(ORDERS), transport.publish(Beats.beat(1, false)));
@@ -83,27 +83,26 @@ class OciTransportTest {
   }
 
   @Test
-  void aMessageThatIsNotTakenIsAFailureAlthoughTheAnswerIs200() {
+  void rejectedMessageFailsDespiteStatus200() {
     oci.fault(
         1,
         call -> call.has("POST", "/messages"),
-        new PlayedOci.Reply(
+        new FakeOci.Reply(
             200,
             "{\"failures\": 1, \"entries\": [{\"error\": \"throttled\","
                 + " \"errorMessage\": \"too fast\"}]}",
             Map.of()));
 
     assertEquals(
-        new Reply.Failed("PutMessages did not take the beat: throttled: too fast"),
+        new Reply.Failed("PutMessages rejected the beat: throttled: too fast"),
         transport.publish(Beats.beat(1, false)));
     assertEquals(List.of(), oci.messages(OWN));
   }
 
   @Test
-  void anAnswerThatDoesNotTellWhatBecameOfTheBeatIsAFailure() {
+  void responseWithoutResultFails() {
     for (String answer : List.of("{}", "{\"entries\": []}", "{\"entries\": [{}]}", "well", "")) {
-      oci.fault(
-          1, call -> call.has("POST", "/messages"), new PlayedOci.Reply(200, answer, Map.of()));
+      oci.fault(1, call -> call.has("POST", "/messages"), new FakeOci.Reply(200, answer, Map.of()));
 
       assertInstanceOf(Reply.Failed.class, transport.publish(Beats.beat(1, false)), answer);
     }
@@ -113,7 +112,7 @@ class OciTransportTest {
   void aBeatIsNotAcknowledgedWhileTheOrdersCannotBeRead() {
     oci.put("nodes/web/a/orders", Json.write(ORDERS));
     transport.publish(Beats.beat(1, false));
-    oci.fault(1, call -> call.has("GET", "/o/"), PlayedOci.Reply.error(503, "ServiceUnavailable"));
+    oci.fault(1, call -> call.has("GET", "/o/"), FakeOci.Reply.error(503, "ServiceUnavailable"));
 
     Reply.Failed reply =
         assertInstanceOf(Reply.Failed.class, transport.publish(Beats.beat(2, false)));
@@ -139,11 +138,11 @@ class OciTransportTest {
   }
 
   @Test
-  void aFunctionThatIsAwayCostsNoBeatItsAcknowledgement() throws Exception {
+  void acknowledgesBeatsDuringFunctionOutage() throws Exception {
     oci.fault(
         1,
         call -> call.has("POST", "/actions/invoke"),
-        PlayedOci.Reply.error(503, "ServiceUnavailable"));
+        FakeOci.Reply.error(503, "ServiceUnavailable"));
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, true)));
 
@@ -156,7 +155,7 @@ class OciTransportTest {
     oci.fault(
         1,
         call -> call.has("POST", "/actions/invoke"),
-        PlayedOci.Reply.error(503, "ServiceUnavailable"));
+        FakeOci.Reply.error(503, "ServiceUnavailable"));
     Beat last = Beats.leaving(1);
 
     assertEquals(
@@ -167,11 +166,9 @@ class OciTransportTest {
   }
 
   @Test
-  void aBeatThatIsNotStoredCallsNobody() {
+  void unstoredBeatTriggersNoCall() {
     oci.fault(
-        1,
-        call -> call.has("POST", "/messages"),
-        PlayedOci.Reply.error(500, "InternalServerError"));
+        1, call -> call.has("POST", "/messages"), FakeOci.Reply.error(500, "InternalServerError"));
 
     assertEquals(
         new Reply.Failed("PutMessages was refused: 500 InternalServerError: played"),
@@ -188,7 +185,7 @@ class OciTransportTest {
   }
 
   @Test
-  void aPeerThatMayNotBeReadDoesNotHideTheOthersAndIsToldOnce() throws Exception {
+  void skipsInaccessiblePeerAndLogsOnce() throws Exception {
     oci.append(PEER, Beats.beat(7, false));
     List<Plan.Peer> both =
         List.of(new Plan.Peer("c", "ocid1.stream.oc1.c"), new Plan.Peer("b", PEER));
@@ -212,7 +209,7 @@ class OciTransportTest {
   }
 
   @Test
-  void saysThatThereIsNoPlan() {
+  void reportsMissingPlan() {
     StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
 
     assertEquals(

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailable;
-import dev.handoff.beacon.transport.oci.PlayedOci.Reply;
+import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,13 +22,13 @@ class PeerStreamTest {
 
   private static final String STREAM = "ocid1.stream.oc1.b";
 
-  private PlayedOci oci;
+  private FakeOci oci;
   private long nanos;
   private PeerStream peer;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new PlayedOci();
+    oci = new FakeOci();
     oci.messages(STREAM);
     peer = stream();
   }
@@ -39,14 +39,14 @@ class PeerStreamTest {
   }
 
   @Test
-  void findsTheNewestBeatOfSome() throws Exception {
+  void findsLatestBeat() throws Exception {
     beats(1, 3);
 
     assertEquals(beat(3), peer.newest());
   }
 
   @Test
-  void readsOnWhereItStands() throws Exception {
+  void continuesFromCursor() throws Exception {
     beats(1, 2);
     peer.newest();
     oci.forgetCalls();
@@ -60,7 +60,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void oneReadingIsOneCallAndMostAreTheSameQuestion() throws Exception {
+  void readsUseOneCallAndMostlyRepeatIt() throws Exception {
     peer.newest();
     oci.forgetCalls();
     for (int i = 1; i <= 12; i++) {
@@ -73,13 +73,13 @@ class PeerStreamTest {
   }
 
   @Test
-  void aCursorIsMovedOnBeforeItIsForgotten() throws Exception {
+  void advancesCursorBeforeExpiry() throws Exception {
     beats(1, 1);
     peer.newest();
     oci.forgetCalls();
 
     peer.newest();
-    nanos += PeerStream.CURSOR_LASTS.toNanos();
+    nanos += PeerStream.CURSOR_REFRESH_INTERVAL.toNanos();
     peer.newest();
     peer.newest();
 
@@ -88,7 +88,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void goesOnAfterTheLastMessageSeenWhenTheCursorIsForgotten() throws Exception {
+  void resumesAfterLastMessageWhenCursorExpires() throws Exception {
     beats(1, 2);
     peer.newest();
     oci.expireCursors();
@@ -113,11 +113,11 @@ class PeerStreamTest {
   }
 
   @Test
-  void aCursorFromBeforeAStandstillIsNotUsed() throws Exception {
+  void discardsCursorAfterPause() throws Exception {
     beats(1, 1);
     peer.newest();
     oci.forgetCalls();
-    nanos += PeerStream.CURSOR_ENDS.toNanos() + 1;
+    nanos += PeerStream.MAX_CURSOR_AGE.toNanos() + 1;
 
     assertEquals(beat(1), peer.newest());
 
@@ -126,7 +126,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void goesOnAtTheEndWhenThatMessageIsGone() throws Exception {
+  void resumesAtEndIfLastMessageIsGone() throws Exception {
     beats(1, 2);
     peer.newest();
     oci.expireCursors();
@@ -139,7 +139,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void looksFurtherBackWhenNothingIsThere() throws Exception {
+  void extendsLookbackIfNothingIsFound() throws Exception {
     oci.append(STREAM, Beats.beat(1, false));
     oci.findOnly(Duration.ofSeconds(100));
 
@@ -151,7 +151,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aStreamWithoutBeatsIsLookedThroughOnce() throws Exception {
+  void searchesEmptyStreamOnce() throws Exception {
     for (int i = 0; i < 4; i++) {
       oci.forgetCalls();
       assertNull(peer.newest());
@@ -167,7 +167,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aBeatThatMakesNoSenseIsNoEvidence() throws Exception {
+  void ignoresMalformedBeat() throws Exception {
     beats(1, 1);
     peer.newest();
     oci.append(STREAM, "{");
@@ -178,7 +178,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aBacklogIsReadToItsEndBitByBit() throws Exception {
+  void readsBacklogIncrementally() throws Exception {
     beats(1, 1);
     peer.newest();
     beats(2, 250);
@@ -188,7 +188,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void whatWasFoundBeforeAFailureIsNotLookedForAgain() throws Exception {
+  void keepsProgressAfterFailure() throws Exception {
     beats(1, 1);
     peer.newest();
     beats(2, 250);
@@ -203,7 +203,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aBacklogBeyondMeasureIsSkipped() throws Exception {
+  void skipsOversizedBacklog() throws Exception {
     beats(1, 1);
     peer.newest();
     oci.append(STREAM, "x".repeat(2_000_000));
@@ -214,7 +214,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aThrottledReadingSaysNothing() throws Exception {
+  void throttledReadIsInconclusive() throws Exception {
     beats(1, 1);
     peer.newest();
     oci.fault(1, call -> call.has("GET", "/messages"), Reply.error(429, "TooManyRequests"));
@@ -228,7 +228,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void aCursorThatIsRefusedAtOnceIsNotMadeAgainAndAgain() {
+  void doesNotLoopOnRejectedNewCursor() {
     oci.fault(99, call -> call.has("GET", "/messages"), Reply.error(400, "InvalidParameter"));
 
     assertThrows(StoreUnavailable.class, peer::newest);
@@ -237,7 +237,7 @@ class PeerStreamTest {
   }
 
   @Test
-  void anAnswerThatMakesNoSenseSaysNothing() {
+  void malformedResponseIsInconclusive() {
     oci.fault(1, call -> call.has("GET", "/messages"), new Reply(200, "{}", Map.of()));
 
     assertThrows(StoreUnavailable.class, peer::newest);
@@ -249,7 +249,7 @@ class PeerStreamTest {
   }
 
   private long questions() {
-    return oci.calls("GET", "/messages").stream().map(PlayedOci.Call::target).distinct().count();
+    return oci.calls("GET", "/messages").stream().map(FakeOci.Call::target).distinct().count();
   }
 
   private void beats(int from, int to) {

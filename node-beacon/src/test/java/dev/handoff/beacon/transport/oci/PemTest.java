@@ -10,29 +10,28 @@ import org.junit.jupiter.api.Test;
 
 class PemTest {
 
-  private static final byte[] PKCS8 = PlayedOci.KEYS.getPrivate().getEncoded();
+  private static final byte[] PKCS8 = FakeOci.KEYS.getPrivate().getEncoded();
 
   @Test
   void readsAKeyInPkcs8() throws Exception {
-    assertEquals(PlayedOci.KEYS.getPrivate(), Pem.of(Pems.of("PRIVATE KEY", PKCS8)).rsaKey());
+    assertEquals(FakeOci.KEYS.getPrivate(), Pem.of(Pems.of("PRIVATE KEY", PKCS8)).rsaKey());
   }
 
   @Test
   void readsAKeyInPkcs1() throws Exception {
     assertEquals(
-        PlayedOci.KEYS.getPrivate(),
-        Pem.of(Pems.of("RSA PRIVATE KEY", Pems.pkcs1(PKCS8))).rsaKey());
+        FakeOci.KEYS.getPrivate(), Pem.of(Pems.of("RSA PRIVATE KEY", Pems.pkcs1(PKCS8))).rsaKey());
   }
 
   @Test
-  void takesNoNoticeOfWhatSurroundsIt() throws Exception {
+  void ignoresSurroundingText() throws Exception {
     String text = "Bag Attributes: none\r\n" + Pems.of("PRIVATE KEY", PKCS8) + "OCI_API_KEY\r\n";
 
-    assertEquals(PlayedOci.KEYS.getPrivate(), Pem.of(text.replace("\n", "\r\n")).rsaKey());
+    assertEquals(FakeOci.KEYS.getPrivate(), Pem.of(text.replace("\n", "\r\n")).rsaKey());
   }
 
   @Test
-  void saysWhatItIsInsteadOfAKey() {
+  void reportsUnexpectedBlockType() {
     GeneralSecurityException thrown =
         assertThrows(
             GeneralSecurityException.class,
@@ -44,7 +43,7 @@ class PemTest {
   }
 
   @Test
-  void refusesWhatIsNoPem() {
+  void rejectsNonPemText() {
     assertThrows(InvalidKeyException.class, () -> Pem.of("<html>"));
     assertThrows(
         GeneralSecurityException.class,

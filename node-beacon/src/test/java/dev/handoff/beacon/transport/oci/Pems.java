@@ -7,7 +7,7 @@ import java.util.Base64;
 /** Writes PEM. */
 final class Pems {
 
-  /** What PKCS #8 puts before the PKCS #1 form of an RSA key of 2048 bits. */
+  /** Length of the PKCS #8 header before a 2048-bit PKCS #1 key. */
   private static final int ENVELOPE = 26;
 
   private static final int LINE = 64;

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Held against the examples of Oracle's page "Request Signatures", version 1. */
+/** Uses the examples in Oracle's "Request Signatures", version 1. */
 class RequestSignatureTest {
 
   private static final Instant NOW = Instant.parse("2026-01-05T21:31:40Z");
@@ -61,7 +61,7 @@ class RequestSignatureTest {
   }
 
   @Test
-  void theUsualPortIsNoPartOfTheHost() throws Exception {
+  void hostOmitsDefaultPort() throws Exception {
     Map<String, List<String>> headers =
         sign(OciRequest.get(URI.create("https://store.example.com:443/x")));
 
@@ -76,22 +76,22 @@ class RequestSignatureTest {
   }
 
   @Test
-  void aKeyDoesNotShowInWords() {
-    assertEquals("SigningKey[ten…]", PlayedOci.KEY.toString());
+  void toStringHidesKey() {
+    assertEquals("SigningKey[ten…]", FakeOci.KEY.toString());
   }
 
   private static Map<String, List<String>> sign(OciRequest request) {
-    return RequestSignature.headers(request, PlayedOci.KEY, NOW);
+    return RequestSignature.headers(request, FakeOci.KEY, NOW);
   }
 
   private static void assertSigned(String names, String text, Map<String, List<String>> headers)
       throws Exception {
     Matcher matcher = FORM.matcher(headers.getOrDefault("authorization", List.of()).getFirst());
     assertTrue(matcher.matches(), headers::toString);
-    assertEquals(PlayedOci.KEY.id(), matcher.group(1));
+    assertEquals(FakeOci.KEY.id(), matcher.group(1));
     assertEquals(names, matcher.group(2));
     Signature signature = Signature.getInstance("SHA256withRSA");
-    signature.initVerify(PlayedOci.KEYS.getPublic());
+    signature.initVerify(FakeOci.KEYS.getPublic());
     signature.update(text.getBytes(StandardCharsets.UTF_8));
     assertTrue(signature.verify(Base64.getDecoder().decode(matcher.group(3))), text);
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.transport.StoreUnavailable;
-import dev.handoff.beacon.transport.oci.PlayedOci.Reply;
+import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
 import java.io.IOException;
@@ -25,12 +25,12 @@ class StoredObjectTest {
   private static final Orders FIRST = new Orders("boot", 1, "v1", List.of());
   private static final Orders SECOND = new Orders("boot", 2, "v1", List.of());
 
-  private PlayedOci oci;
+  private FakeOci oci;
   private StoredObject<Orders> orders;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
-    oci = new PlayedOci();
+    oci = new FakeOci();
     orders = new StoredObject<>(oci.call(), oci.object("nodes%2Fweb%2Fa%2Forders"), Orders.class);
   }
 
@@ -40,7 +40,7 @@ class StoredObjectTest {
   }
 
   @Test
-  void readsWhatIsThereAndAfterThatOnlyWhatHasChanged() throws Exception {
+  void downloadsOnlyChangedContent() throws Exception {
     oci.put(NAME, Json.write(FIRST));
 
     assertEquals(FIRST, orders.read());
@@ -56,7 +56,7 @@ class StoredObjectTest {
   }
 
   @Test
-  void nothingThereIsNothing() throws Exception {
+  void missingObjectIsNull() throws Exception {
     assertNull(orders.read());
 
     oci.put(NAME, Json.write(FIRST));
@@ -69,7 +69,7 @@ class StoredObjectTest {
   }
 
   @Test
-  void aBucketThatIsNotThereIsNotTheSameAsNoOrders() {
+  void missingBucketIsAnError() {
     oci.fault(1, call -> true, Reply.error(404, "BucketNotFound"));
 
     StoreUnavailable thrown = assertThrows(StoreUnavailable.class, orders::read);
@@ -80,7 +80,7 @@ class StoredObjectTest {
   }
 
   @Test
-  void whatMakesNoSenseIsReadAgain() throws Exception {
+  void rereadsMalformedContent() throws Exception {
     oci.put(NAME, "{");
     assertThrows(StoreUnavailable.class, orders::read);
     assertThrows(StoreUnavailable.class, orders::read);
@@ -90,12 +90,12 @@ class StoredObjectTest {
   }
 
   @Test
-  void aLateAnswerDoesNotBringBackWhatIsOlder() throws Exception {
+  void lateResponseDoesNotRestoreOldContent() throws Exception {
     oci.put(NAME, Json.write(FIRST));
     CountDownLatch arrived = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
     boolean[] first = {true};
-    // The service looks at the first question at once, and its answer is long under way.
+    // The first request is handled at once, but its response is delayed.
     oci.afterReply(call -> {
       if (first[0]) {
         first[0] = false;

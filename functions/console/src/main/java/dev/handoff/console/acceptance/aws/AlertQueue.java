@@ -8,13 +8,13 @@ import dev.handoff.status.client.ClusterClientException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A queue that is subscribed to the topic of the alerts, as a person would be. */
+/** A queue subscribed to the alert topic in place of an operator. */
 final class AlertQueue {
 
-  /** A message is not given out again within a run. */
-  private static final int HIDDEN_SECONDS = 12 * 60 * 60;
+  /** Prevents redelivery within a run. */
+  private static final int VISIBILITY_TIMEOUT_SECONDS = 12 * 60 * 60;
 
-  private static final int MOST_AT_ONCE = 10;
+  private static final int BATCH_SIZE = 10;
 
   private final AwsApi api;
   private final String url;
@@ -24,12 +24,12 @@ final class AlertQueue {
     this.url = url;
   }
 
-  /** Subjects of what has arrived since the last time. */
+  /** Returns the subjects received since the last call. */
   List<String> take() throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("QueueUrl", url);
-    parameters.addProperty("MaxNumberOfMessages", MOST_AT_ONCE);
-    parameters.addProperty("VisibilityTimeout", HIDDEN_SECONDS);
+    parameters.addProperty("MaxNumberOfMessages", BATCH_SIZE);
+    parameters.addProperty("VisibilityTimeout", VISIBILITY_TIMEOUT_SECONDS);
     parameters.addProperty("WaitTimeSeconds", 1);
     List<String> subjects = new ArrayList<>();
     JsonObject answer = api.call(Service.SQS, "ReceiveMessage", parameters);
@@ -41,7 +41,7 @@ final class AlertQueue {
     return subjects;
   }
 
-  /** SNS wraps what it delivers to a queue. */
+  /** Extracts the subject from the SNS envelope. */
   private static String subject(String body) {
     JsonElement subject = JsonParser.parseString(body).getAsJsonObject().get("Subject");
     return subject == null || subject.isJsonNull() ? "" : subject.getAsString();

@@ -20,7 +20,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.regions.Region;
 
-/** Calls of AWS that an acceptance run makes besides those of the command line. */
+/** The AWS calls that only an acceptance run makes. */
 final class AwsApi implements AutoCloseable {
 
   private static final Duration EC2_TIMEOUT = Duration.ofSeconds(30);
@@ -47,7 +47,7 @@ final class AwsApi implements AutoCloseable {
     this.ec2 = new Ec2Query(AwsSettings.of(variables), access.credentials(), EC2_TIMEOUT);
   }
 
-  /** Services that speak JSON over one URL, by the name that is signed for. */
+  /** Services with a JSON API on one URL, with their signing names. */
   enum Service {
     SQS("sqs", "1.0", "AmazonSQS"),
     SSM("ssm", "1.1", "AmazonSSM"),
@@ -67,9 +67,9 @@ final class AwsApi implements AutoCloseable {
   }
 
   /**
-   * Calls a service. A call that was throttled is repeated.
+   * Calls a service and retries if throttled.
    *
-   * @throws Failure if it refuses or does not answer; the message has its answer
+   * @throws ClusterClientException on an error or no response; the message includes the response
    */
   JsonObject call(Service service, String operation, JsonObject parameters)
       throws ClusterClientException {
@@ -91,11 +91,11 @@ final class AwsApi implements AutoCloseable {
           ? new JsonObject()
           : JsonParser.parseString(answer.body()).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new ClusterClientException(operation + ": an answer that is no JSON object", false);
+      throw new ClusterClientException(operation + ": the response is not a JSON object", false);
     }
   }
 
-  /** Services call it ThrottlingException, Throttling or ThrottledException. */
+  /** Matches ThrottlingException, Throttling and ThrottledException. */
   private static boolean isThrottled(Answer answer) {
     return !answer.isSuccess() && answer.body().contains("Throttl");
   }

@@ -6,7 +6,7 @@ import dev.handoff.console.acceptance.AcceptanceCheck;
 import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.console.acceptance.Poller;
-import dev.handoff.console.acceptance.Poller.Look;
+import dev.handoff.console.acceptance.Poller.PollResult;
 import dev.handoff.console.acceptance.Testbed;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.console.doctor.Doctor;
@@ -27,13 +27,13 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import software.amazon.awssdk.http.SdkHttpMethod;
 
-/** The rows of the checklist of docs/aws.md that only an account can show. */
+/** The checklist items of docs/aws.md that need a real account. */
 final class AwsChecks {
 
-  private static final Duration REFUSAL = Duration.ofMinutes(2);
+  private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(2);
 
-  /** The alarm needs three minutes without an invocation, and CloudWatch some more to see them. */
-  private static final Duration ALARM = Duration.ofMinutes(10);
+  /** The alarm needs three minutes without an invocation, plus CloudWatch's delay. */
+  private static final Duration ALARM_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Lifetime MOVE = Lifetime.of(Duration.ofMinutes(10));
 
@@ -41,23 +41,23 @@ final class AwsChecks {
   private final AwsApi api;
   private final NodeCommands commands;
   private final Testbed testbed;
-  private final Poller waiting;
+  private final Poller poller;
 
   AwsChecks(AwsInstallation installation, AwsApi api, NodeCommands commands, Testbed testbed) {
     this.installation = installation;
     this.api = api;
     this.commands = commands;
     this.testbed = testbed;
-    this.waiting = new Poller(installation.time());
+    this.poller = new Poller(installation.time());
   }
 
-  /** One check; the text is what was seen. */
+  /** A check that returns its observation. */
   @FunctionalInterface
   private interface Attempt {
-    String seen() throws ClusterClientException;
+    String execute() throws ClusterClientException;
   }
 
-  /** Makes them all. The last one stops the controller. */
+  /** Runs all checks. The last one stops the controller. */
   void run(ClusterSpec spec, Consumer<CheckResult> results) {
     results.accept(doctor());
     attempt(AcceptanceCheck.OWN_HEARTBEAT_ONLY, () -> ownHeartbeatOnly(spec), results);
@@ -69,13 +69,13 @@ final class AwsChecks {
   private static void attempt(
       AcceptanceCheck check, Attempt attempt, Consumer<CheckResult> results) {
     try {
-      results.accept(new CheckResult(check, Outcome.PASSED, attempt.seen()));
+      results.accept(new CheckResult(check, Outcome.PASSED, attempt.execute()));
     } catch (ClusterClientException e) {
       results.accept(new CheckResult(check, Outcome.FAILED, String.valueOf(e.getMessage())));
     }
   }
 
-  private static ClusterClientException wrong(String what) {
+  private static ClusterClientException failure(String what) {
     return new ClusterClientException(what, true);
   }
 
@@ -87,20 +87,20 @@ final class AwsChecks {
   }
 
   /**
-   * A node tries to write its own heartbeat, another one's, and the controller's orders to it. The
-   * condition never holds, so nothing is written in any case: DynamoDB checks the permission first.
+   * Makes a node try to write its own heartbeat, another node's heartbeat, and its orders. The
+   * condition is always false, so nothing is written. DynamoDB checks permissions first.
    */
   private String ownHeartbeatOnly(ClusterSpec spec) throws ClusterClientException {
     String first = Objects.requireNonNull(spec.nodes().getFirst().instance());
     String second = Objects.requireNonNull(spec.nodes().getLast().instance());
-    String own = written(first, arn(first));
+    String own = tryWrite(first, arn(first));
     if (!own.contains("ConditionalCheckFailed")) {
-      throw wrong("a node may not write its own heartbeat: " + own);
+      throw failure("a node may not write its own heartbeat: " + own);
     }
     for (String forbidden : new String[] {arn(second), "controller/" + arn(first)}) {
-      String answer = written(first, forbidden);
+      String answer = tryWrite(first, forbidden);
       if (!answer.contains("AccessDenied")) {
-        throw wrong("a node may write the item " + forbidden + ": " + answer);
+        throw failure("a node may write the item " + forbidden + ": " + answer);
       }
     }
     return "DynamoDB refused another node's item, and the controller's: AccessDenied";
@@ -110,8 +110,8 @@ final class AwsChecks {
     return installation.access().settings(installation.deployment()).instanceArn(instance);
   }
 
-  /** What DynamoDB answers a node that writes the item of a key. */
-  private String written(String by, String key) throws ClusterClientException {
+  /** Tries a write from a node and returns DynamoDB's response. */
+  private String tryWrite(String by, String key) throws ClusterClientException {
     return commands
         .run(
             by,
@@ -125,7 +125,7 @@ final class AwsChecks {
         .strip();
   }
 
-  /** Without its tag an Elastic IP stays where it is; with it the same move is completed. */
+  /** Checks that an untagged Elastic IP stays put, and that tagging it completes the move. */
   private String tagRequired(ClusterSpec spec) throws ClusterClientException {
     Address.ElasticIp address =
         spec.addresses()
@@ -138,38 +138,38 @@ final class AwsChecks {
             "ResourceId.1", address.allocation(),
             "Tag.1.Key", "handoff",
             "Tag.1.Value", installation.deployment().tables());
-    GroupView group = testbed.contact().status().groups().getFirst();
-    long last = testbed.contact().history(1).getLast().number();
+    GroupView group = testbed.controller().status().groups().getFirst();
+    long last = testbed.controller().history(1).getLast().number();
     String target = group.reserve().isEmpty() ? null : group.reserve().getFirst();
     api.ec2("DeleteTags", tag);
     try {
-      testbed.contact().operate(new OperatorCommand.Move(group.name(), target, MOVE));
-      waiting.until("the move is refused", REFUSAL, () -> refused(address.name(), last));
+      testbed.controller().operate(new OperatorCommand.Move(group.name(), target, MOVE));
+      poller.until("the move is refused", MOVE_TIMEOUT, () -> refused(address.name(), last));
     } finally {
       api.ec2("CreateTags", tag);
     }
-    waiting.until("the move is completed with the tag", REFUSAL, () -> moved(last));
-    testbed.contact().operate(new OperatorCommand.Clear(group.name(), null));
+    poller.until("the move is completed with the tag", MOVE_TIMEOUT, () -> moved(last));
+    testbed.controller().operate(new OperatorCommand.Clear(group.name(), null));
     return "refused without the tag, completed with it";
   }
 
-  private Look<String> refused(String address, long last) throws ClusterClientException {
-    for (JournalEntry entry : testbed.contact().history(20)) {
+  private PollResult<String> refused(String address, long last) throws ClusterClientException {
+    for (JournalEntry entry : testbed.controller().history(20)) {
       if (entry.number() > last
           && entry.happening() instanceof ClusterEvent.AddressMoveRefused stuck
           && stuck.address().equals(address)) {
-        return Look.found(stuck.detail());
+        return PollResult.found(stuck.detail());
       }
     }
-    return Look.missing("the journal has no refusal");
+    return PollResult.missing("the journal has no refusal");
   }
 
-  private Look<Boolean> moved(long last) throws ClusterClientException {
-    return testbed.contact().history(20).stream()
+  private PollResult<Boolean> moved(long last) throws ClusterClientException {
+    return testbed.controller().history(20).stream()
             .anyMatch(entry ->
                 entry.number() > last && entry.happening() instanceof ClusterEvent.OwnerChanged)
-        ? Look.found(true)
-        : Look.missing("the handover is not complete");
+        ? PollResult.found(true)
+        : PollResult.missing("the handover is not complete");
   }
 
   private String snapshot() throws ClusterClientException {
@@ -184,30 +184,30 @@ final class AwsChecks {
     }
     List<String> bad = lines.stream().filter(line -> line.contains("not-rehearsed")).toList();
     if (!bad.isEmpty()) {
-      throw wrong(bad.getFirst());
+      throw failure(bad.getFirst());
     }
     if (lines.isEmpty()) {
-      throw wrong("the function's log has no line 'rehearsed'");
+      throw failure("the function's log has no line 'rehearsed'");
     }
     return "the log says: " + lines.getFirst();
   }
 
-  /** A function with no concurrency is not invoked any more, which is what the alarm is for. */
+  /** Triggers the alarm by setting the concurrency to zero, which stops all invocations. */
   private String silentAlarm() throws ClusterClientException {
     String path =
         "/2017-10-31/functions/%s/concurrency".formatted(installation.deployment().functionName());
     api.lambda(SdkHttpMethod.PUT, path, "{\"ReservedConcurrentExecutions\": 0}");
     try {
       return "mailed: "
-          + waiting.until(
+          + poller.until(
               "the alarm has arrived",
-              ALARM,
+              ALARM_TIMEOUT,
               () ->
                   testbed.alerts().orElseThrow().stream()
                       .filter(subject -> subject.contains("controller-silent"))
                       .findFirst()
-                      .map(Look::found)
-                      .orElseGet(() -> Look.missing("no message about it")));
+                      .map(PollResult::found)
+                      .orElseGet(() -> PollResult.missing("no message about it")));
     } finally {
       api.lambda(SdkHttpMethod.DELETE, path, "");
     }

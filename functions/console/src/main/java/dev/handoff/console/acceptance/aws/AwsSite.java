@@ -7,7 +7,7 @@ import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.CheckResult.Outcome;
 import dev.handoff.console.acceptance.Outputs;
 import dev.handoff.console.acceptance.Poller;
-import dev.handoff.console.acceptance.Poller.Look;
+import dev.handoff.console.acceptance.Poller.PollResult;
 import dev.handoff.console.acceptance.Run;
 import dev.handoff.console.acceptance.Site;
 import dev.handoff.console.acceptance.Testbed;
@@ -35,7 +35,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 
-/** An account of AWS, or a local AWS API server such as moto. */
+/** An AWS account, or a local AWS API server such as moto. */
 public final class AwsSite implements Site {
 
   private static final String LOCAL_ACCOUNT = "123456789012";
@@ -44,7 +44,7 @@ public final class AwsSite implements Site {
   private static final String EMAILS = "emails";
 
   /** The tagging service lists removed resources for a while. */
-  private static final Duration FORGETTING = Duration.ofMinutes(10);
+  private static final Duration DELISTING_TIMEOUT = Duration.ofMinutes(10);
 
   private final Map<String, String> environment;
   private final Region region;
@@ -53,14 +53,14 @@ public final class AwsSite implements Site {
   private final AwsAccess access;
 
   /**
-   * What is installed.
+   * The files to install.
    *
    * @param function the function's zip
    * @param beacon the beacon's package
    * @param emails who gets the alerts; may be empty
    */
   public record Files(Path function, Path beacon, List<String> emails) {
-    /** A run that has begun has copies of its own. */
+    /** A started run has its own copies. */
     public static final Files NONE = new Files(Path.of(""), Path.of(""), List.of());
 
     public Files {
@@ -69,9 +69,9 @@ public final class AwsSite implements Site {
   }
 
   /**
-   * @param environment variables as a process has them
-   * @param endpoint a local API server; null: AWS
-   * @param files {@link Files#NONE} for a run that has begun
+   * @param environment the environment variables
+   * @param endpoint a local API server, or null for AWS
+   * @param files {@link Files#NONE} for a started run
    */
   public AwsSite(
       Map<String, String> environment, Region region, @Nullable String endpoint, Files files) {
@@ -91,7 +91,7 @@ public final class AwsSite implements Site {
     }
   }
 
-  /** Neither a variable nor a profile of this person may lead to AWS. */
+  /** Keeps the user's variables and profiles from reaching real AWS. */
   private void isolate(String server) {
     environment.keySet().removeIf(name -> name.startsWith("AWS_"));
     environment.put("AWS_REGION", region.id());
@@ -117,9 +117,9 @@ public final class AwsSite implements Site {
       // arn:aws:sts::ACCOUNT:…
       return access.caller(region).split(":", -1)[4];
     } catch (NoCredentials e) {
-      throw new ClusterClientException(e.getMessage() + "; " + NoCredentials.MEND, false);
+      throw new ClusterClientException(e.getMessage() + "; " + NoCredentials.FIX, false);
     } catch (SdkException e) {
-      throw new ClusterClientException("AWS does not say who you are: " + e.getMessage(), false);
+      throw new ClusterClientException("cannot get your AWS identity: " + e.getMessage(), false);
     }
   }
 
@@ -154,7 +154,7 @@ public final class AwsSite implements Site {
   @Override
   public List<String> creates() {
     return List.of(
-        "a network of its own with one subnet",
+        "a dedicated network with one subnet",
         "two nodes and a client (3 instances t3.micro, Amazon Linux 2023)",
         "an Elastic IP, a route, and a private IP that move between the nodes",
         "the controller: a function, two tables, a schedule, a topic, two queues, alarms",
@@ -213,16 +213,16 @@ public final class AwsSite implements Site {
       testbed.apply();
       return testbed;
     } catch (Deployment.Malformed e) {
-      throw new IllegalStateException("the module's output 'deployment' is none", e);
+      throw new IllegalStateException("the module's output 'deployment' is invalid", e);
     }
   }
 
-  /** Terraform empties the bucket, and deletes tables with what they hold. */
+  /** Does nothing: Terraform empties the bucket and deletes non-empty tables. */
   @Override
   public void prepareRemoval(Run run, JsonObject outputs) {}
 
   @Override
-  public List<String> remains(String run) throws ClusterClientException {
+  public List<String> remainingResources(String run) throws ClusterClientException {
     List<String> left = new ArrayList<>();
     String account = account();
     try (AwsApi api = new AwsApi(access, region, account, new SystemTime())) {
@@ -230,11 +230,13 @@ public final class AwsSite implements Site {
       new Poller(new SystemTime())
           .until(
               "AWS lists nothing of this run",
-              FORGETTING,
+              DELISTING_TIMEOUT,
               () -> {
                 left.clear();
                 left.addAll(resources.all());
-                return left.isEmpty() ? Look.found(true) : Look.missing(left.toString());
+                return left.isEmpty()
+                    ? PollResult.found(true)
+                    : PollResult.missing(left.toString());
               });
     } catch (ClusterClientException e) {
       if (left.isEmpty()) {
@@ -245,7 +247,7 @@ public final class AwsSite implements Site {
   }
 
   @Override
-  public List<CheckResult> forPeople(Run run) {
+  public List<CheckResult> manualChecks(Run run) {
     String emails = run.variables().getOrDefault(EMAILS, "[]");
     return List.of(
         new CheckResult(

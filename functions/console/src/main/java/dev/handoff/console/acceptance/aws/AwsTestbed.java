@@ -34,13 +34,13 @@ import java.util.function.Consumer;
 /** Instances of an account, and the function that AWS runs. */
 final class AwsTestbed implements Testbed {
 
-  /** The units of a node, as the Terraform module has them. */
+  /** A node's units, as named in the Terraform module. */
   private static final String SERVICE = "handoff-acceptance";
 
   private static final String BEACON = "handoff-beacon";
 
   private static final String PRINT_TIME = "date +%s.%N; ";
-  private static final Duration POWER = Duration.ofSeconds(5);
+  private static final Duration POWER_POLL_INTERVAL = Duration.ofSeconds(5);
   private static final int POWER_ATTEMPTS = 60;
 
   private final AwsInstallation installation;
@@ -87,13 +87,13 @@ final class AwsTestbed implements Testbed {
     return "http://" + address + "/";
   }
 
-  /** Stores the spec; repeating that changes nothing. */
+  /** Stores the spec. Idempotent. */
   void apply() throws ClusterClientException {
     Poller.forPermissions(time, () -> client.operate(new OperatorCommand.Apply(spec)));
   }
 
   @Override
-  public ClusterClient contact() {
+  public ClusterClient controller() {
     return client;
   }
 
@@ -126,7 +126,7 @@ final class AwsTestbed implements Testbed {
         api.ec2("StopInstances", Map.of("InstanceId.1", instance(node), "Force", "true"));
         yield now;
       }
-      default -> throw new IllegalArgumentException(failure + " is no failure of a node");
+      default -> throw new IllegalArgumentException(failure + " is not a node failure");
     };
   }
 
@@ -139,18 +139,18 @@ final class AwsTestbed implements Testbed {
               "systemctl set-property --runtime " + BEACON + " IPAddressDeny= IPAddressAllow=");
       case NODE_STOPPED -> start(instance(node));
       default -> {
-        // The beacon starts a killed service again when it is its turn.
+        // The beacon restarts a killed service when it is needed.
       }
     }
   }
 
-  /** An instance that is still stopping cannot be started. */
+  /** Starts an instance once it has stopped. An earlier start would fail. */
   private void start(String instance) throws ClusterClientException {
     for (int attempt = 1; !state(instance).equals("stopped"); attempt++) {
       if (attempt == POWER_ATTEMPTS) {
         throw new ClusterClientException(instance + " does not stop", false);
       }
-      time.pause(POWER);
+      time.pause(POWER_POLL_INTERVAL);
     }
     api.ec2("StartInstances", Map.of("InstanceId.1", instance));
   }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When EC2 accepted calls that move addresses, from CloudTrail. It has them some minutes later, and
- * notes whole seconds.
+ * The times at which EC2 accepted address moves, from CloudTrail. It lags by minutes and records
+ * whole seconds.
  */
 final class CallHistory implements AcceptedCalls {
 
@@ -25,7 +25,7 @@ final class CallHistory implements AcceptedCalls {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** What identifies each address in the parameters of a call, by its name. */
+  /** Maps an address name to its identifier in call parameters. */
   private final Map<String, String> marks;
 
   private final List<Call> calls;
@@ -37,7 +37,7 @@ final class CallHistory implements AcceptedCalls {
     this.calls = calls;
   }
 
-  /** Reads what CloudTrail has by now. */
+  /** Reads the events available so far. */
   static CallHistory read(AwsApi api, List<Address> addresses, Instant from)
       throws ClusterClientException {
     List<Call> calls = new ArrayList<>();

@@ -35,12 +35,12 @@ import java.util.function.Consumer;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * The lab, on what Terraform has created on a local API server: real beacon processes stand in for
- * the instances, and this process for the function.
+ * The lab on resources that Terraform created on a local API server. Real beacon processes replace
+ * the instances, and this process replaces the function.
  */
 final class LocalTestbed implements Testbed {
 
-  /** The service that a failure breaks, as the module's spec calls it. */
+  /** The service to kill, as named in the module's spec. */
   private static final String SERVICE = "web";
 
   private static final int ATTEMPTS = 5;
@@ -68,26 +68,26 @@ final class LocalTestbed implements Testbed {
   }
 
   /**
-   * Starts the nodes of a cluster whose addresses are on an API server. On a busy machine the first
-   * answers of local servers may take longer than the controller waits: then it begins again.
+   * Starts the nodes of a cluster whose addresses are on an API server. Retries, because the first
+   * responses of local servers may time out on a busy machine.
    */
   static LocalTestbed start(
-      ClusterSpec spec, AwsApiServer place, AlertQueue alerts, Consumer<String> progress)
+      ClusterSpec spec, AwsApiServer apiServer, AlertQueue alerts, Consumer<String> progress)
       throws ClusterClientException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return startOnce(spec, place, alerts, progress);
+        return startOnce(spec, apiServer, alerts, progress);
       } catch (ClusterClientException e) {
         if (attempt == ATTEMPTS) {
           throw e;
         }
-        progress.accept(e.getMessage() + "; trying again");
+        progress.accept(e.getMessage() + "; retrying");
       }
     }
   }
 
   private static LocalTestbed startOnce(
-      ClusterSpec spec, AwsApiServer place, AlertQueue alerts, Consumer<String> progress)
+      ClusterSpec spec, AwsApiServer apiServer, AlertQueue alerts, Consumer<String> progress)
       throws ClusterClientException {
     try {
       Lab lab =
@@ -95,31 +95,32 @@ final class LocalTestbed implements Testbed {
               spec,
               Set.of(),
               (mails, urgent, machines) ->
-                  new AwsCloud(place, new AwsCloud.Listeners(mails, urgent, progress, machines)),
+                  new AwsCloud(
+                      apiServer, new AwsCloud.Listeners(mails, urgent, progress, machines)),
               Duration.ofMinutes(1),
-              new TroublesOnly(progress));
+              new ErrorListener(progress));
       return new LocalTestbed(lab, alerts);
     } catch (IOException | SdkException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
 
-  /** The journal and the alerts are read from where they arrive. */
-  private record TroublesOnly(Consumer<String> progress) implements LabListener {
+  /** Reports only errors. Journal and alerts are read at their destination. */
+  private record ErrorListener(Consumer<String> progress) implements LabListener {
     @Override
-    public void happened(JournalEntry entry) {}
+    public void onEvent(JournalEntry entry) {}
 
     @Override
-    public void alerted(Alert alert) {}
+    public void onAlert(Alert alert) {}
 
     @Override
-    public void troubled(String what) {
+    public void onError(String what) {
       progress.accept(what);
     }
   }
 
   @Override
-  public ClusterClient contact() {
+  public ClusterClient controller() {
     return client;
   }
 
@@ -136,7 +137,7 @@ final class LocalTestbed implements Testbed {
           case SERVICE_KILLED -> new ScenarioStep.Kill(node, SERVICE);
           case STORE_CUT_OFF -> new ScenarioStep.Cut(node, Link.STORE);
           case NODE_STOPPED -> new ScenarioStep.StopNode(node);
-          default -> throw new IllegalArgumentException(failure + " is no failure of a node");
+          default -> throw new IllegalArgumentException(failure + " is not a node failure");
         });
     return now;
   }
@@ -147,7 +148,7 @@ final class LocalTestbed implements Testbed {
       case STORE_CUT_OFF -> perform(new ScenarioStep.Join(node, Link.STORE));
       case NODE_STOPPED -> perform(new ScenarioStep.StartNode(node));
       default -> {
-        // The beacon starts a killed service again when it is its turn.
+        // The beacon restarts a killed service when it is needed.
       }
     }
   }

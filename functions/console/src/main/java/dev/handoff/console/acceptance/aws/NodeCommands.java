@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Runs shell commands as root on instances, by Systems Manager's Run Command: it needs neither a
- * key nor an open port, and CloudTrail notes each command.
+ * Runs shell commands as root on instances through Systems Manager's Run Command. It needs no key
+ * or open port, and CloudTrail logs each command.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/systems-manager/latest/APIReference/API_SendCommand.html">SendCommand</a>
@@ -25,7 +25,7 @@ final class NodeCommands {
    */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  private static final Set<String> UNDER_WAY = Set.of("Pending", "InProgress", "Delayed", "");
+  private static final Set<String> IN_PROGRESS = Set.of("Pending", "InProgress", "Delayed", "");
 
   private final AwsApi api;
   private final Time time;
@@ -36,10 +36,10 @@ final class NodeCommands {
   }
 
   /**
-   * Runs it and waits for its end.
+   * Runs a script and waits for it.
    *
-   * @return what it printed, the first 24,000 characters
-   * @throws Failure if it cannot be run, or ends with another code than 0
+   * @return the first 24,000 characters of its output
+   * @throws ClusterClientException if it cannot run or exits with a non-zero code
    */
   String run(String instance, String script) throws ClusterClientException {
     long end = time.nanos() + TIMEOUT.toNanos();
@@ -51,7 +51,7 @@ final class NodeCommands {
       if (status.equals("Success")) {
         return text(invocation, "StandardOutputContent");
       }
-      if (!UNDER_WAY.contains(status)) {
+      if (!IN_PROGRESS.contains(status)) {
         throw new ClusterClientException(
             "a command on %s ended with %s: %s"
                 .formatted(instance, status, text(invocation, "StandardErrorContent").strip()),
@@ -59,12 +59,12 @@ final class NodeCommands {
       }
       if (time.nanos() > end) {
         throw new ClusterClientException(
-            "a command on " + instance + " takes more than " + TIMEOUT, false);
+            "a command on " + instance + " timed out after " + TIMEOUT, false);
       }
     }
   }
 
-  /** An instance that has just booted is not known to Systems Manager yet. */
+  /** Sends the command. Retries until Systems Manager knows a newly booted instance. */
   private String send(String instance, String script, long end) throws ClusterClientException {
     JsonObject commands = new JsonObject();
     commands.add("commands", list(script));
@@ -88,7 +88,7 @@ final class NodeCommands {
     }
   }
 
-  /** Empty until the service knows the command that it has just taken. */
+  /** Returns an empty object until the new command is visible. */
   private JsonObject invocation(String command, String instance) throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("CommandId", command);

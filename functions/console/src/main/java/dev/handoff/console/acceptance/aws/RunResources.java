@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.regions.PartitionMetadata;
 
-/** Finds what a run has created in an account: by its tag, or by names that are derived from it. */
+/** Finds a run's resources in an account, by tag or by derived name. */
 final class RunResources implements Unrecorded.Ids {
 
-  /** How EC2 lists things: the call, its list, the id of an item, and the state of one. */
+  /** An EC2 list call, and its element names for the list, item id and item state. */
   private record Listing(String action, String set, String id, String state) {}
 
   private static final Map<String, Listing> EC2 =
@@ -80,7 +80,7 @@ final class RunResources implements Unrecorded.Ids {
               "arn:%s:sns:%s:%s:%s"
                   .formatted(partition(), api.region().id(), account, text(planned, "name"));
           case "aws_sqs_queue" -> queue(text(planned, "name"));
-          // The rest is a part of one of these, and is removed with it.
+          // Other types belong to one of these and are removed with it.
           default -> null;
         });
   }
@@ -119,7 +119,7 @@ final class RunResources implements Unrecorded.Ids {
     return ids;
   }
 
-  /** Instances that are not terminated; empty name: all of them. */
+  /** Lists non-terminated instances. An empty name matches all. */
   private List<String> instances(String name) throws ClusterClientException {
     List<String> ids = new ArrayList<>();
     for (Xml reservation : api.ec2("DescribeInstances", filters(name)).items("reservationSet")) {
@@ -143,7 +143,7 @@ final class RunResources implements Unrecorded.Ids {
     return filters;
   }
 
-  /** Everything that carries the run's tag and is not gone, by id or ARN. */
+  /** Returns the id or ARN of every existing resource with the run's tag. */
   List<String> all() throws ClusterClientException {
     List<String> all = new ArrayList<>(instances(""));
     for (Listing listing : EC2.values()) {
@@ -161,7 +161,7 @@ final class RunResources implements Unrecorded.Ids {
     JsonObject found = api.call(Service.TAGGING, "GetResources", parameters);
     for (JsonElement each : found.getAsJsonArray("ResourceTagMappingList")) {
       String arn = each.getAsJsonObject().get("ResourceARN").getAsString();
-      // For EC2's resources the calls above know which ones are gone.
+      // The calls above already cover EC2 and exclude deleted resources.
       if (!arn.contains(":ec2:")) {
         all.add(arn);
       }

@@ -53,7 +53,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
 
   private static final String NO_RUN = ": no unfinished run is there";
 
-  @Mixin private final AcceptanceSite where;
+  @Mixin private final AcceptanceSite siteOptions;
 
   @Option(
       names = "--folder",
@@ -65,7 +65,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
   @Option(names = "--yes", description = "create everything without a question")
   private boolean agreed;
 
-  @ArgGroup private @Nullable Former former;
+  @ArgGroup private @Nullable RecoveryOptions recovery;
 
   @Option(names = "--json", description = "print the report as one JSON object")
   private boolean json;
@@ -76,11 +76,11 @@ public final class AcceptanceCommand implements Callable<Integer> {
 
   public AcceptanceCommand(Map<String, String> environment) {
     this.environment = environment;
-    this.where = new AcceptanceSite(environment);
+    this.siteOptions = new AcceptanceSite(environment);
   }
 
-  /** What to do with a run that was killed. */
-  static final class Former {
+  /** Options for a killed run. */
+  static final class RecoveryOptions {
     @Option(names = "--resume", description = "continue a run that was interrupted or killed")
     boolean resume;
 
@@ -96,36 +96,37 @@ public final class AcceptanceCommand implements Callable<Integer> {
                 new InvalidInput(
                     "neither terraform nor tofu is on the PATH; install Terraform 1.9 or later:"
                         + " https://developer.hashicorp.com/terraform/install"));
-    return former == null ? begin(terraform) : carryOn(terraform, former.destroy);
+    return recovery == null ? begin(terraform) : continueRun(terraform, recovery.destroy);
   }
 
-  /** Leaves no folder behind when the input is wrong, or the answer is no. */
+  /** Starts a run. Leaves no folder if the input is invalid or the user declines. */
   private int begin(Path terraform) throws InvalidInput, ClusterClientException {
     if (Files.exists(folder)) {
       try (RunFolder opened = RunFolder.open(folder)) {
-        checkIsOver(opened);
+        requireFinished(opened);
       }
     }
-    Site site = where.site(null);
+    Site site = siteOptions.site(null);
     Run run = Run.begin(site.target(), new SystemTime().now());
-    if (!isAgreed(run, site)) {
+    if (!confirm(run, site)) {
       err().println("nothing was created");
       return ExitCode.BAD_INPUT;
     }
     try (RunFolder opened = RunFolder.open(folder)) {
-      checkIsOver(opened);
-      return carryOn(opened.begin(run, site, where.infra()), site, opened, terraform, false);
+      requireFinished(opened);
+      return continueRun(
+          opened.begin(run, site, siteOptions.infra()), site, opened, terraform, false);
     }
   }
 
-  private int carryOn(Path terraform, boolean onlyRemove)
+  private int continueRun(Path terraform, boolean onlyRemove)
       throws InvalidInput, ClusterClientException {
     if (!Files.exists(folder)) {
       throw new InvalidInput(folder + NO_RUN);
     }
     try (RunFolder opened = RunFolder.open(folder)) {
       Run run = unfinished(opened).orElseThrow(() -> new InvalidInput(folder + NO_RUN));
-      return carryOn(run, where.site(run), opened, terraform, onlyRemove);
+      return continueRun(run, siteOptions.site(run), opened, terraform, onlyRemove);
     }
   }
 
@@ -133,7 +134,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
     return opened.read().filter(run -> run.phase() != Phase.REMOVED);
   }
 
-  private void checkIsOver(RunFolder opened) throws InvalidInput {
+  private void requireFinished(RunFolder opened) throws InvalidInput {
     Optional<Run> found = unfinished(opened);
     if (found.isPresent()) {
       throw new InvalidInput(
@@ -142,8 +143,8 @@ public final class AcceptanceCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints what would be done, and asks. */
-  private boolean isAgreed(Run run, Site site) throws InvalidInput {
+  /** Prints the plan and asks for confirmation. */
+  private boolean confirm(Run run, Site site) throws InvalidInput {
     Cost cost = site.hourlyCost();
     err()
         .printf(
@@ -152,7 +153,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
     site.creates().forEach(line -> err().println("  - " + line));
     err()
         .printf(
-            "It takes about %s. In the end everything is removed.%n",
+            "It takes about %s. Everything is removed afterwards.%n",
             DurationFormat.describe(site.expected()));
     err()
         .printf(
@@ -173,11 +174,11 @@ public final class AcceptanceCommand implements Callable<Integer> {
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     } catch (IOException e) {
-      throw new InvalidInput("no answer can be read; use --yes: " + e);
+      throw new InvalidInput("cannot read the answer; use --yes: " + e);
     }
   }
 
-  private int carryOn(Run run, Site site, RunFolder opened, Path terraform, boolean onlyRemove)
+  private int continueRun(Run run, Site site, RunFolder opened, Path terraform, boolean onlyRemove)
       throws InvalidInput, ClusterClientException {
     if (!site.target().equals(run.target())) {
       throw new InvalidInput(
@@ -197,7 +198,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
                 },
                 new SystemTime()));
     try (RemovalAtExit _ = new RemovalAtExit()) {
-      Run ended = onlyRemove ? acceptance.remove() : acceptance.toItsEnd();
+      Run ended = onlyRemove ? acceptance.remove() : acceptance.complete();
       return report(AcceptanceReport.of(ended, site), opened);
     } catch (ClusterClientException e) {
       throw new ClusterClientException(
@@ -207,9 +208,9 @@ public final class AcceptanceCommand implements Callable<Integer> {
     }
   }
 
-  /** When the process has to end, the run is interrupted and first removes everything. */
+  /** Interrupts the run on shutdown and waits until it has removed everything. */
   private static final class RemovalAtExit implements AutoCloseable {
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch finished = new CountDownLatch(1);
     private final Thread run = Thread.currentThread();
 
     RemovalAtExit() {
@@ -219,7 +220,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
     private void interrupt() {
       run.interrupt();
       try {
-        over.await();
+        finished.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -227,7 +228,7 @@ public final class AcceptanceCommand implements Callable<Integer> {
 
     @Override
     public void close() {
-      over.countDown();
+      finished.countDown();
     }
   }
 

@@ -25,13 +25,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import software.amazon.awssdk.regions.Region;
 
-/** Where an acceptance run takes place, and what it installs there. */
+/** Options for the target of an acceptance run and the files to install. */
 final class AcceptanceSite {
 
   private static final String HOME = "handoff.home";
   private static final int CONNECT_MILLIS = 5_000;
 
-  /** The rule of the Terraform modules. */
+  /** Matches the rule in the Terraform modules. */
   private static final Pattern EMAIL = Pattern.compile("[^@\\s]+@[^@\\s]+");
 
   @Option(
@@ -77,7 +77,7 @@ final class AcceptanceSite {
 
   @Mixin private final OracleOptions oracle = new OracleOptions();
 
-  /** What only Oracle Cloud needs to know. */
+  /** Options for Oracle Cloud only. */
   static final class OracleOptions {
     @Option(
         names = "--compartment",
@@ -108,10 +108,10 @@ final class AcceptanceSite {
   }
 
   /**
-   * What the options name.
+   * Returns the selected site.
    *
-   * @param former the run to continue, which knows its region and endpoint; null: a new one
-   * @throws Failure if a new run is to use a local server that does not answer
+   * @param former the run to resume, which supplies region and endpoint; null for a new run
+   * @throws ClusterClientException if a new run's local server is unreachable
    */
   Site site(@Nullable Run former) throws InvalidInput, ClusterClientException {
     if (former != null) {
@@ -135,7 +135,7 @@ final class AcceptanceSite {
       checkLocal(endpoint);
     }
     if (oracle.compartment != null || oracle.image != null || oracle.homeRegion != null) {
-      throw new InvalidInput("--compartment, --image and --home-region go with --cloud oci");
+      throw new InvalidInput("--compartment, --image and --home-region require --cloud oci");
     }
     AwsSite.Files files =
         begun
@@ -145,14 +145,14 @@ final class AcceptanceSite {
                 beacon(),
                 emails);
     if (endpoint != null && !begun) {
-      checkAnswers(URI.create(endpoint));
+      checkReachable(URI.create(endpoint));
     }
     return new AwsSite(environment, region(), endpoint, files);
   }
 
   private Site oci(@Nullable Run former) throws InvalidInput {
     if (endpoint != null || function != null) {
-      throw new InvalidInput("--endpoint and --function go with --cloud aws");
+      throw new InvalidInput("--endpoint and --function require --cloud aws");
     }
     String compartment = former == null ? oracle.compartment : former.target().account();
     if (region == null || compartment == null) {
@@ -171,7 +171,7 @@ final class AcceptanceSite {
             : OciSite.Files.NONE);
   }
 
-  /** The same rule as for the lab: a run on a local server never reaches AWS itself. */
+  /** Rejects a real AWS endpoint, as the lab does. */
   private static void checkLocal(String endpoint) throws InvalidInput {
     try {
       AwsApiServer.check(endpoint);
@@ -180,8 +180,8 @@ final class AcceptanceSite {
     }
   }
 
-  /** Terraform would try for minutes, and then blame each resource. */
-  private static void checkAnswers(URI server) throws ClusterClientException {
+  /** Fails fast. Terraform would retry for minutes, then fail each resource. */
+  private static void checkReachable(URI server) throws ClusterClientException {
     int standard = "https".equals(server.getScheme()) ? 443 : 80;
     int port = server.getPort() < 0 ? standard : server.getPort();
     try (Socket socket = new Socket()) {
@@ -241,7 +241,7 @@ final class AcceptanceSite {
     return Path.of(System.getProperty(HOME, "")).toAbsolutePath();
   }
 
-  /** The folder with the Terraform modules and the policies. */
+  /** Returns the folder with the Terraform modules and policies. */
   Path infra() throws InvalidInput {
     Path infra = home().resolve("infra");
     if (!Files.isDirectory(infra.resolve("terraform/acceptance"))) {

@@ -2,7 +2,7 @@ package dev.handoff.console.acceptance.oci;
 
 import dev.handoff.console.acceptance.NodeClock;
 import dev.handoff.console.acceptance.Poller;
-import dev.handoff.console.acceptance.Poller.Look;
+import dev.handoff.console.acceptance.Poller.PollResult;
 import dev.handoff.controller.port.Time;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
@@ -17,52 +17,51 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Objects by which the run sends orders to its machines and gets their answers. Each has a URL of
- * its own that needs no credentials. The machines' side is {@code orders.sh} of the Terraform
- * module.
+ * Objects that carry orders to the run's machines, and their replies. Each has its own URL that
+ * needs no credentials. The machines run {@code orders.sh} from the Terraform module.
  */
 final class Messages implements AutoCloseable {
 
-  private static final Duration CALL = Duration.ofSeconds(10);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A machine looks each second, and carries an order out at once. */
-  private static final Duration ANSWER = Duration.ofMinutes(1);
+  /** A machine polls every second and executes an order immediately. */
+  private static final Duration REPLY_TIMEOUT = Duration.ofMinutes(1);
 
   private final Map<String, URI> urls;
-  private final Poller waiting;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CALL).build();
+  private final Poller poller;
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CALL_TIMEOUT).build();
 
   /**
    * @param urls by the name of a machine
    */
   Messages(Map<String, URI> urls, Time time) {
     this.urls = Map.copyOf(urls);
-    this.waiting = new Poller(time);
+    this.poller = new Poller(time);
   }
 
   /**
-   * Gives an order, and waits until it was carried out.
+   * Sends an order and waits until it is executed.
    *
-   * @param word one that {@code orders.sh} knows
-   * @return when that was, on the machine's clock
+   * @param command a command of {@code orders.sh}
+   * @return the execution time on the machine's clock
    */
-  Instant order(String machine, String word) throws ClusterClientException {
+  Instant order(String machine, String command) throws ClusterClientException {
     String id = UUID.randomUUID().toString();
     send(
         HttpRequest.newBuilder(urls.get(machine))
-            .PUT(HttpRequest.BodyPublishers.ofString("order " + id + " " + word)));
-    return waiting.until(
-        machine + " has carried out the order '" + word + "'",
-        ANSWER,
+            .PUT(HttpRequest.BodyPublishers.ofString("order " + id + " " + command)));
+    return poller.until(
+        machine + " has carried out the order '" + command + "'",
+        REPLY_TIMEOUT,
         () -> {
           String[] answer = read(machine).strip().split(" ", -1);
           return answer.length == 3 && answer[0].equals("done") && answer[1].equals(id)
-              ? Look.found(NodeClock.read(answer[2]))
-              : Look.missing("no answer yet");
+              ? PollResult.found(NodeClock.read(answer[2]))
+              : PollResult.missing("no answer yet");
         });
   }
 
-  /** What lies there now. */
+  /** Returns the object's content. */
   String read(String machine) throws ClusterClientException {
     return send(HttpRequest.newBuilder(urls.get(machine)).GET());
   }
@@ -70,14 +69,14 @@ final class Messages implements AutoCloseable {
   private String send(HttpRequest.Builder request) throws ClusterClientException {
     try {
       HttpResponse<String> answer =
-          http.send(request.timeout(CALL).build(), BodyHandlers.ofString());
+          http.send(request.timeout(CALL_TIMEOUT).build(), BodyHandlers.ofString());
       if (answer.statusCode() / 100 != 2) {
         throw new ClusterClientException(
-            "the object of a machine: status " + answer.statusCode(), false);
+            "a machine's message object returned status " + answer.statusCode(), false);
       }
       return answer.body();
     } catch (IOException e) {
-      throw new ClusterClientException("the object of a machine cannot be reached: " + e, false);
+      throw new ClusterClientException("a machine's message object is unreachable: " + e, false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while talking to a machine", e);

@@ -41,7 +41,7 @@ public final class OciSite implements Site {
 
   private static final String BEACON = "handoff-beacon.rpm";
 
-  /** A run is over long before; then its URLs are good for nothing. */
+  /** The URLs expire after this time, long after a run ends. */
   private static final Duration URLS_VALID = Duration.ofDays(1);
 
   private final Map<String, String> environment;
@@ -49,21 +49,21 @@ public final class OciSite implements Site {
   private final Files files;
 
   /**
-   * Where it is.
+   * The run's location.
    *
    * @param homeRegion where the tenancy's groups and policies are made
    */
   public record Place(String region, String homeRegion, String compartment) {}
 
   /**
-   * What is installed.
+   * The files to install.
    *
    * @param image the function's, with its tag, in OCIR
    * @param beacon the beacon's package
    * @param emails who gets the alerts; may be empty
    */
   public record Files(String image, Path beacon, List<String> emails) {
-    /** A run that has begun has copies of its own. */
+    /** A started run has its own copies. */
     public static final Files NONE = new Files("", Path.of(""), List.of());
 
     public Files {
@@ -72,8 +72,8 @@ public final class OciSite implements Site {
   }
 
   /**
-   * @param environment variables as a process has them
-   * @param files {@link Files#NONE} for a run that has begun
+   * @param environment the environment variables
+   * @param files {@link Files#NONE} for a started run
    */
   public OciSite(Map<String, String> environment, Place place, Files files) {
     this.environment = Map.copyOf(environment);
@@ -89,7 +89,7 @@ public final class OciSite implements Site {
     }
   }
 
-  /** The compartment is the narrowest thing that a run belongs to. */
+  /** Returns the compartment, which is the narrowest scope of a run. */
   @Override
   public Run.Target target() throws ClusterClientException {
     credentials();
@@ -129,7 +129,7 @@ public final class OciSite implements Site {
   @Override
   public List<String> creates() {
     return List.of(
-        "a network of its own with one subnet",
+        "a dedicated network with one subnet",
         "two nodes and a client (3 instances VM.Standard.E4.Flex of 1 OCPU and 4 GB, Oracle Linux"
             + " 9)",
         "a private IP, a reserved public IP, and a route that move between the nodes",
@@ -153,8 +153,8 @@ public final class OciSite implements Site {
   }
 
   /**
-   * Names are not unique on Oracle Cloud: a resource that is not recorded cannot be found by its
-   * name.
+   * Finds nothing: names are not unique on Oracle Cloud, so they cannot identify an unrecorded
+   * resource.
    */
   @Override
   public Unrecorded.Ids ids(String run) {
@@ -173,11 +173,11 @@ public final class OciSite implements Site {
       OciDeployment deployment = Deployments.onOci(outputs.toString());
       return new OciInstallation(deployment, credentials(), environment);
     } catch (Deployment.Malformed e) {
-      throw new IllegalStateException("the module's output 'deployment' is none", e);
+      throw new IllegalStateException("the module's output 'deployment' is invalid", e);
     }
   }
 
-  /** Terraform refuses to delete a bucket that is not empty: the state of the cluster is in it. */
+  /** Empties the cluster state bucket, because Terraform refuses to delete a non-empty bucket. */
   @Override
   public void prepareRemoval(Run run, JsonObject outputs) throws ClusterClientException {
     if (!outputs.has("deployment")) {
@@ -188,7 +188,7 @@ public final class OciSite implements Site {
       String bucket = installation.deployment().name();
       if (!bucket.equals(run.id())) {
         throw new ClusterClientException(
-            "the bucket " + bucket + " is not one of the run " + run.id(), true);
+            "the bucket " + bucket + " does not belong to run " + run.id(), true);
       }
       empty(installation.objectStorage(), namespace, bucket);
     } catch (BmcException e) {
@@ -196,7 +196,7 @@ public final class OciSite implements Site {
         throw new ClusterClientException(
             "the run's bucket cannot be emptied: " + e.getMessage(), false);
       }
-      // It is gone already.
+      // Already deleted.
     }
   }
 
@@ -222,23 +222,25 @@ public final class OciSite implements Site {
     }
   }
 
-  /** Terraform's state is all that is asked. */
+  /** Returns nothing: only Terraform's state is checked. */
   @Override
-  public List<String> remains(String run) {
+  public List<String> remainingResources(String run) {
     return List.of();
   }
 
   @Override
-  public List<CheckResult> forPeople(Run run) {
+  public List<CheckResult> manualChecks(Run run) {
     Map<AcceptanceCheck, String> rows = new HashMap<>();
-    rows.put(AcceptanceCheck.MAIL, "Notifications delivers to people only: did the alerts arrive?");
+    rows.put(
+        AcceptanceCheck.MAIL,
+        "a run cannot subscribe to Notifications: check that the alerts arrived");
     rows.put(
         AcceptanceCheck.FIRST_ANSWER,
         "run 'handoff status' on an installation that was idle for a night");
-    rows.put(AcceptanceCheck.HOURLY_SCHEDULE, "look into the function's log at the full hour");
+    rows.put(AcceptanceCheck.HOURLY_SCHEDULE, "check the function's log on the hour");
     rows.put(
         AcceptanceCheck.ABSENT_BEATS_ALARM,
-        "stop all beacons of an installation and look into the log");
+        "stop all beacons of an installation and check the log");
     List<CheckResult> results = new ArrayList<>();
     rows.forEach((check, what) -> results.add(new CheckResult(check, Outcome.FOR_A_PERSON, what)));
     return results;

@@ -11,7 +11,7 @@ import dev.handoff.console.acceptance.Failover.AcceptedCalls;
 import dev.handoff.console.acceptance.LocalClient;
 import dev.handoff.console.acceptance.Outputs;
 import dev.handoff.console.acceptance.Poller;
-import dev.handoff.console.acceptance.Poller.Look;
+import dev.handoff.console.acceptance.Poller.PollResult;
 import dev.handoff.console.acceptance.RemoteClient;
 import dev.handoff.console.acceptance.Testbed;
 import dev.handoff.console.doctor.OciDoctor;
@@ -39,13 +39,13 @@ import java.util.function.Consumer;
 /** Instances of a tenancy, and the function that Oracle runs. */
 final class OciTestbed implements Testbed {
 
-  private static final Duration POWER = Duration.ofMinutes(10);
+  private static final Duration POWER_TIMEOUT = Duration.ofMinutes(10);
 
   private final OciInstallation installation;
   private final ClusterClient client;
   private final ClusterSpec spec;
   private final Messages messages;
-  private final Poller waiting;
+  private final Poller poller;
   private final ProbeClient publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
 
@@ -56,7 +56,7 @@ final class OciTestbed implements Testbed {
     this.installation = installation;
     this.spec = spec;
     this.client = new InstallationClient(installation, spec.cluster());
-    this.waiting = new Poller(installation.time());
+    this.poller = new Poller(installation.time());
     Map<String, URI> urls = new HashMap<>();
     outputs
         .getAsJsonObject("messages")
@@ -83,14 +83,14 @@ final class OciTestbed implements Testbed {
     };
   }
 
-  /** Stores the spec; repeating that changes nothing. */
+  /** Stores the spec. Idempotent. */
   void apply() throws ClusterClientException {
     Poller.forPermissions(
         installation.time(), () -> client.operate(new OperatorCommand.Apply(spec)));
   }
 
   @Override
-  public ClusterClient contact() {
+  public ClusterClient controller() {
     return client;
   }
 
@@ -109,7 +109,7 @@ final class OciTestbed implements Testbed {
         power(node, "STOP");
         yield now;
       }
-      default -> throw new IllegalArgumentException(failure + " is no failure of a node");
+      default -> throw new IllegalArgumentException(failure + " is not a node failure");
     };
   }
 
@@ -118,11 +118,11 @@ final class OciTestbed implements Testbed {
     switch (failure) {
       case STORE_CUT_OFF -> messages.order(node, "join");
       case NODE_STOPPED -> {
-        waiting.until(node + " is stopped", POWER, () -> stopped(node));
+        poller.until(node + " is stopped", POWER_TIMEOUT, () -> stopped(node));
         power(node, "START");
       }
       default -> {
-        // The beacon starts a killed service again when it is its turn.
+        // The beacon restarts a killed service when it is needed.
       }
     }
   }
@@ -143,7 +143,7 @@ final class OciTestbed implements Testbed {
     }
   }
 
-  private Look<Boolean> stopped(String node) throws ClusterClientException {
+  private PollResult<Boolean> stopped(String node) throws ClusterClientException {
     try {
       LifecycleState state =
           installation
@@ -151,20 +151,22 @@ final class OciTestbed implements Testbed {
               .getInstance(GetInstanceRequest.builder().instanceId(instance(node)).build())
               .getInstance()
               .getLifecycleState();
-      return state == LifecycleState.Stopped ? Look.found(true) : Look.missing("it is " + state);
+      return state == LifecycleState.Stopped
+          ? PollResult.found(true)
+          : PollResult.missing("it is " + state);
     } catch (BmcException e) {
       throw new ClusterClientException(
           "the state of " + node + " cannot be read: " + e.getMessage(), false);
     }
   }
 
-  /** Oracle's Audit service would know, and is not asked. */
+  /** Returns no times: Oracle's Audit service is not queried. */
   @Override
   public AcceptedCalls acceptedCalls() {
     return (address, from, until) -> Optional.empty();
   }
 
-  /** Notifications delivers to people, functions and web hooks, and to no queue. */
+  /** Returns empty: Notifications delivers to users, functions and webhooks, not queues. */
   @Override
   public Optional<List<String>> alerts() {
     return Optional.empty();

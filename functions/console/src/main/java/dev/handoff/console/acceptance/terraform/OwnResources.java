@@ -13,8 +13,8 @@ public final class OwnResources {
   private final String run;
 
   /**
-   * @param tag its key, which everything of a run has
-   * @param run its value
+   * @param tag the tag key on all of a run's resources
+   * @param run the tag value
    */
   public OwnResources(String tag, String run) {
     this.tag = tag;
@@ -22,10 +22,10 @@ public final class OwnResources {
   }
 
   /**
-   * Resources of a plan that could have the tag in the cloud, and have none or another run's. What
-   * cannot have tags (a route, an attachment) is a part of something that can.
+   * Returns the plan's taggable resources that lack this run's tag. Untaggable resources (routes,
+   * attachments) belong to a taggable one.
    *
-   * @param plan with the state as it was just read from the cloud
+   * @param plan a plan with refreshed state
    */
   public List<String> foreign(JsonObject plan) {
     List<String> foreign = new ArrayList<>();
@@ -48,8 +48,8 @@ public final class OwnResources {
   }
 
   /**
-   * AWS's provider calls all tags {@code tags_all}, Oracle's {@code freeform_tags}. On Oracle Cloud
-   * the installation's own tag is enough, which has the run's name as well.
+   * Checks {@code tags_all} (AWS) or {@code freeform_tags} (Oracle). On Oracle Cloud the
+   * installation's tag is enough, because it also holds the run's name.
    */
   private boolean isOwn(JsonObject values) {
     if (values.has("tags_all")) {

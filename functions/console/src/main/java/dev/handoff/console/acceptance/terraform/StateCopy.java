@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * A copy of Terraform's state. Terraform writes its file in place: killed while it does so, it
- * leaves half a file that it refuses to read again.
+ * A backup of Terraform's state. Terraform writes the file in place, so a kill can leave a
+ * truncated file that it refuses to read.
  */
 final class StateCopy {
 
@@ -23,12 +23,12 @@ final class StateCopy {
     this.copy = module.resolve("terraform.tfstate.good");
   }
 
-  /** Replaces the copy, unless the file is being written just now. */
+  /** Updates the backup, unless the file is being written. */
   void take() {
     try {
       if (Files.exists(state)) {
         String text = Files.readString(state);
-        if (isWhole(text)) {
+        if (isComplete(text)) {
           Path next = Files.writeString(copy.resolveSibling("terraform.tfstate.next"), text);
           Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
         }
@@ -38,10 +38,10 @@ final class StateCopy {
     }
   }
 
-  /** Puts the copy in the place of half a file; returns whether there was one. */
+  /** Replaces a truncated file with the backup. Returns whether it was truncated. */
   boolean restore() {
     try {
-      if (!Files.exists(state) || isWhole(Files.readString(state))) {
+      if (!Files.exists(state) || isComplete(Files.readString(state))) {
         return false;
       }
       if (Files.exists(copy)) {
@@ -55,7 +55,7 @@ final class StateCopy {
     }
   }
 
-  private static boolean isWhole(String text) {
+  private static boolean isComplete(String text) {
     try {
       return JsonParser.parseString(text) instanceof JsonObject;
     } catch (JsonParseException e) {

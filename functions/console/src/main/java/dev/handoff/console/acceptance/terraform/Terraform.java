@@ -18,21 +18,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The program {@code terraform} (or {@code tofu}) in the folder of one root module. It writes to
- * files and never to a pipe of this process: when this process is killed, Terraform finishes what
- * it has begun and saves its state.
+ * Runs {@code terraform} (or {@code tofu}) in one root module. Output goes to files, never to a
+ * pipe. So Terraform can finish and save its state if this process is killed.
  */
 public final class Terraform {
 
-  /** Another Terraform, of a command that was killed, may still be at work. */
+  /** The Terraform of a killed command may still be running. */
   private static final String WAIT_FOR_LOCK = "-lock-timeout=20m";
 
   private static final String PLAN = "run.plan";
   private static final String PROCESS = "terraform.pid";
   private static final String STATE = "terraform.tfstate";
   private static final String KILLED_LOG = "terraform.killed.log";
-  private static final Duration LOOK = Duration.ofSeconds(1);
-  private static final int LOOKS_FOR_PROGRESS = 10;
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final int POLLS_PER_PROGRESS_LINE = 10;
 
   private final Path program;
   private final Path module;
@@ -70,38 +69,36 @@ public final class Terraform {
     run("init", List.of("-input=false", "-no-color"), log());
   }
 
-  /** Creates and changes what the module asks for. */
+  /** Applies the module. */
   public void apply() throws ClusterClientException {
     run("apply", List.of("-input=false", "-auto-approve", "-json", WAIT_FOR_LOCK), log());
   }
 
-  /** Whether it has ever begun to create something; if not, nothing has to be removed. */
+  /** Returns whether creation ever started. If not, there is nothing to remove. */
   public boolean hasBegunToCreate() {
     return Files.exists(module.resolve(STATE))
         || Files.exists(module.resolve(KILLED_LOG))
         || !new TerraformLog(log()).unfinished(true).isEmpty();
   }
 
-  /**
-   * What {@link #apply} would do, and what there is now, as {@code terraform show -json} has it.
-   */
+  /** Returns the plan and current state in the format of {@code terraform show -json}. */
   public JsonObject plan(String... options) throws ClusterClientException {
-    List<String> words = new ArrayList<>(List.of("-input=false", "-json", WAIT_FOR_LOCK));
-    words.add("-out=" + PLAN);
-    words.addAll(List.of(options));
-    run("plan", words, log());
+    List<String> args = new ArrayList<>(List.of("-input=false", "-json", WAIT_FOR_LOCK));
+    args.add("-out=" + PLAN);
+    args.addAll(List.of(options));
+    run("plan", args, log());
     return json("show", "-json", PLAN);
   }
 
-  /** Carries out the last {@link #plan}. */
+  /** Applies the last {@link #plan}. */
   public void applyPlan() throws ClusterClientException {
     run("apply", List.of("-input=false", "-json", WAIT_FOR_LOCK, PLAN), log());
   }
 
   /**
-   * Takes something that exists into the state.
+   * Imports a resource into the state.
    *
-   * @return whether there is such a thing
+   * @return whether the resource exists
    */
   public boolean adopt(String address, String id) throws ClusterClientException {
     int code =
@@ -109,12 +106,12 @@ public final class Terraform {
     return code == 0;
   }
 
-  /** The module's outputs: each has a member {@code value}. */
+  /** Returns the module's outputs. Each has a {@code value} member. */
   public JsonObject outputs() throws ClusterClientException {
     return json("output", "-json");
   }
 
-  /** Addresses of the resources in the state; data sources are none. */
+  /** Lists the resource addresses in the state, without data sources. */
   public List<String> state() throws ClusterClientException {
     Path out = module.resolve("state.txt");
     run("state", List.of("list"), empty(out));
@@ -126,29 +123,29 @@ public final class Terraform {
   }
 
   /**
-   * Waits for a Terraform that a killed command has left at work.
+   * Waits for a Terraform that a killed command left running.
    *
-   * @return whether it was at work
+   * @return whether one was running
    */
-  public boolean awaitFormer() {
-    Optional<ProcessHandle> former = former();
-    former.ifPresent(process -> {
+  public boolean awaitPrevious() {
+    Optional<ProcessHandle> previous = previous();
+    previous.ifPresent(process -> {
       progress.accept(
-          "waiting for terraform, which is still at work (process " + process.pid() + ")");
+          "waiting for terraform, which is still running (process " + process.pid() + ")");
       process.onExit().join();
     });
-    return former.isPresent();
+    return previous.isPresent();
   }
 
-  /** A process id may belong to another process by now, which has another start time. */
-  private Optional<ProcessHandle> former() {
+  /** Finds the previous process. Compares start times, because process ids are reused. */
+  private Optional<ProcessHandle> previous() {
     Path file = module.resolve(PROCESS);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
-    String[] noted = read(file).strip().split(" ", -1);
-    return noted.length == 2
-        ? ProcessHandle.of(Long.parseLong(noted[0])).filter(p -> started(p).equals(noted[1]))
+    String[] fields = read(file).strip().split(" ", -1);
+    return fields.length == 2
+        ? ProcessHandle.of(Long.parseLong(fields[0])).filter(p -> started(p).equals(fields[1]))
         : Optional.empty();
   }
 
@@ -157,7 +154,7 @@ public final class Terraform {
   }
 
   /**
-   * Puts the last good copy in the place of a state that a killed Terraform has left half written.
+   * Restores the last good state if a killed Terraform left it truncated.
    *
    * @return whether that was necessary
    */
@@ -165,7 +162,7 @@ public final class Terraform {
     return new StateCopy(module).restore();
   }
 
-  /** Begins a new log; the former one stays beside it. */
+  /** Rotates the log and keeps the previous one. */
   void closeLog() {
     try {
       Files.move(log(), module.resolve(KILLED_LOG), StandardCopyOption.REPLACE_EXISTING);
@@ -174,7 +171,7 @@ public final class Terraform {
     }
   }
 
-  /** Everything that it has written, one JSON object a line as far as it is able to. */
+  /** Returns the log file. It has one JSON object per line where Terraform supports that. */
   public Path log() {
     return module.resolve("terraform.log");
   }
@@ -211,21 +208,21 @@ public final class Terraform {
     int code = start(command, options, out);
     if (code != 0) {
       throw new ClusterClientException(
-          "terraform %s failed: %s (all of it: %s)"
+          "terraform %s failed: %s (full log: %s)"
               .formatted(command, new TerraformLog(out).errors(before), out),
           false);
     }
   }
 
   private String progress(String command) {
-    return command.equals("apply") ? ": " + new TerraformLog(log()).progress() : " is at work";
+    return command.equals("apply") ? ": " + new TerraformLog(log()).progress() : " is running";
   }
 
-  /** Runs it to its end, also when this thread is interrupted: killed, it would lose its state. */
+  /** Runs Terraform to completion, even if interrupted. Killing it would lose its state. */
   private int start(String command, List<String> options, Path out) {
-    List<String> words = new ArrayList<>(List.of(program.toString(), "-chdir=" + module, command));
-    words.addAll(options);
-    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    List<String> args = new ArrayList<>(List.of(program.toString(), "-chdir=" + module, command));
+    args.addAll(options);
+    ProcessBuilder builder = new ProcessBuilder(args).redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().putAll(environment);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(out.toFile()));
@@ -235,13 +232,13 @@ public final class Terraform {
     try {
       Process process = builder.start();
       Files.writeString(module.resolve(PROCESS), process.pid() + " " + started(process.toHandle()));
-      for (int look = 1; ; look++) {
+      for (int poll = 1; ; poll++) {
         try {
-          if (process.waitFor(LOOK)) {
+          if (process.waitFor(POLL_INTERVAL)) {
             return process.exitValue();
           }
           copy.take();
-          if (look % LOOKS_FOR_PROGRESS == 0) {
+          if (poll % POLLS_PER_PROGRESS_LINE == 0) {
             progress.accept("terraform " + command + progress(command));
           }
         } catch (InterruptedException e) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What Terraform has written with {@code -json}.
+ * Parses Terraform's {@code -json} output.
  *
  * @see <a href="https://developer.hashicorp.com/terraform/internals/machine-readable-ui">the
  *     format</a>
@@ -35,10 +35,10 @@ final class TerraformLog {
   }
 
   /**
-   * Resources whose creation has begun and of which no end is noted: Terraform was killed, and they
-   * may exist without being in its state.
+   * Returns resources whose creation started but has no logged end. Terraform was killed, so they
+   * may exist outside its state.
    *
-   * @param finishedToo also those that were created, as the newest state was lost
+   * @param finishedToo include created resources, because the latest state was lost
    */
   Set<String> unfinished(boolean finishedToo) {
     Set<String> begun = new LinkedHashSet<>();
@@ -61,14 +61,14 @@ final class TerraformLog {
               }
             }
             default -> {
-              // Progress and refreshes say nothing about an end.
+              // Progress and refresh events do not mark an end.
             }
           }
         });
     return begun;
   }
 
-  /** How far it is. */
+  /** Describes the progress. */
   String progress() {
     List<String> types = events(0).map(event -> text(event, "type")).toList();
     int begun = types.lastIndexOf("version");
@@ -80,9 +80,9 @@ final class TerraformLog {
   }
 
   /**
-   * Messages of its errors. {@code init} writes them as plain text.
+   * Returns the error messages. {@code init} writes them as plain text.
    *
-   * @param from where to begin to read, in bytes
+   * @param from the start offset in bytes
    */
   String errors(long from) {
     Set<String> messages = new LinkedHashSet<>();
@@ -96,14 +96,14 @@ final class TerraformLog {
     return messages.isEmpty() ? "it gave no reason" : String.join("; ", messages);
   }
 
-  /** The first paragraph of an error's details, which may be empty. */
+  /** Returns the first paragraph of an error's details, possibly empty. */
   private static String detail(JsonObject event) {
     String detail =
         event.get("diagnostic") instanceof JsonObject diagnostic ? text(diagnostic, "detail") : "";
     return detail.split("\n\n", 2)[0].replace('\n', ' ');
   }
 
-  /** Its lines that are JSON objects. The last one may be cut, others are plain text. */
+  /** Returns the JSON lines. Skips plain text and a truncated last line. */
   private Stream<JsonObject> events(long from) {
     return read(from).lines().flatMap(TerraformLog::event);
   }

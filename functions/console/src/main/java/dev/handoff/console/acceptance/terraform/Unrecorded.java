@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds what a killed Terraform had just created and not yet recorded, and takes it into the state,
- * so that it is used or removed like everything else.
+ * Imports resources that a killed Terraform created but did not record, so they are used or removed
+ * like all others.
  */
 public final class Unrecorded {
 
@@ -17,15 +17,15 @@ public final class Unrecorded {
   private final Ids ids;
   private final Consumer<String> progress;
 
-  /** Knows how Terraform's import calls things of a cloud. */
+  /** Looks up Terraform import ids for a cloud. */
   @FunctionalInterface
   public interface Ids {
     /**
-     * The id of something that may exist.
+     * Returns the id of a resource that may exist.
      *
-     * @param type of the resource, for example {@code aws_sqs_queue}
+     * @param type the resource type, for example {@code aws_sqs_queue}
      * @param planned its arguments
-     * @return empty if there is no such thing, or if it goes away with another one
+     * @return empty if it does not exist or is deleted with another resource
      */
     Optional<String> of(String type, JsonObject planned) throws ClusterClientException;
   }
@@ -37,10 +37,10 @@ public final class Unrecorded {
   }
 
   /**
-   * Does nothing where Terraform has always come to its own end.
+   * Imports the resources, if Terraform was killed.
    *
-   * @param stateWasLost what was created last may be missing in the state, too
-   * @return whether it was killed while it created something
+   * @param stateWasLost whether the state may also lack recently created resources
+   * @return whether Terraform was killed during creation
    */
   public boolean adopt(boolean stateWasLost) throws ClusterClientException {
     Set<String> unfinished = new TerraformLog(terraform.log()).unfinished(stateWasLost);

@@ -1,4 +1,4 @@
-/** The program terraform, its state, and what it left behind when it was killed. */
+/** Runs Terraform, and recovers its state and resources after a kill. */
 @NullMarked
 package dev.handoff.console.acceptance.terraform;
 

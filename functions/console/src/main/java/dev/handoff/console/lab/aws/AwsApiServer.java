@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.regions.Region;
 
 /**
- * Which AWS API server, region and account the lab plays on.
+ * The AWS API server, region and account of the lab.
  *
  * @param endpoint of EC2 and SNS
  * @param account twelve digits
  */
 public record AwsApiServer(URI endpoint, Region region, String account) implements ExternalCloud {
 
-  /** API servers for tests take any key, but want one; DynamoDB Local wants letters and digits. */
+  /** Test servers require a key but accept any. DynamoDB Local needs letters and digits. */
   static final String ACCESS_KEY = "test";
 
   static final String SECRET_KEY = "test";
@@ -29,11 +29,11 @@ public record AwsApiServer(URI endpoint, Region region, String account) implemen
   private static final int ARN_PARTS = 6;
 
   /**
-   * Finds the place for a spec: its topic names a region and an account; without a topic the region
-   * is the environment's.
+   * Takes the region and account from the spec's topic. Without a topic, the region comes from the
+   * environment.
    *
-   * @throws IllegalArgumentException if the endpoint is no URL, or is AWS itself: the lab creates
-   *     machines and breaks them, and never does so where that costs money
+   * @throws IllegalArgumentException if the endpoint is not a URL, or is real AWS, where creating
+   *     and breaking machines costs money
    */
   public static AwsApiServer of(
       String endpoint, ClusterSpec spec, Map<String, String> environment) {
@@ -48,19 +48,19 @@ public record AwsApiServer(URI endpoint, Region region, String account) implemen
   }
 
   /**
-   * Makes sure that a URL is that of a local server.
+   * Checks that a URL points to a local server.
    *
-   * @throws IllegalArgumentException if it is no URL, or AWS itself
+   * @throws IllegalArgumentException if it is invalid or points to AWS
    */
   public static URI check(String endpoint) {
     URI uri = URI.create(endpoint);
     String host = uri.getHost();
     if (host == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
-      throw new IllegalArgumentException("'" + endpoint + "' is no URL of a server");
+      throw new IllegalArgumentException("'" + endpoint + "' is not a server URL");
     }
     if (host.endsWith("amazonaws.com") || host.endsWith("amazonaws.com.cn")) {
       throw new IllegalArgumentException(
-          host + " is AWS itself; the lab plays on a local API server only (moto, LocalStack)");
+          host + " is AWS itself; the lab runs only on a local API server (moto, LocalStack)");
     }
     return uri;
   }
@@ -68,14 +68,14 @@ public record AwsApiServer(URI endpoint, Region region, String account) implemen
   @Override
   public Lab.CloudFactory factory(LabListener listener) {
     return (alerts, urgent, machines) ->
-        new AwsCloud(this, new AwsCloud.Listeners(alerts, urgent, listener::troubled, machines));
+        new AwsCloud(this, new AwsCloud.Listeners(alerts, urgent, listener::onError, machines));
   }
 
   AwsSettings settings(String tables, URI dynamoDb) {
     return new AwsSettings(region, account, tables, new Endpoints(dynamoDb, endpoint, endpoint));
   }
 
-  /** The name of the spec's topic, or one of the cluster's own. */
+  /** Returns the spec's topic name, or a default for the cluster. */
   static String topicName(ClusterSpec spec) {
     String[] topic = parts(spec.topic());
     return topic.length == ARN_PARTS ? topic[5] : "handoff-" + spec.cluster();

@@ -48,21 +48,21 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
- * AWS's own adapters in the lab: EC2 and SNS of an API server, DynamoDB of DynamoDB Local, because
- * compare-and-swap has to be real. What it creates on the server is left there, to be looked at.
+ * Runs the lab on the AWS adapters. EC2 and SNS use an API server. DynamoDB uses DynamoDB Local,
+ * because compare-and-swap must be real. Created resources stay on the server for inspection.
  */
 public final class AwsCloud implements LabCloud {
 
   private static final String TABLES = "handoff";
 
-  /** A server for tests may think for long when it is asked for its first machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  /** A test server can be slow to create its first instance. */
+  private static final Duration PROVISION_TIMEOUT = Duration.ofMinutes(2);
 
   private static final int ATTEMPTS = 5;
 
   /**
-   * A server for tests has done what it was asked for when it answers, so moves need not be kept
-   * apart as long as on AWS, where a call may take effect seconds after it was given up.
+   * A test server completes a call before it responds, so moves need less spacing than on AWS.
+   * There, a call may take effect seconds after it timed out.
    */
   private static final Ec2Timeouts LIMITS =
       new Ec2Timeouts(
@@ -75,7 +75,7 @@ public final class AwsCloud implements LabCloud {
       StaticCredentialsProvider.create(
           AwsBasicCredentials.create(AwsApiServer.ACCESS_KEY, AwsApiServer.SECRET_KEY));
 
-  private final AwsApiServer place;
+  private final AwsApiServer server;
   private final LocalDynamoDb local;
   private final AwsSettings settings;
   private final DynamoDbClient dynamoDb;
@@ -84,10 +84,10 @@ public final class AwsCloud implements LabCloud {
   private final UrgentStream stream;
   private final Listeners listeners;
   private final Time time = new SystemTime();
-  private final Map<String, Forwarder> lines = new ConcurrentHashMap<>();
+  private final Map<String, Forwarder> links = new ConcurrentHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** Whom this cloud tells of what. */
+  /** The callbacks of this cloud. */
   public record Listeners(
       Consumer<Alert> alerts,
       Consumer<dev.handoff.events.Beat> urgent,
@@ -99,11 +99,11 @@ public final class AwsCloud implements LabCloud {
    *
    * @throws IOException if DynamoDB Local cannot be started
    */
-  public AwsCloud(AwsApiServer place, Listeners listeners) throws IOException {
-    this.place = place;
+  public AwsCloud(AwsApiServer server, Listeners listeners) throws IOException {
+    this.server = server;
     this.listeners = listeners;
     local = LocalDynamoDb.start();
-    settings = place.settings(TABLES, local.endpoint());
+    settings = server.settings(TABLES, local.endpoint());
     AwsClients clients = new AwsClients(settings, CREDENTIALS);
     dynamoDb = clients.dynamoDb();
     sns = clients.sns();
@@ -122,7 +122,10 @@ public final class AwsCloud implements LabCloud {
     stream.start();
   }
 
-  /** On a busy machine the first answers of DynamoDB Local take longer than the function waits. */
+  /**
+   * Creates the tables. Retries, because DynamoDB Local's first responses time out on a busy
+   * machine.
+   */
   private void create(Tables tables) {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -139,8 +142,8 @@ public final class AwsCloud implements LabCloud {
   @Override
   public ClusterSpec prepare(ClusterSpec spec) {
     ClusterSpec provided;
-    try (Ec2Query patient = new Ec2Query(settings, CREDENTIALS, PATIENCE)) {
-      Ec2Provision provision = new Ec2Provision(patient);
+    try (Ec2Query provisioningClient = new Ec2Query(settings, CREDENTIALS, PROVISION_TIMEOUT)) {
+      Ec2Provision provision = new Ec2Provision(provisioningClient);
       provided = provision.provide(spec);
       notes.addAll(provision.notes());
     }
@@ -181,7 +184,7 @@ public final class AwsCloud implements LabCloud {
     };
   }
 
-  /** An instance that EC2 says is off has its processes ended here. */
+  /** Returns a fence that kills a node's processes once EC2 reports it off. */
   @Override
   public Fence fence() {
     Ec2Fence fence = new Ec2Fence(ec2, LIMITS, time);
@@ -210,7 +213,7 @@ public final class AwsCloud implements LabCloud {
         "region",
         settings.region().id(),
         "endpoint",
-        "http://127.0.0.1:" + line(node).port(),
+        "http://127.0.0.1:" + link(node).port(),
         "credentials",
         "static",
         "access-key",
@@ -221,19 +224,19 @@ public final class AwsCloud implements LabCloud {
         channel().key(spec, known));
   }
 
-  /** Each node has a line of its own to DynamoDB, which can be cut. */
-  private Forwarder line(String node) {
-    return lines.computeIfAbsent(
+  /** Returns the node's own link to DynamoDB, which can be cut. */
+  private Forwarder link(String node) {
+    return links.computeIfAbsent(
         node,
         name -> {
           try {
-            Forwarder line = Forwarder.open(0);
-            line.lead(
+            Forwarder link = Forwarder.open(0);
+            link.pointTo(
                 new InetSocketAddress(
                     InetAddress.getLoopbackAddress(), local.endpoint().getPort()));
-            return line;
+            return link;
           } catch (IOException e) {
-            throw new UncheckedIOException("no line to DynamoDB for " + name, e);
+            throw new UncheckedIOException("cannot open a link to DynamoDB for " + name, e);
           }
         });
   }
@@ -248,20 +251,25 @@ public final class AwsCloud implements LabCloud {
           "on DynamoDB a node reads its peers' beats where it writes its own: cut it from the"
               + " store, or use the embedded cloud");
     }
-    line(node).blackhole(!connected);
+    link(node).blackhole(!connected);
   }
 
   @Override
   public List<String> notes() {
     List<String> all = new ArrayList<>(notes);
-    all.add("on " + place.endpoint() + ", region " + settings.region().id() + "; it stays there");
+    all.add(
+        "on "
+            + server.endpoint()
+            + ", region "
+            + settings.region().id()
+            + "; resources are kept there");
     return all;
   }
 
   @Override
   public void close() {
     stream.close();
-    lines.values().forEach(Forwarder::close);
+    links.values().forEach(Forwarder::close);
     ec2.close();
     sns.close();
     dynamoDb.close();

@@ -17,30 +17,30 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a spec's network on an AWS API server. An id that the server knows is used as it is;
- * another one is taken for a placeholder: the thing is created, and the spec gets its real id.
+ * Creates a spec's network on an AWS API server. Known ids are kept. An unknown id is a
+ * placeholder: the resource is created, and the spec gets its real id.
  */
 final class Ec2Provision {
 
-  private static final String OUR_BLOCK = "10.0.0.0";
+  private static final String DEFAULT_BLOCK = "10.0.0.0";
 
   private final Ec2Query ec2;
   private final List<String> notes = new ArrayList<>();
   private @Nullable String vpc;
   private @Nullable String subnet;
-  private String block = OUR_BLOCK;
+  private String block = DEFAULT_BLOCK;
 
   Ec2Provision(Ec2Query ec2) {
     this.ec2 = ec2;
   }
 
-  /** What was created, a line each. */
+  /** Lists the created resources, one per line. */
   List<String> notes() {
     return List.copyOf(notes);
   }
 
   /**
-   * Creates what is missing. The topic is not EC2's, and stays as it is.
+   * Creates the missing EC2 resources. Leaves the topic unchanged.
    *
    * @throws UncheckedIOException if the server refuses or does not answer
    */
@@ -77,34 +77,34 @@ final class Ec2Provision {
   }
 
   private Address elasticIp(Address.ElasticIp eip) {
-    if (knows("DescribeAddresses", "AllocationId.1", eip.allocation(), "addressesSet")) {
+    if (exists("DescribeAddresses", "AllocationId.1", eip.allocation(), "addressesSet")) {
       return eip;
     }
-    Xml made = call("AllocateAddress", Map.of("Domain", "vpc"));
-    String allocation = made.text("allocationId");
-    notes.add("%s: %s (%s)".formatted(eip.name(), allocation, made.text("publicIp")));
+    Xml created = call("AllocateAddress", Map.of("Domain", "vpc"));
+    String allocation = created.text("allocationId");
+    notes.add("%s: %s (%s)".formatted(eip.name(), allocation, created.text("publicIp")));
     return new Address.ElasticIp(eip.name(), allocation, eip.privateIp());
   }
 
   private String table(String route, String table) {
-    if (knows("DescribeRouteTables", "RouteTableId.1", table, "routeTableSet")) {
+    if (exists("DescribeRouteTables", "RouteTableId.1", table, "routeTableSet")) {
       return table;
     }
-    String made =
+    String created =
         call("CreateRouteTable", Map.of("VpcId", vpc())).text("routeTable", "routeTableId");
-    notes.add(route + ": " + made + " for " + table);
-    return made;
+    notes.add(route + ": " + created + " for " + table);
+    return created;
   }
 
   private NodeSpec node(ClusterSpec spec, NodeSpec node) {
     String instance = node.instance();
     if (instance == null
-        || !knows("DescribeInstances", "InstanceId.1", instance, "reservationSet")) {
+        || !exists("DescribeInstances", "InstanceId.1", instance, "reservationSet")) {
       instance = newInstance();
     }
     String networkInterface = node.networkInterface();
     if (networkInterface == null
-        || !knows(
+        || !exists(
             "DescribeNetworkInterfaces",
             "NetworkInterfaceId.1",
             networkInterface,
@@ -167,8 +167,8 @@ final class Ec2Provision {
     return subnet;
   }
 
-  /** Whether the server has a thing of that id. */
-  private boolean knows(String describe, String parameter, String id, String set) {
+  /** Returns whether the resource exists. */
+  private boolean exists(String describe, String parameter, String id, String set) {
     return ec2.call(describe, new TreeMap<>(Map.of(parameter, id))) instanceof Reply.Success success
         && !success.body().items(set).isEmpty();
   }

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * AWS's DynamoDB Local as a process of its own, on loopback. Its licence keeps it out of everything
- * that we hand out, so it is never on the class path of the lab: the launcher has it fetched where
- * somebody asks for this cloud, and says where it is.
+ * Runs DynamoDB Local as a separate process on loopback. Its licence keeps it out of our
+ * distributions, so it is never on the lab's class path. The launcher downloads it on demand and
+ * passes its location.
  */
 final class LocalDynamoDb implements AutoCloseable {
 
-  /** System property: a file that holds the class path on which DynamoDB Local runs. */
+  /** The system property that names a file with DynamoDB Local's class path. */
   private static final String CLASS_PATH_FILE = "handoff.dynamodb-local";
 
   private static final String MAIN = "dev.handoff.aws.local.DynamoDbLocalServer";
@@ -38,18 +38,19 @@ final class LocalDynamoDb implements AutoCloseable {
   }
 
   /**
-   * Starts it, without tables.
+   * Starts an empty server.
    *
-   * @throws IOException if it is not there, or does not start
+   * @throws IOException if it is missing or does not start
    */
   static LocalDynamoDb start() throws IOException {
     String file = System.getProperty(CLASS_PATH_FILE);
     if (file == null || !Files.isReadable(Path.of(file))) {
       throw new IOException(
-          "DynamoDB Local is not here; start the lab by ./handoff from a clone, which fetches it");
+          "DynamoDB Local is missing; start the lab with ./handoff from a clone to "
+              + "download it");
     }
     ProcessBuilder builder =
-        JavaProcess.tethered(FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0");
+        JavaProcess.boundToLab(FLAGS, Files.readString(Path.of(file)).strip(), MAIN, "0");
     builder.environment().put("DDB_LOCAL_TELEMETRY", "0");
     Process process =
         builder
@@ -75,7 +76,7 @@ final class LocalDynamoDb implements AutoCloseable {
         line = out.readLine();
       }
     } catch (IOException e) {
-      // It has ended: nothing is left to be read.
+      // The process has exited.
       return;
     }
   }

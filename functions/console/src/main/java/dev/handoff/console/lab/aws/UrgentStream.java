@@ -20,27 +20,27 @@ import software.amazon.awssdk.services.dynamodb.model.TrimmedDataAccessException
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /**
- * Does what Lambda's event source does with the stream of the nodes' table: four polls a second,
- * and only urgent beats of nodes pass.
+ * Emulates Lambda's event source for the nodes table. Polls four times per second and passes only
+ * urgent node beats.
  */
 final class UrgentStream implements AutoCloseable {
 
-  private static final Duration PACE = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final DynamoDbStreamsClient streams;
   private final String arn;
   private final Consumer<Beat> urgent;
-  private final Consumer<String> trouble;
+  private final Consumer<String> onError;
   private final Map<String, String> iterators = new HashMap<>();
   private final Map<String, String> lastRead = new HashMap<>();
   private volatile boolean closed;
 
   UrgentStream(
-      DynamoDbStreamsClient streams, String arn, Consumer<Beat> urgent, Consumer<String> trouble) {
+      DynamoDbStreamsClient streams, String arn, Consumer<Beat> urgent, Consumer<String> onError) {
     this.streams = streams;
     this.arn = arn;
     this.urgent = urgent;
-    this.trouble = trouble;
+    this.onError = onError;
   }
 
   void start() {
@@ -53,10 +53,10 @@ final class UrgentStream implements AutoCloseable {
         poll();
       } catch (SdkException e) {
         if (!closed) {
-          trouble.accept("the stream of beats cannot be read: " + e.getClass().getSimpleName());
+          onError.accept("the stream of beats cannot be read: " + e.getClass().getSimpleName());
         }
       }
-      LockSupport.parkNanos(PACE.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 
@@ -70,13 +70,13 @@ final class UrgentStream implements AutoCloseable {
         }
         page.records().forEach(record -> pass(shard.shardId(), record));
       } catch (TrimmedDataAccessException | ExpiredIteratorException e) {
-        // The place that it pointed to is gone: the next poll looks for it anew.
+        // The iterator is no longer valid. The next poll gets a new one.
         iterators.remove(shard.shardId());
       }
     }
   }
 
-  /** Behind the last record that was read of a shard, or at its beginning. */
+  /** Returns an iterator after the last record read, or at the shard's start. */
   private String iterator(String shard) {
     String read = lastRead.get(shard);
     return streams
@@ -104,7 +104,7 @@ final class UrgentStream implements AutoCloseable {
     try {
       urgent.accept(Json.read(beat == null ? "" : String.valueOf(beat.s()), Beat.class));
     } catch (MalformedEvent e) {
-      trouble.accept("an urgent beat is none: " + e.getMessage());
+      onError.accept("malformed urgent beat: " + e.getMessage());
     }
   }
 

@@ -86,7 +86,7 @@ final class AwsApiTest {
   }
 
   @Test
-  void aThrottledCallIsRepeatedAfterAPause() throws ClusterClientException {
+  void retriesThrottledCallAfterAPause() throws ClusterClientException {
     errors.addAll(List.of(THROTTLED, THROTTLED));
 
     assertEquals(new JsonObject(), lookUp());
@@ -94,7 +94,7 @@ final class AwsApiTest {
   }
 
   @Test
-  void aDeniedCallIsNotRepeated() {
+  void doesNotRetryDeniedCall() {
     errors.add(DENIED);
 
     assertThrows(ClusterClientException.class, this::lookUp);

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.regions.Region;
 
-/** The calls of a run that no other command makes, against a server that knows their form. */
+/** Tests the acceptance-only calls against a server that knows their format. */
 final class NodeCommandsTest {
 
   private static AwsApi api() {
@@ -36,7 +36,7 @@ final class NodeCommandsTest {
 
   /** That server runs nothing: it answers at once with success and no output. */
   @Test
-  void aCommandIsSentToAnInstanceAndItsEndIsAwaited() throws ClusterClientException {
+  void sendsCommandAndWaitsForCompletion() throws ClusterClientException {
     try (AwsApi api = api()) {
       NodeCommands commands = new NodeCommands(api, new SystemTime());
 
@@ -53,7 +53,7 @@ final class NodeCommandsTest {
   }
 
   @Test
-  void whatATopicSendsToItsQueueIsReadOnce() throws ClusterClientException {
+  void readsEachAlertOnce() throws ClusterClientException {
     try (AwsApi api = api()) {
       String url =
           api.call(Service.SQS, "CreateQueue", object("{\"QueueName\": \"alerts-of-a-run\"}"))

@@ -16,7 +16,7 @@ import software.amazon.awssdk.regions.Region;
 
 class RunResourcesTest {
 
-  /** Else what a killed Terraform has created there would not be found, and never be removed. */
+  /** Otherwise resources left by a killed Terraform would never be found or removed. */
   @ParameterizedTest
   @CsvSource({
     "eu-central-1, aws",

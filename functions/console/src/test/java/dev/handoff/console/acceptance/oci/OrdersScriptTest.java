@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Orders reach a machine by an object. The script is the real one; a small server plays Object
- * Storage's pre-authenticated URL, and {@code systemctl} is a file that notes how it was called.
+ * Tests the real orders script. A small server fakes Object Storage's pre-authenticated URL, and a
+ * {@code systemctl} stub records its calls.
  */
 @SuppressWarnings("NullAway.Init") // set before each test
 final class OrdersScriptTest {
@@ -79,7 +79,7 @@ final class OrdersScriptTest {
   }
 
   @Test
-  void anOrderIsCarriedOutOnceAndTheMachineSaysWhen() throws Exception {
+  void executesOrderOnceAndReportsTime() throws Exception {
     Instant before = Instant.now().minusSeconds(1);
 
     Instant killed = messages.order("node-a", "kill");

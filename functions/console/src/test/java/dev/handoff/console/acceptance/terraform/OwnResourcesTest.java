@@ -7,7 +7,7 @@ import com.google.gson.JsonParser;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Plans as {@code terraform show -json} has them. */
+/** Uses plans in the format of {@code terraform show -json}. */
 final class OwnResourcesTest {
 
   private static final OwnResources OWN =
@@ -28,7 +28,7 @@ final class OwnResourcesTest {
   }
 
   @Test
-  void whatHasTheTagOfTheRunIsItsOwn() {
+  void resourceWithRunTagIsOwned() {
     assertEquals(
         List.of(),
         OWN.foreign(plan("{\"tags_all\": {\"handoff-acceptance\": \"acceptance-duty22\"}}")));
@@ -48,7 +48,7 @@ final class OwnResourcesTest {
   }
 
   @Test
-  void whatCannotHaveTagsGoesWithTheRest() {
+  void untaggableResourceIsOwned() {
     assertEquals(List.of(), OWN.foreign(plan("{\"route_table_id\": \"rtb-1\"}")));
   }
 
@@ -62,7 +62,7 @@ final class OwnResourcesTest {
   }
 
   @Test
-  void aPlanOfNothingHasNothingForeign() {
+  void emptyPlanHasNoForeignResources() {
     assertEquals(List.of(), OWN.foreign(new JsonObject()));
   }
 }

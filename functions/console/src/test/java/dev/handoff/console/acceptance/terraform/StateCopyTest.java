@@ -17,7 +17,7 @@ final class StateCopyTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void halfAFileIsReplacedByTheLastWholeOne() throws IOException {
+  void restoresTruncatedFile() throws IOException {
     Path state = Files.writeString(folder.resolve("terraform.tfstate"), WHOLE);
     StateCopy copy = new StateCopy(folder);
     copy.take();
@@ -30,7 +30,7 @@ final class StateCopyTest {
   }
 
   @Test
-  void aWholeFileStays() throws IOException {
+  void keepsCompleteFile() throws IOException {
     Path state = Files.writeString(folder.resolve("terraform.tfstate"), WHOLE);
     new StateCopy(folder).take();
     String newer = Files.readString(Files.writeString(state, "{\"version\": 4}"));

@@ -27,7 +27,7 @@ final class TerraformLogTest {
   }
 
   @Test
-  void whatWasBegunAndNotEndedIsUnfinished() throws IOException {
+  void findsUnfinishedCreations() throws IOException {
     TerraformLog log =
         log(
             "Initializing the backend...\n"
@@ -47,7 +47,7 @@ final class TerraformLogTest {
   }
 
   @Test
-  void errorsAreThoseAfterThePlaceThatIsAskedFor() throws IOException {
+  void readsErrorsFromOffset() throws IOException {
     String former = "{\"@level\":\"error\",\"@message\":\"Error: former\"}\n";
     String latter = "{\"@level\":\"error\",\"@message\":\"Error: latter\"}\n";
 
@@ -90,7 +90,7 @@ final class TerraformLogTest {
   }
 
   @Test
-  void aLogThatIsNotThereHasNothing() {
+  void missingLogIsEmpty() {
     TerraformLog log = new TerraformLog(folder.resolve("missing"));
 
     assertTrue(log.unfinished(false).isEmpty());

@@ -43,7 +43,7 @@ final class AwsApiServerTest {
         "ftp://127.0.0.1",
         "not a url"
       })
-  void refusesAwsItselfAndWhatIsNoServer(String endpoint) {
+  void rejectsRealAwsAndInvalidUrls(String endpoint) {
     assertThrows(
         IllegalArgumentException.class, () -> AwsApiServer.of(endpoint, withTopic, Map.of()));
   }

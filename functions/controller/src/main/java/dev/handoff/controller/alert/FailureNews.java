@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about failed services and misplaced addresses. */
-final class TroubleNews {
+final class FailureNews {
 
   private static final String MAY_RUN_TWICE =
-      "It may run on there, even if another node takes or has its group. ";
+      "It may keep running there, even if another node takes or has its group. ";
 
-  private TroubleNews() {}
+  private FailureNews() {}
 
   static News startFailed(JournalEntry entry, ClusterEvent.StartFailed failed) {
     return News.of(
@@ -31,7 +31,7 @@ final class TroubleNews {
                 .formatted(failed.node(), failed.group()),
             new Command(
                 "cleanup " + failed.group() + " " + failed.node(),
-                "once it is mended: " + failed.node() + " may have it again"))
+                "after the fix: lets " + failed.node() + " run it again"))
         .about(failed.group(), failed.node())
         .because(List.of(failed.detail()));
   }
@@ -41,18 +41,18 @@ final class TroubleNews {
             Severity.CRITICAL,
             "%s: %s cannot be moved".formatted(place(entry, stuck.group()), stuck.address()),
             """
-            The cloud refuses, and it is tried again every minute. Clients are not served as long as
-            that lasts, unless the address still leads to a node that serves.\
+            The cloud refuses the move. It is retried every minute. Meanwhile clients
+            are not served, unless the address still points to a node that serves.\
             """,
-            new Command("doctor", "checks permissions, and says how to mend them"),
-            new Command("status --watch", "to see whether it goes on"))
+            new Command("doctor", "checks permissions and suggests fixes"),
+            new Command("status --watch", "shows the progress"))
         .about(stuck.group(), null)
-        .because(List.of("The cloud says: " + stuck.detail()));
+        .because(List.of("Cloud error: " + stuck.detail()));
   }
 
   static @Nullable News drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
     Incident incident = entry.incident();
-    if (incident != null && !incident.isWorthTelling()) {
+    if (incident != null && !incident.shouldAlert()) {
       return null;
     }
     String place = drift.foundAt() == null ? "nothing" : drift.foundAt();
@@ -61,23 +61,24 @@ final class TroubleNews {
             "%s: %s was found away from its owner"
                 .formatted(place(entry, drift.group()), drift.address()),
             """
-            Found: %s. It is being brought back, and another mail follows when it is. Somebody or
-            something else moves it: a person at the console, or the next 'terraform apply'?\
+            Found: %s. It is being moved back, and another alert follows when that is
+            done. Check what moved it, such as a change in the cloud console or a
+            'terraform apply'.\
             """
                 .formatted(place),
-            new Command("history --group " + drift.group(), "how often that has happened"))
+            new Command("history --group " + drift.group(), "shows how often this has happened"))
         .about(drift.group(), null);
   }
 
-  /** A failure that needs a person is alerted. One that leads to a restart is not alerted yet. */
+  /** Reports a failure that needs an operator. One that causes a restart is not alerted yet. */
   static @Nullable News failed(JournalEntry entry, ClusterEvent.ResourceFailed failed) {
     OnFail onFail = failed.onFail();
     if (onFail == null) {
       return null;
     }
-    String asked =
+    String consequence =
         switch (onFail) {
-          case STOP -> "is to stay stopped";
+          case STOP -> "stays stopped";
           case STANDBY -> "has put " + failed.node() + " on standby";
           case BLOCK -> "is left as it is";
           case RESTART, IGNORE -> "has failed";
@@ -85,18 +86,19 @@ final class TroubleNews {
     return News.of(
             Severity.CRITICAL,
             "%s: %s failed on %s and %s"
-                .formatted(entry.cluster(), failed.resource(), failed.node(), asked),
-            "That is what its on-fail: %s asks for. %sIt waits for you."
+                .formatted(entry.cluster(), failed.resource(), failed.node(), consequence),
+            "This follows from on-fail: %s. %sManual action is required."
                 .formatted(Kebab.of(onFail), onFail == OnFail.BLOCK ? MAY_RUN_TWICE : ""),
             new Command(
-                "cleanup " + failed.resource() + " " + failed.node(), "once it is mended: ends it"))
+                "cleanup " + failed.resource() + " " + failed.node(),
+                "after the fix: clears the failure"))
         .about(null, failed.node())
         .because(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
 
   static @Nullable News recovered(JournalEntry entry, ClusterEvent.ResourceRecovered recovered) {
     Incident incident = entry.incident();
-    if (incident != null && !incident.isWorthTelling()) {
+    if (incident != null && !incident.shouldAlert()) {
       return null;
     }
     String after = recovered.lasted().isZero() ? "at once" : "after " + span(recovered.lasted());
@@ -105,8 +107,8 @@ final class TroubleNews {
       return News.of(
               Severity.INFO,
               what + " runs again on " + recovered.node() + " " + after + " (forgiven)",
-              "It is over: no failure counts against the node any more.",
-              new Command("status", "what is served, and by whom"))
+              "Resolved: no failure counts against the node any more.",
+              new Command("status", "shows which node serves each group"))
           .about(null, recovered.node());
     }
     String failed = what + " failed on " + recovered.node() + " and runs again " + after;
@@ -116,14 +118,13 @@ final class TroubleNews {
             failed + " (" + counts + ")",
             Counts.isFinite(recovered.threshold())
                 ? """
-                It was started again where it was, and nothing moved. At its migration-threshold the
+                It was restarted in place, and nothing moved. At its migration-threshold the
                 group leaves the node.\
                 """
                 : "It was restarted in place. Without a migration-threshold, such failures never move the group.",
             new Command(
-                "failcount " + recovered.resource(),
-                "how often it failed, and when it is forgiven"),
-            new Command("history --node " + recovered.node(), "what happened before"))
+                "failcount " + recovered.resource(), "shows its failures and when they expire"),
+            new Command("history --node " + recovered.node(), "shows earlier events"))
         .orShorter(failed)
         .about(null, recovered.node());
   }

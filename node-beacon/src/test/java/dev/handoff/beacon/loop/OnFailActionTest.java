@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the controller learns of the reactions that failures have asked for. */
-class AftermathTest {
+/** Tests how on-fail actions are reported to the controller. */
+class OnFailActionTest {
 
   private static final TaskResult BAD = new TaskResult.Failed("status 500");
   private static final Service DB = Plans.process("db", List.of("db"), Plans.http());
@@ -30,7 +30,7 @@ class AftermathTest {
   @EnumSource(
       value = OnFail.class,
       names = {"STOP", "BLOCK", "STANDBY"})
-  void tellsWhatAFailureHasAskedForUntilItIsForgiven(OnFail onFail) {
+  void reportsOnFailActionUntilCleanup(OnFail onFail) {
     World world = World.active(plan(onFail));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));
@@ -47,7 +47,7 @@ class AftermathTest {
   @EnumSource(
       value = OnFail.class,
       names = {"RESTART", "IGNORE"})
-  void tellsNothingOfWhatIsAnsweredAtOnce(OnFail onFail) {
+  void doesNotReportImmediateActions(OnFail onFail) {
     World world = World.active(plan(onFail));
     world.service("web").health = BAD;
 
@@ -57,7 +57,7 @@ class AftermathTest {
   }
 
   @Test
-  void tellsItAgainAfterTheBeaconWasRestarted() {
+  void reportsOnFailActionAfterBeaconRestart() {
     World world = World.active(plan(OnFail.STANDBY));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));

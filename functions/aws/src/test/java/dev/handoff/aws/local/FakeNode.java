@@ -23,10 +23,10 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
- * A node that sends its beats to DynamoDB and reads its orders there as a beacon does. What it is
- * ordered to run runs at once.
+ * A fake node that writes beats to DynamoDB and reads orders like a beacon. Its services start
+ * instantly.
  */
-public final class PlayedNode {
+public final class FakeNode {
 
   private final DynamoDbClient client;
   private final String table;
@@ -36,9 +36,8 @@ public final class PlayedNode {
   private List<GroupReport> reports = List.of();
   private long sequence;
 
-  /** Makes a node that has not spoken yet; {@code key} is its instance's ARN. */
-  public PlayedNode(
-      DynamoDbClient client, Tables tables, String key, ClusterSpec spec, String name) {
+  /** Creates a node without a beat; {@code key} is its instance's ARN. */
+  public FakeNode(DynamoDbClient client, Tables tables, String key, ClusterSpec spec, String name) {
     this.client = client;
     this.table = tables.nodes();
     this.key = key;
@@ -46,7 +45,7 @@ public final class PlayedNode {
     this.name = name;
   }
 
-  /** Sends an urgent beat, then takes on its orders, to be reported by the next. */
+  /** Sends an urgent beat and accepts its orders. The next beat reports them. */
   public void beat(boolean leaving) {
     send(leaving);
     takeOn(orders());
@@ -61,8 +60,8 @@ public final class PlayedNode {
     }
   }
 
-  /** Puts something in the place of its urgent beat that is none. */
-  public void babble() {
+  /** Writes a malformed urgent beat. */
+  public void sendMalformedBeat() {
     put("poison");
   }
 
@@ -152,7 +151,7 @@ public final class PlayedNode {
     }
   }
 
-  /** Whether the node was told to be active. */
+  /** Returns whether the node's order is active. */
   public boolean isActive() {
     return reports.stream().anyMatch(report -> report.progress() == Progress.ACTIVE);
   }

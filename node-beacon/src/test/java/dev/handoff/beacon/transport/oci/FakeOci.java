@@ -35,15 +35,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The few calls of Oracle Cloud that a beacon makes, played on loopback for one test, which says
- * what goes wrong. Who may do what, and what the services do beside that, is not played here.
+ * A loopback fake of the Oracle Cloud calls that a beacon makes, with fault injection. Does not
+ * model permissions or other service behaviour.
  */
-final class PlayedOci implements AutoCloseable {
+final class FakeOci implements AutoCloseable {
 
   static final KeyPair KEYS = keys();
   static final SigningKey KEY = new SigningKey("tenancy/user/fingerprint", KEYS.getPrivate());
 
-  /** What the tests' configurations name. */
+  /** Uses the names in the test configurations. */
   private static final OciRequestRecorder RECORDER =
       new OciRequestRecorder(
           "node",
@@ -55,7 +55,7 @@ final class PlayedOci implements AutoCloseable {
               "handoff", "${bucket}",
               "nodes/web/a", "${prefix}"));
 
-  /** A call that came. */
+  /** A received request. */
   record Call(String method, URI target, Map<String, String> headers, String body) {
     boolean has(String method, String part) {
       return this.method.equals(method) && target.toString().contains(part);
@@ -71,7 +71,7 @@ final class PlayedOci implements AutoCloseable {
     }
   }
 
-  /** What is answered. */
+  /** A response. */
   record Reply(int status, String body, Map<String, String> headers) {
     static Reply error(int status, String code) {
       return new Reply(
@@ -81,7 +81,7 @@ final class PlayedOci implements AutoCloseable {
 
   private record Stored(String tag, String content) {}
 
-  /** An answer in place of the usual one. */
+  /** An injected response. */
   private static final class Fault {
     final Predicate<Call> calls;
     final Reply reply;
@@ -105,7 +105,7 @@ final class PlayedOci implements AutoCloseable {
   private Duration oldest = Duration.ZERO;
   private volatile Consumer<Call> afterReply = call -> {};
 
-  PlayedOci() throws IOException {
+  FakeOci() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
@@ -133,17 +133,17 @@ final class PlayedOci implements AutoCloseable {
     return new OciCall(new StoreHttp(List.of()), OciCredentials.fixed(KEY), new ServerClock(clock));
   }
 
-  /** Answers so in place of the usual answer, so many times. */
+  /** Injects this response the given number of times. */
   synchronized void fault(int times, Predicate<Call> which, Reply reply) {
     faults.add(new Fault(which, reply, times));
   }
 
-  /** Refuses a signature that was there before. */
-  synchronized void wantFreshSignatures() {
+  /** Rejects reused signatures. */
+  synchronized void requireFreshSignatures() {
     onlyFreshSignatures = true;
   }
 
-  /** Runs between the moment that an answer is certain and the one that it is sent. */
+  /** Sets a hook that runs after a response is built and before it is sent. */
   void afterReply(Consumer<Call> run) {
     afterReply = run;
   }
@@ -169,12 +169,12 @@ final class PlayedOci implements AutoCloseable {
     messages(stream).add(message);
   }
 
-  /** The messages of a stream, which comes into being with that. */
+  /** Returns a stream's messages, and creates the stream if needed. */
   synchronized List<String> messages(String stream) {
     return streams.computeIfAbsent(stream, name -> new ArrayList<>());
   }
 
-  /** The service has forgotten all cursors. */
+  /** Expires all cursors. */
   synchronized void expireCursors() {
     cursors.clear();
   }

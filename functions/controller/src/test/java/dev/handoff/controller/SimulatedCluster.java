@@ -8,17 +8,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lets the tests of other modules look at scenes in virtual time. The nodes are fakes. */
-public final class PlayedCluster {
-  private final Stage stage;
+public final class SimulatedCluster {
+  private final TestCluster stage;
   private Place place = new Place.Nowhere();
 
-  private PlayedCluster(Stage stage) {
+  private SimulatedCluster(TestCluster stage) {
     this.stage = stage;
   }
 
   /** Returns the cluster after the scene of a golden mail, such as {@code partial-start}. */
-  public static PlayedCluster after(String scene) {
-    return new PlayedCluster(
+  public static SimulatedCluster after(String scene) {
+    return new SimulatedCluster(
         Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).stage());
   }
 
@@ -29,10 +29,10 @@ public final class PlayedCluster {
   }
 
   /** Plays one row for four minutes, and runs the observer every second. */
-  public static void play(String row, Function<PlayedCluster, Runnable> observer) {
+  public static void play(String row, Function<SimulatedCluster, Runnable> observer) {
     String[] names = row.split(" ", -1);
-    Stage stage = Moment.valueOf(names[0]).set();
-    Runnable look = observer.apply(new PlayedCluster(stage));
+    TestCluster stage = Moment.valueOf(names[0]).set();
+    Runnable look = observer.apply(new SimulatedCluster(stage));
     look.run();
     stage.clock.everySecond(look);
     Mishap.valueOf(names[1]).happen(stage);

@@ -10,13 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A machine that stands still while a service is checked, and not for so long that the check would
- * be made anew: what it may have spoiled is asked for once more.
+ * Pauses the machine during a check, too briefly to reset it. A check that then fails is retried
+ * once.
  */
-class StandstillOfChecksTest {
+class PausedChecksTest {
 
   @Test
-  void aCheckThatFailsAfterAStandstillIsMadeOnceMore() {
+  void retriesCheckThatFailsAfterPause() {
     World world = checking();
 
     world.freeze(Duration.ofMillis(900));
@@ -53,7 +53,7 @@ class StandstillOfChecksTest {
   }
 
   @Test
-  void aCheckThatIsGoodCountsThoughTheMachineStoodStill() {
+  void passedCheckCountsDespitePause() {
     World world = checking();
 
     world.freeze(Duration.ofMillis(900));
@@ -63,7 +63,7 @@ class StandstillOfChecksTest {
   }
 
   @Test
-  void aCheckIsNotLateForAStandstill() {
+  void pauseDoesNotTimeOutCheck() {
     World world = checking();
     world.service("web").monitorDelay = Duration.ofMillis(1900 + 900);
     world.run(Duration.ofMillis(20));
@@ -77,7 +77,7 @@ class StandstillOfChecksTest {
     assertEquals(0, world.remembered("web").failures());
   }
 
-  /** A world in which a check of the running service has just begun. */
+  /** Returns a node that has just begun to check its running service. */
   private static World checking() {
     World world = World.active(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     PauseTest.untilA(world, Action.RunMonitor.class);

@@ -29,13 +29,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A simulation of one cluster without random faults. */
-final class Stage {
+final class ReplayCluster {
 
   /** Randomness only decides how long calls take. Every replay uses the same seed. */
   private static final long SEED = 1;
 
   private static final long A_MINUTE = Bounds.SCHEDULE.toNanos();
-  private static final Duration PERSON_TRIES_AGAIN = Duration.ofSeconds(5);
+  private static final Duration OPERATOR_RETRY = Duration.ofSeconds(5);
   private static final Duration POWER_OFF_TAKES = Duration.ofSeconds(2);
 
   /** The prefix of OCI ids. */
@@ -43,14 +43,14 @@ final class Stage {
 
   private final ClusterSpec spec;
   private final EventQueue queue = new EventQueue();
-  private final Chronicle chronicle = new Chronicle();
+  private final JournalRecorder chronicle = new JournalRecorder();
   private final History history = new History(queue, false, () -> List.of(chronicle));
   private final Map<String, Machine> machines = new TreeMap<>();
   private final Cloud cloud;
   private final Functions functions;
 
   /** Builds the simulation. Its machines are off, and its cluster is not created yet. */
-  Stage(ClusterSpec spec) {
+  ReplayCluster(ClusterSpec spec) {
     this.spec = spec;
     Provider provider = provider(spec);
     SeededRandom random = new SeededRandom(SEED);
@@ -79,7 +79,7 @@ final class Stage {
         : Provider.AWS;
   }
 
-  EventQueue agenda() {
+  EventQueue eventQueue() {
     return queue;
   }
 
@@ -102,14 +102,14 @@ final class Stage {
         command,
         reply -> {
           if (reply instanceof Reply.Unavailable) {
-            queue.after(PERSON_TRIES_AGAIN, () -> operate(command, answer));
+            queue.after(OPERATOR_RETRY, () -> operate(command, answer));
           } else {
             answer.accept(reply);
           }
         });
   }
 
-  /** Who owns a group now; null: nobody. */
+  /** Returns the current owner of a group; null: none. */
   @Nullable String owner(String group) {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     ClusterRecord record = row == null ? null : row.record();
@@ -117,15 +117,15 @@ final class Stage {
   }
 
   /** Whether no handover is in progress, and every owner serves its group. */
-  boolean isInOrder() {
+  boolean isSettled() {
     RecordStore.Row row = cloud.records().row(spec.cluster());
     return row != null
         && Quiescence.isAtTheEndOf(chronicle.entries())
         && spec.groups().stream()
-            .allMatch(group -> isInOrder(group, row.record().group(group.name())));
+            .allMatch(group -> isSettled(group, row.record().group(group.name())));
   }
 
-  private boolean isInOrder(GroupSpec group, Assignment assignment) {
+  private boolean isSettled(GroupSpec group, Assignment assignment) {
     String owner = assignment.owner();
     if (!(assignment.phase() instanceof Phase.Settled) || assignment.epoch() == 0) {
       return false;

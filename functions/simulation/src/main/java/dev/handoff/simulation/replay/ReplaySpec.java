@@ -27,12 +27,12 @@ import java.util.stream.Collectors;
  * @param spec for the simulation
  * @param gaps descriptions of the parts that are not replayed
  */
-record PlayedSpec(ClusterSpec spec, List<String> gaps) {
+record ReplaySpec(ClusterSpec spec, List<String> gaps) {
 
   /** Machines of the simulation take up to a third of the timeout for a start; real ones do not. */
-  private static final Duration MOST_START = Duration.ofSeconds(3);
+  private static final Duration MAX_START_TIMEOUT = Duration.ofSeconds(3);
 
-  PlayedSpec {
+  ReplaySpec {
     gaps = List.copyOf(gaps);
   }
 
@@ -41,7 +41,7 @@ record PlayedSpec(ClusterSpec spec, List<String> gaps) {
    *
    * @param shift how far the simulation's clock is behind the journal's
    */
-  static PlayedSpec of(ClusterSpec spec, Duration shift) {
+  static ReplaySpec of(ClusterSpec spec, Duration shift) {
     Set<String> gaps = new LinkedHashSet<>();
     Set<String> probed = spec.probes().stream().map(Probe::name).collect(Collectors.toSet());
     List<Constraint> constraints = new ArrayList<>();
@@ -59,9 +59,9 @@ record PlayedSpec(ClusterSpec spec, List<String> gaps) {
       }
     }
     List<GroupSpec> groups = spec.groups().stream().map(group -> group(group, gaps)).toList();
-    List<NodeSpec> nodes = spec.nodes().stream().map(PlayedSpec::node).toList();
+    List<NodeSpec> nodes = spec.nodes().stream().map(ReplaySpec::node).toList();
     List<ClusterOption> options = spec.options();
-    return new PlayedSpec(
+    return new ReplaySpec(
         new ClusterSpec(
             spec.cluster(),
             spec.beat(),
@@ -112,7 +112,7 @@ record PlayedSpec(ClusterSpec spec, List<String> gaps) {
         service.name(),
         kind,
         service.monitors(),
-        start.compareTo(MOST_START) > 0 ? MOST_START : start,
+        start.compareTo(MAX_START_TIMEOUT) > 0 ? MAX_START_TIMEOUT : start,
         service.stopTimeout(),
         service.runs(),
         service.port());

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.aws.ec2.Ec2World;
+import dev.handoff.aws.ec2.Ec2Fixture;
 import dev.handoff.aws.local.AwsServer;
 import dev.handoff.aws.local.EventSource;
-import dev.handoff.aws.local.EventSource.Patience;
+import dev.handoff.aws.local.EventSource.RetryPolicy;
+import dev.handoff.aws.local.FakeNode;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.aws.local.FaultyFront.Fault;
 import dev.handoff.aws.local.LocalFunction;
-import dev.handoff.aws.local.PlayedNode;
 import dev.handoff.aws.local.QueueOfFailures;
 import dev.handoff.aws.sns.SubscribedQueue;
 import dev.handoff.controller.port.Samples;
@@ -29,25 +29,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * What must never cost a failover: each trouble while the owner of an elastic IP shuts down, for
- * the zip that is deployed. Somebody hears of each: by an alert, by a line of the log on which an
- * alarm stands, or by a metric of Lambda's own.
+ * Faults that must not prevent a failover. Each hits the deployed zip while the owner of an Elastic
+ * IP shuts down. Each is reported by an alert, a log line with an alarm, or a Lambda metric.
  */
 @SuppressWarnings("NullAway.Init") // set before each test, or it is skipped
-class TroublesIT {
+class FailuresIT {
 
   private static final String SCHEDULE = "{\"schedule\": true}";
 
   private URI aws;
   private FaultyFront front;
-  private Ec2World world;
+  private Ec2Fixture world;
   private SubscribedQueue people;
   private QueueOfFailures failures;
   private LocalFunction function;
   private EventSource source;
   private ClusterSpec spec;
-  private PlayedNode n1;
-  private PlayedNode n2;
+  private FakeNode n1;
+  private FakeNode n2;
   private boolean hasLeft;
 
   /** n1 has the address. */
@@ -55,11 +54,11 @@ class TroublesIT {
   void start(TestInfo test) throws Exception {
     aws = AwsServer.require();
     front = FaultyFront.before(aws);
-    world = new Ec2World(aws);
+    world = new Ec2Fixture(aws);
     people = new SubscribedQueue(aws);
     failures = new QueueOfFailures(aws);
     function = LocalFunction.start(front.endpoint(), test.getTestMethod().orElseThrow().getName());
-    source = new EventSource(function::invoke, Patience.ofTemplate(), failures::put);
+    source = new EventSource(function::invoke, RetryPolicy.ofTemplate(), failures::put);
     spec =
         LambdaArtifactIT.mailing(
             Samples.spec("web", world.spec.nodes(), List.of(world.eip())), people.topic());
@@ -85,12 +84,12 @@ class TroublesIT {
   }
 
   @Test
-  void aPoisonousRecordEndsInTheQueueOfWhatFailed() {
-    n1.babble();
+  void malformedRecordGoesToFailureQueue() {
+    n1.sendMalformedBeat();
     shutDownOwner();
 
     assertHasMoved();
-    JsonObject message = JsonParser.parseString(only(failures.look())).getAsJsonObject();
+    JsonObject message = JsonParser.parseString(only(failures.receive())).getAsJsonObject();
     assertEquals(
         "RetryAttemptsExhausted",
         message.getAsJsonObject("requestContext").get("condition").getAsString());
@@ -98,10 +97,10 @@ class TroublesIT {
   }
 
   @Test
-  void aQueueThatTakesNothingCostsNothingButTheMessage() {
+  void unavailableQueueLosesOnlyTheMessage() {
     failures.delete();
 
-    n1.babble();
+    n1.sendMalformedBeat();
     shutDownOwner();
 
     assertHasMoved();
@@ -109,19 +108,19 @@ class TroublesIT {
   }
 
   @Test
-  void aThrottledCloudIsAskedAgainByTheSchedule() {
+  void scheduleRetriesThrottledMove() {
     front.always("AssociateAddress", Fault.THROTTLE);
 
     shutDownOwner();
 
-    assertTrue(hasTroubles("RequestLimitExceeded"), function::output);
+    assertTrue(alarmMatches("RequestLimitExceeded"), function::output);
     front.heal();
     schedule();
     assertHasMoved();
   }
 
   @Test
-  void aMissingPermissionIsNamedByAnAlertAndTheMoveIsMadeOnceItIsGiven() {
+  void missingPermissionAlertsAndMoveSucceedsOnceGranted() {
     front.always("AssociateAddress", Fault.FORBID);
 
     shutDownOwner();
@@ -136,13 +135,13 @@ class TroublesIT {
   }
 
   @Test
-  void aTopicThatIsGoneStopsNoFailoverAndItsAlertsComeOnceItIsBack() {
+  void missingTopicDelaysAlertsButNotFailover() {
     people.deleteTopic();
 
     shutDownOwner();
 
     assertHasMoved();
-    assertTrue(hasTroubles("refused"), function::output);
+    assertTrue(alarmMatches("refused"), function::output);
     schedule();
     long moves = function.output().lines().filter(line -> line.contains("\"Moves\":1")).count();
     assertEquals(2, moves, "the first start and the failover, each told once");
@@ -157,8 +156,8 @@ class TroublesIT {
     assertEquals(world.spec.nodes().get(1).networkInterface(), world.interfaceOfElasticIp());
   }
 
-  /** Whether the metric filter of the alarm finds a line, and it names the reason. */
-  private boolean hasTroubles(String reason) {
+  /** Returns whether the alarm's metric filter matches a line with this reason. */
+  private boolean alarmMatches(String reason) {
     return function
         .output()
         .lines()
@@ -186,7 +185,7 @@ class TroublesIT {
     pump();
   }
 
-  /** Plays beats and stream until nothing is urgent any more. */
+  /** Delivers beats and stream records until none is urgent. */
   private void pump() {
     for (int quiet = 0, turn = 0; quiet < 3 && turn < 30; turn++) {
       Optional<String> event = function.pump().poll();

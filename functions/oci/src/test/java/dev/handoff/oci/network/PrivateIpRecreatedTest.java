@@ -14,24 +14,24 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** An ephemeral private IP is deleted with the instance that held it. */
-class PrivateIpMadeAnewTest extends OciFaults {
+class PrivateIpRecreatedTest extends OciFaults {
 
   private static final String IPS = "privateIps";
 
   @Test
-  void anIpThatWentWithItsInstanceIsMadeAnewAndReserved() {
+  void deletedIpIsRecreatedAsReserved() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.210", null);
-    String before = world.vcn.ephemeralIp(world.stranger, ip.address());
+    String before = fixture.vcn.ephemeralIp(fixture.stranger, ip.address());
     assertInstanceOf(Place.Elsewhere.class, place(ip));
-    world.vcn.terminate(world.stranger);
+    fixture.vcn.terminate(fixture.stranger);
     assertEquals(new Place.Nowhere(), place(ip));
 
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
 
-    String after = world.vcn.ipAt(world.subnet, ip.address());
+    String after = fixture.vcn.ipAt(fixture.subnet, ip.address());
     assertNotEquals(before, after);
-    assertEquals(world.n1, world.vcn.vnicOf(after));
-    assertTrue(world.vcn.isReserved(after));
+    assertEquals(fixture.n1, fixture.vcn.vnicOf(after));
+    assertTrue(fixture.vcn.isReserved(after));
     assertEquals(new Place.AtNode("n1"), place(ip));
   }
 
@@ -43,7 +43,7 @@ class PrivateIpMadeAnewTest extends OciFaults {
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
 
     List<String> tokens =
-        world.server.faults().calls(OciWorld.calls("POST", IPS)).stream()
+        fixture.server.faults().calls(OciFixture.calls("POST", IPS)).stream()
             .map(request -> request.header("opc-retry-token").orElse(""))
             .distinct()
             .toList();
@@ -52,12 +52,12 @@ class PrivateIpMadeAnewTest extends OciFaults {
   }
 
   @Test
-  void anIpThatSomebodyElseMakesMeanwhileIsTakenFromThere() {
+  void concurrentlyCreatedIpIsMoved() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.212", null);
     next(
         "POST",
         IPS,
-        new Fault.Meanwhile(() -> world.vcn.ephemeralIp(world.stranger, ip.address())));
+        new Fault.Meanwhile(() -> fixture.vcn.ephemeralIp(fixture.stranger, ip.address())));
 
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
     assertEquals(new Place.AtNode("n1"), place(ip));

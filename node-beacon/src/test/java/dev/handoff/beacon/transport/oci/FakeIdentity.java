@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The instance metadata service and the identity service, in one and played. */
-final class PlayedIdentity implements AutoCloseable {
+/** A fake of the instance metadata service and the identity service. */
+final class FakeIdentity implements AutoCloseable {
 
   private static final Pattern KEY = Pattern.compile("keyId=\"([^\"]+)\"");
 
@@ -34,9 +34,9 @@ final class PlayedIdentity implements AutoCloseable {
   private @Nullable String fixed;
 
   /**
-   * @param end when the next token ends
+   * @param end when the next token expires
    */
-  PlayedIdentity(InstanceKeys keys, Supplier<Instant> end) throws IOException {
+  FakeIdentity(InstanceKeys keys, Supplier<Instant> end) throws IOException {
     this.keys = keys;
     this.end = end;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A network of its own on an AWS API server: two nodes and a stranger with an interface each, an
- * elastic IP, two route tables.
+ * A test network on an AWS API server: two nodes with an interface each, a foreign interface, an
+ * Elastic IP and two route tables.
  */
-public final class Ec2World implements AutoCloseable {
+public final class Ec2Fixture implements AutoCloseable {
 
   private static final AtomicInteger NETWORKS = new AtomicInteger();
 
@@ -32,7 +32,7 @@ public final class Ec2World implements AutoCloseable {
   private final AtomicInteger interfaces = new AtomicInteger(10);
 
   /** Makes the network. */
-  public Ec2World(URI endpoint) {
+  public Ec2Fixture(URI endpoint) {
     ec2 = new Ec2Query(settings(endpoint), DynamoDbLocalServer.TEST, Duration.ofMinutes(1));
     network = "10." + NETWORKS.incrementAndGet() + ".0.";
     String vpc = call("CreateVpc", Map.of("CidrBlock", network + "0/24")).text("vpc", "vpcId");
@@ -46,7 +46,7 @@ public final class Ec2World implements AutoCloseable {
         Samples.spec("web", List.of(node("n1"), node("n2")), List.of(eip(), route(), privateIp()));
   }
 
-  /** Settings that lead to an AWS API server for EC2 and SNS. */
+  /** Returns settings that point EC2 and SNS to this server. */
   public static AwsSettings settings(URI endpoint) {
     URI nowhere = URI.create("http://127.0.0.1:1");
     return new AwsSettings(
@@ -72,7 +72,7 @@ public final class Ec2World implements AutoCloseable {
     return call("CreateRouteTable", Map.of("VpcId", vpc)).text("routeTable", "routeTableId");
   }
 
-  /** With an address of its own choice, because moto's choice may be the one that is to move. */
+  /** Picks the address itself, because moto might pick the floating one. */
   String networkInterface() {
     String address = network + interfaces.incrementAndGet();
     return call("CreateNetworkInterface", Map.of("SubnetId", subnet, "PrivateIpAddress", address))
@@ -111,7 +111,7 @@ public final class Ec2World implements AutoCloseable {
     };
   }
 
-  /** Leads an address to the stranger's interface, or one that holds it from the beginning. */
+  /** Points an address to the foreign interface, or to one created with it. */
   void leadElsewhere(Address address) {
     switch (address) {
       case Address.ElasticIp eip ->
@@ -139,7 +139,7 @@ public final class Ec2World implements AutoCloseable {
     }
   }
 
-  /** An interface that is no node's and has this address from the beginning; it has no tag. */
+  /** Creates an untagged foreign interface with this address. */
   String strangerWith(Address.PrivateIp ip) {
     return call(
             "CreateNetworkInterface", Map.of("SubnetId", subnet, "PrivateIpAddress", ip.address()))
@@ -153,7 +153,7 @@ public final class Ec2World implements AutoCloseable {
         Map.of("ResourceId.1", networkInterface, "Tag.1.Key", "handoff", "Tag.1.Value", "none"));
   }
 
-  /** Which interface EC2 shows at the end of the elastic IP, asked without our adapters. */
+  /** Returns the Elastic IP's interface, bypassing our adapters. */
   public String interfaceOfElasticIp() {
     return call("DescribeAddresses", Map.of("AllocationId.1", allocation))
         .items("addressesSet")

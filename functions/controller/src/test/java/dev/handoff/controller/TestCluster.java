@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A test cluster: ports in memory, virtual time, and a fake for each node. */
-final class Stage {
+final class TestCluster {
 
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
@@ -43,16 +43,16 @@ final class Stage {
   final MemoryFence fence = new MemoryFence();
   final MemoryFleet fleet = new MemoryFleet(() -> 10);
   final Ports ports = new Ports(store, channel, addresses, journal, notifier, fence, fleet, time);
-  final Map<String, Actor> actors = new TreeMap<>();
+  final Map<String, TestNode> actors = new TreeMap<>();
 
-  Stage(ClusterSpec spec) {
+  TestCluster(ClusterSpec spec) {
     this.spec = spec;
-    spec.nodes().forEach(node -> actors.put(node.name(), new Actor(this, node)));
+    spec.nodes().forEach(node -> actors.put(node.name(), new TestNode(this, node)));
   }
 
   /** Returns a serving cluster: every node has reported, and the group is settled on node-a. */
-  static Stage serving(ClusterSpec spec) {
-    Stage stage = new Stage(spec);
+  static TestCluster serving(ClusterSpec spec) {
+    TestCluster stage = new TestCluster(spec);
     stage.apply(spec);
     stage.play(6);
     if (!"node-a".equals(stage.owner()) || !(stage.phase() instanceof Phase.Settled)) {
@@ -78,7 +78,7 @@ final class Stage {
         .orElseThrow();
   }
 
-  Actor node(String name) {
+  TestNode node(String name) {
     return java.util.Objects.requireNonNull(actors.get(name));
   }
 
@@ -87,7 +87,7 @@ final class Stage {
     for (int i = 0; i < beats; i++) {
       clock.advance(spec.beat().interval());
       boolean urgent = false;
-      for (Actor actor : actors.values()) {
+      for (TestNode actor : actors.values()) {
         urgent |= actor.beat();
       }
       if (urgent) {
@@ -173,7 +173,7 @@ final class Stage {
       sinceBeat = sinceBeat.plus(duration);
       if (sinceBeat.compareTo(spec.beat().interval()) >= 0) {
         sinceBeat = Duration.ZERO;
-        actors.values().forEach(Actor::beat);
+        actors.values().forEach(TestNode::beat);
       }
     }
   }

@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A beacon that was frozen: what it slept through says nothing about others. */
-class FreezeTest {
+/** A paused beacon must not blame peers or services for the lost time. */
+class PausedBeaconTest {
 
   private static final Service WEB = process("web", List.of("web"), Plans.http());
 
   @Test
-  void accusesNobodyAfterAFreeze() {
+  void reportsNoPeerAfterPause() {
     World world = World.standby(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofMillis(3500));
@@ -34,7 +34,7 @@ class FreezeTest {
   }
 
   @Test
-  void takesBackAnAccusationUntilItHasLookedAgain() {
+  void withdrawsPeerReportUntilNextRead() {
     World world = World.standby(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofSeconds(6));
@@ -49,7 +49,7 @@ class FreezeTest {
   }
 
   @Test
-  void countsNoMonitorThatTheFreezeMadeLate() {
+  void ignoresMonitorTimeoutCausedByPause() {
     World world = World.active(Plans.of("1", 1, WEB));
     world.service("web").monitorDelay = Duration.ofSeconds(1);
     world.run(Duration.ofSeconds(5));
@@ -65,7 +65,7 @@ class FreezeTest {
   }
 
   @Test
-  void asksEveryMonitorAtOnceAfterAFreeze() {
+  void runsAllMonitorsAfterPause() {
     World world = World.active(Plans.of("1", 1, WEB));
     world.run(Duration.ofSeconds(2));
     world.freeze(Duration.ofSeconds(30));
@@ -77,7 +77,7 @@ class FreezeTest {
   }
 
   @Test
-  void countsNoTimeOfAFreezeAgainstAStart() {
+  void excludesPauseFromStartTimeout() {
     World world = World.standby(Plans.of("1", 1, WEB));
     world.service("web").startDelay = Duration.ofSeconds(8);
     world.order(1, Role.ACTIVE);
@@ -91,7 +91,7 @@ class FreezeTest {
   }
 
   @Test
-  void beatsAtOnceAfterAFreeze() {
+  void beatsImmediatelyAfterPause() {
     World world = World.active(Plans.of("1", WEB));
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
@@ -103,7 +103,7 @@ class FreezeTest {
   }
 
   @Test
-  void restartsNothingExclusiveBeforeItKnowsThatItStillMay() {
+  void restartsNothingExclusiveBeforeOrdersAreConfirmed() {
     World world = World.active(Plans.of("1", process("web", List.of("web"))));
     world.run(Duration.ofMillis(2300));
     world.order(2, Role.STANDBY);
@@ -118,7 +118,7 @@ class FreezeTest {
   }
 
   @Test
-  void restartsOnceItKnowsThatItStillMay() {
+  void restartsOnceOrdersAreConfirmed() {
     World world = World.active(Plans.of("1", process("web", List.of("web"))));
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
@@ -132,7 +132,7 @@ class FreezeTest {
   }
 
   @Test
-  void asksBeforeItTakesItselfForIsolated() {
+  void triesBeatBeforeIsolating() {
     World world = World.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
@@ -144,7 +144,7 @@ class FreezeTest {
   }
 
   @Test
-  void isIsolatedWhenTheFirstBeatAfterAFreezeFails() {
+  void isolatesWhenFirstBeatAfterPauseFails() {
     World world = World.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
@@ -157,7 +157,7 @@ class FreezeTest {
   }
 
   @Test
-  void isIsolatedWhenTheFirstBeatAfterAFreezeHasNoAnswer() {
+  void isolatesWhenFirstBeatAfterPauseTimesOut() {
     World world = World.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
@@ -170,26 +170,26 @@ class FreezeTest {
   }
 
   @Test
-  void doesNotTakeABusyMachineForAFreeze() {
+  void busyMachineDoesNotCountAsPaused() {
     World world = World.active(Plans.of("1", WEB));
 
     world.freeze(Duration.ofMillis(900));
     world.run(Duration.ofSeconds(1));
 
     assertTrue(
-        world.actions(Action.Log.class).stream().noneMatch(log -> log.text().contains("frozen")));
+        world.actions(Action.Log.class).stream().noneMatch(log -> log.text().contains("paused")));
   }
 
   @Test
-  void looksOutForFreezesFourTimesInTheShortestTimeout() {
+  void checksForPausesFourTimesPerShortestTimeout() {
     PauseDetector watch = new PauseDetector(0);
     watch.follow(Plans.of("1", WEB));
     long second = Duration.ofSeconds(1).toNanos();
 
     assertEquals(100 + second / 2, watch.expect(Nanos.NEVER, 100));
     assertEquals(100 + 7, watch.expect(107, 100));
-    assertFalse(watch.isFreeze(watch.wake(107 + second)));
-    assertTrue(watch.isFreeze(watch.wake(107 + second + 1)));
+    assertFalse(watch.isLongPause(watch.wake(107 + second)));
+    assertTrue(watch.isLongPause(watch.wake(107 + second + 1)));
   }
 
   private static Plan isolated() {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the journal of a simulation as it is written. */
-final class Chronicle implements Invariant {
+final class JournalRecorder implements Invariant {
 
   private final List<JournalEntry> entries = new ArrayList<>();
 
@@ -18,7 +18,7 @@ final class Chronicle implements Invariant {
   }
 
   @Override
-  public void see(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
     if (fact instanceof Fact.Appended appended) {
       entries.add(appended.entry());
     }

@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A network on a local OCI: two nodes and a stranger with a VNIC each in one subnet, an address of
- * every kind at nothing, and two route tables, one of them with rules of other people.
+ * A test network: two nodes and an outside machine, each with a VNIC in one subnet. It has an
+ * unassigned address of each kind and two route tables, one with unrelated rules.
  */
-final class OciWorld {
+final class OciFixture {
 
-  /** Keys and clients take long to make, so many worlds share them. */
+  /** Shared between fixtures, because keys and clients are slow to create. */
   static final class Site implements AutoCloseable {
     final Vcn vcn = new Vcn();
     final LocalOci server = LocalOci.start(vcn);
@@ -62,8 +62,8 @@ final class OciWorld {
 
   private final Site site;
 
-  /** Makes a network beside those that are there. */
-  OciWorld(Site site) {
+  /** Creates an additional network. */
+  OciFixture(Site site) {
     this.site = site;
     vcn = site.vcn;
     server = site.server;
@@ -122,8 +122,8 @@ final class OciWorld {
     return Samples.node(spec, name);
   }
 
-  /** Leads an address to the stranger. */
-  void leadElsewhere(Address address) {
+  /** Moves an address to the outside machine. */
+  void moveElsewhere(Address address) {
     switch (address) {
       case Address.PrivateIp ip -> vcn.assign(vcn.ipAt(subnet, ip.address()), stranger);
       case Address.PublicIp ip when ip.privateIp() != null -> {
@@ -137,7 +137,7 @@ final class OciWorld {
     }
   }
 
-  /** A rule that leads a route to the primary private IP of a VNIC. */
+  /** Returns a rule that points a route to a VNIC's primary private IP. */
   String rule(Address.Route route, String vnic) {
     return ("{\"destination\":\"%s\",\"destinationType\":\"CIDR_BLOCK\",\"networkEntityId\":\"%s\","
             + "\"routeType\":\"STATIC\"}")

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A fake node. At each beat it applies the newest orders. */
-final class Actor {
+final class TestNode {
 
-  private final Stage stage;
+  private final TestCluster stage;
   private final NodeSpec node;
   private final Map<String, Long> failures = new TreeMap<>();
   private final Map<String, OnFailAction> aftermaths = new TreeMap<>();
@@ -44,7 +44,7 @@ final class Actor {
   private int beatsWithoutPlan;
   private boolean changed = true;
 
-  Actor(Stage stage, NodeSpec node) {
+  TestNode(TestCluster stage, NodeSpec node) {
     this.stage = stage;
     this.node = node;
   }
@@ -285,7 +285,7 @@ final class Actor {
   }
 
   /** Reports that a peer's newest beat has not changed for so long. */
-  void reportMissed(Actor peer, Duration silentFor) {
+  void reportMissed(TestNode peer, Duration silentFor) {
     missed.clear();
     missed.add(new MissedBeat(peer.node.name(), peer.boot, peer.sequence, silentFor));
     changed = true;
