@@ -109,7 +109,7 @@
     <profile>
       <!-- Mutation testing of the core. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/controller -am -DskipTests -Ppit test
-           See docs/mutants.md. -->
+           See docs/engineering/mutants.md. -->
       <id>pit</id>
       <build>
         <plugins>

@@ -38,7 +38,7 @@
     <profile>
       <!-- Checks that an invariant or a test catches each mutant. With a JDK 25 as JAVA_HOME:
            ./mvnw -q -pl functions/simulation -am -DskipTests -Pmutants test
-           See docs/mutants.md. -->
+           See docs/engineering/mutants.md. -->
       <id>mutants</id>
       <properties>
         <test.sources>src/mutants/java</test.sources>

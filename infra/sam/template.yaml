@@ -3,7 +3,7 @@ Transform: AWS::Serverless-2016-10-31
 Description: Handoff - keeps one address alive on a pair of nodes
 
 # All resources carry the installation's name, so several installations can share an account. A test checks that the
-# permissions match infra/policies exactly. docs/permissions.md explains each one.
+# permissions match infra/policies exactly. docs/reference/permissions.md explains each one.
 
 Parameters:
   Name:
@@ -31,7 +31,7 @@ Parameters:
     Type: String
     Default: "false"
     AllowedValues: ["true", "false"]
-    Description: Whether "handoff destroy --addresses release" may disassociate Elastic IPs. Not needed for failover. See docs/permissions.md.
+    Description: Whether "handoff destroy --addresses release" may disassociate Elastic IPs. Not needed for failover. See docs/reference/permissions.md.
   DeletionProtection:
     Type: String
     Default: "true"
@@ -44,7 +44,7 @@ Parameters:
   OperationsKmsKeyArn:
     Type: String
     Default: ""
-    Description: KMS key for the topic, log and function variables. Its policy must allow CloudWatch, see docs/permissions.md. Leave empty for AWS's keys.
+    Description: KMS key for the topic, log and function variables. Its policy must allow CloudWatch, see docs/reference/permissions.md. Leave empty for AWS's keys.
   LogRetentionDays:
     Type: Number
     Default: 30
@@ -54,7 +54,7 @@ Parameters:
     Type: String
     Default: "false"
     AllowedValues: ["true", "false"]
-    Description: Six CloudWatch metrics for each cluster, at 0.30 USD a month each - at most 1.80 USD a cluster. See docs/metrics.md.
+    Description: Six CloudWatch metrics for each cluster, at 0.30 USD a month each - at most 1.80 USD a cluster. See docs/reference/metrics.md.
   MemoryMegabytes:
     Type: Number
     Default: 1024
@@ -77,7 +77,7 @@ Parameters:
     Default: ""
     AllowedPattern: "|[2-9][0-9]{3}|[1-9][0-9]{4,}"
     ConstraintDescription: at least 2000, or nothing
-    Description: Optional limit on heartbeat table writes per second. See docs/permissions.md, "A flood of heartbeats".
+    Description: Optional limit on heartbeat table writes per second. See docs/reference/permissions.md, "A flood of heartbeats".
 
 Metadata:
   AWS::CloudFormation::Interface:
@@ -747,7 +747,7 @@ Resources:
     Type: AWS::CloudWatch::Alarm
     Properties:
       AlarmName: !Sub "${Name}-beats-flood"
-      AlarmDescription: The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken. See docs/permissions.md, "A flood of heartbeats".
+      AlarmDescription: The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken. See docs/reference/permissions.md, "A flood of heartbeats".
       Namespace: AWS/DynamoDB
       MetricName: ConsumedWriteCapacityUnits
       Dimensions: [{Name: TableName, Value: !Ref Nodes}]

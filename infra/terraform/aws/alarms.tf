@@ -55,7 +55,7 @@ locals {
     }
     beats-flood = {
       what       = "The heartbeat table gets far more writes than healthy nodes make. A node may be compromised or broken."
-      then       = "Next: docs/permissions.md, \"A flood of heartbeats\"."
+      then       = "Next: docs/reference/permissions.md, \"A flood of heartbeats\"."
       namespace  = "AWS/DynamoDB", metric = "ConsumedWriteCapacityUnits", statistic = "Sum"
       dimensions = { TableName = aws_dynamodb_table.nodes.name }
       below      = false, threshold = var.writes_per_minute, minutes = 5, of = 5

@@ -73,7 +73,7 @@ variable "fence" {
 variable "release" {
   description = <<-EOT
     Whether `handoff destroy --addresses release` may disassociate Elastic IPs. Not needed for failover. EC2 seems to
-    authorize this call without a resource, so the permission is hard to restrict. See docs/permissions.md.
+    authorize this call without a resource, so the permission is hard to restrict. See docs/reference/permissions.md.
   EOT
   type        = bool
   default     = false
@@ -158,7 +158,7 @@ variable "kms_key_arn" {
 variable "operations_kms_key_arn" {
   description = <<-EOT
     ARN of the KMS key for the topic and the function's log, variables and snapshots, or null for AWS's keys. The key
-    policy must allow CloudWatch alarms and CloudWatch Logs. See docs/permissions.md for the statements.
+    policy must allow CloudWatch alarms and CloudWatch Logs. See docs/reference/permissions.md for the statements.
   EOT
   type        = string
   default     = null
@@ -188,7 +188,7 @@ variable "log_retention_days" {
 variable "cluster_metrics" {
   description = <<-EOT
     Whether to publish six CloudWatch metrics per cluster: moves, time to detect, time to move, unreachable nodes,
-    evaluations, conflicts. Each costs 0.30 USD a month, at most 1.80 USD per cluster. See docs/metrics.md.
+    evaluations, conflicts. Each costs 0.30 USD a month, at most 1.80 USD per cluster. See docs/reference/metrics.md.
   EOT
   type        = bool
   default     = false

@@ -90,7 +90,7 @@ variable "network_security_group_ids" {
 }
 
 variable "image" {
-  description = "The function's image with its tag, in a registry (OCIR) of the same region: see docs/oci.md."
+  description = "The function's image with its tag, in a registry (OCIR) of the same region: see docs/get-started/oci.md."
   type        = string
 
   validation {

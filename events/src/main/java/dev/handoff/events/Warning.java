@@ -26,7 +26,7 @@ public record Warning(
     detail = PlainText.line(detail, 400);
   }
 
-  /** The conditions; docs/alerts.md says when each is alerted. */
+  /** The conditions; docs/reference/alerts.md says when each is alerted. */
   public enum Kind {
     CHECK_UNAVAILABLE,
     PLAN_REFUSED,

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The documentation page of monitors and probes. */
 class SpecPageTest {
 
-  private static final String PAGE = SpecFiles.text(Path.of("../docs/monitors.md"));
+  private static final String PAGE = SpecFiles.text(Path.of("../docs/reference/monitors.md"));
   private static final JsonObject DEFINITIONS =
       JsonParser.parseString(SpecSchema.TEXT).getAsJsonObject().getAsJsonObject("$defs");
 

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Faults of docs/faults.md with real processes: status and the page in Chromium, against the lab's
- * client. It takes about five minutes. Screenshots go to {@code target/served}.
+ * Faults of docs/reference/faults.md with real processes: status and the page in Chromium, against
+ * the lab's client. It takes about five minutes. Screenshots go to {@code target/served}.
  */
 @EnabledIfSystemProperty(named = "handoff.served", matches = "true")
 final class ServedInLabTest {

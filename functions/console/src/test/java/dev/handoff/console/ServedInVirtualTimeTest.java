@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares status and the dashboard with a client each second, for every row of docs/faults.md. */
+/**
+ * Compares status and the dashboard with a client each second, for every row of
+ * docs/reference/faults.md.
+ */
 final class ServedInVirtualTimeTest {
   private int answeredFor;
   private int looks;

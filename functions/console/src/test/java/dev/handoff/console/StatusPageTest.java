@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the documentation matches {@code status --json}. */
 final class StatusPageTest {
 
-  private static final Path PAGE = Path.of("../../docs/status.md");
+  private static final Path PAGE = Path.of("../../docs/reference/status.md");
   private static final String BEGIN = "```json\n";
   private static final Gson PRETTY =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class FaultTableTest {
 
-  private static final Path PAGE = Path.of("../../docs/faults.md");
+  private static final Path PAGE = Path.of("../../docs/reference/faults.md");
 
   private static final String HEAD =
       """
@@ -33,7 +33,7 @@ class FaultTableTest {
       killed or a reply was lost. (On AWS the stream repeats what a killed function was told, so that it mostly takes less.)
 
       This page is written by `FaultTableTest`, which plays each case on the production code in virtual time; it fails when the page is no longer
-      true. The same faults in random order and company: [promises.md](promises.md).
+      true. The same faults in random order and company: [promises.md](../explanation/guarantees.md).
 
       ## Faults that need other settings or a real machine
 

@@ -22,7 +22,7 @@ public final class SimulatedCluster {
         Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).stage());
   }
 
-  /** Names every row of docs/faults.md. */
+  /** Names every row of docs/reference/faults.md. */
   public static Stream<String> faults() {
     return Stream.of(Moment.values())
         .flatMap(moment -> Stream.of(Mishap.values()).map(mishap -> moment + " " + mishap));

@@ -296,11 +296,11 @@ class PolicyTest {
 
   @Test
   void everyStatementIsExplained() throws IOException {
-    String page = Files.readString(Policies.root().resolve("docs/permissions.md"));
+    String page = Files.readString(Policies.root().resolve("docs/reference/permissions.md"));
     for (String name : Policies.NAMES) {
       for (Statement statement : Policies.policy(name).statements()) {
         String row = "| `" + name + "` | " + statement.sid() + " |";
-        assertTrue(page.contains(row), "docs/permissions.md has no row " + row);
+        assertTrue(page.contains(row), "docs/reference/permissions.md has no row " + row);
       }
     }
   }

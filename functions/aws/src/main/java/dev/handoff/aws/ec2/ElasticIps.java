@@ -116,7 +116,8 @@ final class ElasticIps implements AddressKind<ElasticIp> {
       }
       if (code.equals("UnauthorizedOperation")) {
         return new Moved.Refused(
-            address, detail + "; the policy 'release' permits it, see docs/permissions.md");
+            address,
+            detail + "; the policy 'release' permits it, see docs/reference/permissions.md");
       }
     }
     return toMoved(address, outcome, () -> isUnassigned(spec, address));

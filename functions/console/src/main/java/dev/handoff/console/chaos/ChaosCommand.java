@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "chaos",
     description = {
-      "Simulate clusters under faults, and check every promise of docs/promises.md.",
+      "Simulate clusters under faults, and check every promise of docs/explanation/guarantees.md.",
       "The same seed gives the same history on every machine."
     },
     footer = "Exit codes: 0 all promises were kept, 1 a promise was broken.")

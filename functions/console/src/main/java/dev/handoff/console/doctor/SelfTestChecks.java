@@ -113,7 +113,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
                     PERMISSIONS,
                     what + " is refused to the function; failovers do not need it",
                     "'handoff destroy --addresses release' does: install the policy 'release', see"
-                        + " docs/permissions.md: "
+                        + " docs/reference/permissions.md: "
                         + permission.detail()));
         case UNCLEAR ->
             checks.add(

@@ -144,7 +144,7 @@ public final class StatusCommand implements Callable<Integer> {
     return frame;
   }
 
-  /** Returns the view as JSON, health first. See docs/status.md. */
+  /** Returns the view as JSON, health first. See docs/reference/status.md. */
   public static JsonObject line(ClusterView view) {
     Health health = Health.of(view);
     JsonObject line = new JsonObject();

@@ -31,7 +31,7 @@ final class ReportTest {
     Path page =
         Path.of(System.getProperty("basedir", ""))
             .toAbsolutePath()
-            .resolve("../../docs/acceptance.md");
+            .resolve("../../docs/guides/acceptance.md");
 
     assertTrue(
         Files.readString(page).contains("```\n" + text + "\n```"), "the page is out of date");

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides for each group whether it is served. Every output that says "served" asks this class;
- * docs/status.md has the rules.
+ * docs/reference/status.md has the rules.
  */
 public final class Serving {
   private static final Comparator<ServiceStatus> BEST_FIRST =

@@ -148,7 +148,8 @@ public final class Scenes {
       }
     }
     if (kinds.contains(FaultKind.RESTORE)) {
-      // After a restore, only the beats of all nodes show what runs; see docs/promises.md.
+      // After a restore, only the beats of all nodes show what runs; see
+      // docs/explanation/guarantees.md.
       kinds.remove(FaultKind.STORE_THROTTLES);
       kinds.remove(FaultKind.CURSORS_EXPIRE);
     }

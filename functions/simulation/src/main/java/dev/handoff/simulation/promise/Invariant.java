@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 /** A checker of one promise over the facts of one cluster, in the order in which they happened. */
 public interface Invariant {
 
-  /** Number and name, as in docs/promises.md. */
+  /** Number and name, as in docs/explanation/guarantees.md. */
   String name();
 
   /** Checks a fact. */

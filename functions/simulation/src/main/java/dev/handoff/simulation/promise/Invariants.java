@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The promises of docs/promises.md, by the names of their checkers. */
+/** The promises of docs/explanation/guarantees.md, by the names of their checkers. */
 public final class Invariants {
 
   /** Holds if no function and no beacon throws an unexpected exception. */

@@ -1,4 +1,7 @@
-/** The promises of docs/promises.md as checkers of what really happened in a simulation. */
+/**
+ * The promises of docs/explanation/guarantees.md as checkers of what really happened in a
+ * simulation.
+ */
 @NullMarked
 package dev.handoff.simulation.promise;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PromisesPageTest {
 
-  private static final Path PAGE = Path.of("..", "..", "docs", "promises.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "explanation", "guarantees.md");
   private static final Pattern CHECKER = Pattern.compile("^Checker: `([a-z-]+)`");
   private static final Pattern HEADING = Pattern.compile("^### (\\d+)\\. (.+)$");
 

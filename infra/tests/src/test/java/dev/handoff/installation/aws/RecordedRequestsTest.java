@@ -50,7 +50,10 @@ class RecordedRequestsTest {
   private static final AwsOperations OPERATIONS = AwsOperations.read();
   private static final Authorization AUTHORIZATION = new Authorization(OPERATIONS);
 
-  /** The title in docs/permissions.md above the permissions that no recorded request needs. */
+  /**
+   * The title in docs/reference/permissions.md above the permissions that no recorded request
+   * needs.
+   */
   private static final String UNUSED = "### Permissions that no test asks for";
 
   private static final Map<String, Policy> SHIPPED =
@@ -152,14 +155,15 @@ class RecordedRequestsTest {
 
     assertTrue(
         needed || explained,
-        "no test sends a request that needs it: remove it, or explain it in docs/permissions.md");
+        "no test sends a request that needs it: remove it, or explain it in docs/reference/permissions.md");
     assertFalse(
-        needed && explained, "docs/permissions.md says that no test needs it, but one does");
+        needed && explained,
+        "docs/reference/permissions.md says that no test needs it, but one does");
   }
 
   /** Its row in the page's table of permissions that no recorded request needs. */
   private static String explained(String policy, String sid) throws IOException {
-    String page = Files.readString(Policies.root().resolve("docs/permissions.md"));
+    String page = Files.readString(Policies.root().resolve("docs/reference/permissions.md"));
     String row = "| `" + policy + "` | " + sid + " |";
     return page.substring(page.indexOf(UNUSED))
         .lines()

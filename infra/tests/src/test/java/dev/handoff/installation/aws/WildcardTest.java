@@ -10,7 +10,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class WildcardTest {
 
-  /** AWS lists resources for it, but its refusals name none: docs/permissions.md explains it. */
+  /**
+   * AWS lists resources for it, but its refusals name none: docs/reference/permissions.md explains
+   * it.
+   */
   private static final String RELEASE = "ec2:DisassociateAddress";
 
   static List<String> policies() {

@@ -107,10 +107,10 @@ final class OciPolicyTest {
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("statements")
   void everyStatementIsExplained(String policy, PolicyStatement statement) throws IOException {
-    String page = Files.readString(Policies.root().resolve("docs/permissions.md"));
+    String page = Files.readString(Policies.root().resolve("docs/reference/permissions.md"));
     String row = "| `oci/" + policy + "` | " + statement.name() + " |";
 
-    assertTrue(page.contains(row), "docs/permissions.md has no row " + row);
+    assertTrue(page.contains(row), "docs/reference/permissions.md has no row " + row);
   }
 
   @Test

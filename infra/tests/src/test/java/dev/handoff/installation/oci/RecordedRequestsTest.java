@@ -148,7 +148,7 @@ final class RecordedRequestsTest {
 
   /**
    * Removes each verb, permission and alternative from each statement. A request must then be
-   * denied, or docs/permissions.md must explain the grant.
+   * denied, or docs/reference/permissions.md must explain the grant.
    */
   @Test
   void everyGrantIsNeededOrExplained() throws IOException {
@@ -170,7 +170,7 @@ final class RecordedRequestsTest {
     assertEquals(
         lines(explained()),
         lines(unneeded),
-        "what docs/permissions.md explains, and what no request needs; where only some tests have"
+        "what docs/reference/permissions.md explains, and what no request needs; where only some tests have"
             + " run since 'mvnw clean', run all");
   }
 
@@ -194,7 +194,7 @@ final class RecordedRequestsTest {
 
   /** The rows of the page's table "Granted, although no request of the tests needs it". */
   private static Set<String> explained() throws IOException {
-    String page = Files.readString(Policies.root().resolve("docs/permissions.md"));
+    String page = Files.readString(Policies.root().resolve("docs/reference/permissions.md"));
     Matcher rows =
         Pattern.compile("(?m)^\\| (`oci/[^|]+ \\| \\w+ \\| `[^`|]+`) \\| [^|]+ \\|$").matcher(page);
     return rows.results().map(row -> row.group(1)).collect(Collectors.toCollection(TreeSet::new));

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the template with AWS's tools and a local AWS API server. */
 class StackTest {
 
-  /** Resource types that {@code moto_server}'s CloudFormation lacks. Also listed in docs/aws.md. */
+  /**
+   * Resource types that {@code moto_server}'s CloudFormation lacks. Also listed in
+   * docs/get-started/aws.md.
+   */
   private static final Set<String> UNKNOWN_TO_MOTO =
       Set.of(
           "AWS::CloudWatch::Alarm",

@@ -160,7 +160,7 @@ final class AcceptanceSite {
     }
     if (former == null && oracle.image == null) {
       throw new InvalidInput(
-          "--cloud oci needs --image: the function's image in OCIR; see docs/oci.md");
+          "--cloud oci needs --image: the function's image in OCIR; see docs/get-started/oci.md");
     }
     return new OciSite(
         environment,
