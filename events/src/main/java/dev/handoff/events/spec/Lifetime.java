@@ -29,8 +29,9 @@ public record Lifetime(@Nullable Duration limit) {
   public Lifetime {
     if (limit != null && (limit.compareTo(MAX_LIMIT) > 0 || !limit.isPositive())) {
       throw new IllegalArgumentException(
-          "a lifetime of %s is out of range: use more than zero and at most %d days, or"
-              + " forever".formatted(limit, MAX_LIMIT.toDays()));
+          ("a lifetime of %s is out of range: use more than zero and at most %d days, "
+                  + "or forever")
+              .formatted(limit, MAX_LIMIT.toDays()));
     }
   }
 

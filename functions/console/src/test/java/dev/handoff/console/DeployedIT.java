@@ -123,7 +123,7 @@ final class DeployedIT {
 
     for (String line :
         new String[] {
-          "checked  front is served by n1; n2 could take it; 2 nodes are online",
+          "checked  front is served by n1; n2 can take over; 2 nodes are online",
           "client   none",
           "moved    n1 -> n2; its addresses arrived after ",
           "moved    n2 -> n1; its addresses arrived after ",

@@ -66,7 +66,7 @@ final class DrillInLabTest {
     terminal.done("drill web --back -o " + report);
 
     terminal.assertOutput(
-        "checked  web is served by node-a; node-b could take it; 2 nodes are online");
+        "checked  web is served by node-a; node-b can take over; 2 nodes are online");
     terminal.assertOutput("moved    node-a -> node-b; its addresses arrived after ");
     terminal.assertOutput("moved    node-b -> node-a; its addresses arrived after ");
     assertEquals(2, terminal.out().lines().filter(DrillInLabTest::reportsDowntime).count());

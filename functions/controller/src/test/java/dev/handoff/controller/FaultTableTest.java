@@ -44,7 +44,7 @@ class FaultTableTest {
       | the owner's disk becomes read-only, and the service dies | it is restarted; if that fails, the group moves | `SharedMachineTest` |
       | somebody restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
       | a `process` puts itself into the background | its start fails with that reason, and its leftovers are stopped | `LostProcessTest` |
-      | the unit is missing on the standby | the node is no reserve; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
+      | the unit is missing on the standby | the node cannot take over; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
       | the node of a parked group fails | the group fails over | `UnattendedFailuresTest` |
       | a database that all nodes need is away | the alert names the common message; the group returns after `failure-timeout` | `UnattendedFailuresTest` |
       | a health page fails briefly | nothing, if fewer than `fall` checks in a row fail | `UnattendedFailuresTest` |

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 /** Single faults, and their lasting effects. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
 enum Mishap {
-  OLD_OWNER_IS_LOST("node-a is lost without a word", stage -> lost(stage, "node-a")),
-  NEW_OWNER_IS_LOST("node-b is lost without a word", stage -> lost(stage, "node-b")),
+  OLD_OWNER_IS_LOST("node-a is lost without notice", stage -> lost(stage, "node-a")),
+  NEW_OWNER_IS_LOST("node-b is lost without notice", stage -> lost(stage, "node-b")),
   BOTH_ARE_LOST(
-      "both nodes are lost without a word",
+      "both nodes are lost without notice",
       stage -> {
         stage.node("node-a").die();
         stage.node("node-b").die();

@@ -30,8 +30,7 @@ class ServingTest {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
     assertEquals(State.SERVED, after(stage, 3).state());
     assertEquals(State.UNKNOWN, after(stage, 4).state());
-    assertEquals(
-        "no sign of life from node-a for 70 s; it may still serve", after(stage, 70).reason());
+    assertEquals("no beat from node-a for 70 s; it may still serve", after(stage, 70).reason());
   }
 
   @Test

@@ -18,7 +18,7 @@ public record Health(Level level, List<Problem> troubles) {
 
   /** Ordered from best to worst. */
   public enum Level {
-    /** Every group is served and has a standby node. */
+    /** Every group is served and can fail over. */
     OK,
     /** Everything is served, but there is a problem. */
     DEGRADED,
@@ -65,7 +65,7 @@ public record Health(Level level, List<Problem> troubles) {
     return new Health(worst, troubles);
   }
 
-  /** Returns a group's problem, or empty if it is served and has a standby node. */
+  /** Returns a group's problem, or empty if it is served and can fail over. */
   private static Optional<Problem> of(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();
@@ -115,7 +115,7 @@ public record Health(Level level, List<Problem> troubles) {
     return alone
         ? Optional.of(
             new Problem(
-                Level.DEGRADED, group.name() + " has no standby node: no other node can take over"))
+                Level.DEGRADED, group.name() + " cannot fail over: no other node can take over"))
         : Optional.empty();
   }
 

@@ -96,7 +96,7 @@ public final class StatusText {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
     boolean reserves = view.groups().stream().noneMatch(group -> group.reserve().isEmpty());
-    return ", everything is served" + (reserves ? " and has a standby node" : "");
+    return ", everything is served" + (reserves ? " and can fail over" : "");
   }
 
   private void section(String title, Stream<Row> content) {
@@ -180,11 +180,11 @@ public final class StatusText {
           others == 0
               ? "none: there is no other node"
               : "no other node can take over (" + others + " checked)";
-      all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  standby", none));
+      all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  takeover", none));
     } else {
       String names = String.join(", ", group.reserve());
       String counted = group.reserve().size() + " of " + others + nodes + ": " + names;
-      all.add(named(Mark.WELL, "  standby", counted));
+      all.add(named(Mark.WELL, "  takeover", counted));
     }
     group.barred().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + barred(bar))));
     return all;

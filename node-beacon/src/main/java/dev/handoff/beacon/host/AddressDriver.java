@@ -229,8 +229,9 @@ final class AddressDriver implements ServiceDriver {
       return null;
     }
     return nic.otherAddresses(address).isEmpty()
-        ? "refusing to remove %s, the only address of %s: check that it is the address "
-            + "that moves".formatted(address.getHostAddress(), nic.name())
+        ? ("refusing to remove %s, the only address of %s: check that it is the "
+                + "address that moves")
+            .formatted(address.getHostAddress(), nic.name())
         : protectSecondaries(nic, address);
   }
 

@@ -189,8 +189,9 @@ public final class TargetOptions {
     Site site = site();
     if (site == null) {
       throw new InvalidInput(
-          "this command needs an installation; use one of: --stack NAME, --deployment "
-              + "FILE, %s, %s".formatted(STACK, DEPLOYMENT));
+          ("this command needs an installation; use one of: --stack NAME, --deployment"
+                  + " FILE, %s, %s")
+              .formatted(STACK, DEPLOYMENT));
     }
     return installation(site);
   }
@@ -235,8 +236,9 @@ public final class TargetOptions {
     }
     if (!stackVariable.isEmpty() && !fileVariable.isEmpty()) {
       throw new InvalidInput(
-          "both %s and %s are set; unset one, or choose with --stack, --deployment or "
-              + "--cloud".formatted(STACK, DEPLOYMENT));
+          ("both %s and %s are set; unset one, or choose with --stack, --deployment or"
+                  + " --cloud")
+              .formatted(STACK, DEPLOYMENT));
     }
     if (!stackVariable.isEmpty()) {
       refuseIfALabRuns(STACK, stackVariable, "--stack " + stackVariable);
@@ -264,14 +266,14 @@ public final class TargetOptions {
     List<LabFile.Endpoint> running = RunningLabs.all();
     if (!running.isEmpty()) {
       throw new InvalidInput(
-          "%s=%s names an installation, and a lab of cluster %s is running; choose one:"
-              + " %s, or %s"
-                  .formatted(
-                      variable,
-                      value,
-                      running.getFirst().cluster(),
-                      option,
-                      "--endpoint " + running.getFirst().url()));
+          ("%s=%s names an installation, and a lab of cluster %s is running; choose "
+                  + "one: %s, or %s")
+              .formatted(
+                  variable,
+                  value,
+                  running.getFirst().cluster(),
+                  option,
+                  "--endpoint " + running.getFirst().url()));
     }
   }
 

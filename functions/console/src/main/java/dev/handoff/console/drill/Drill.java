@@ -232,9 +232,9 @@ public final class Drill {
       }
       if (time.nanos() >= end) {
         throw new ClusterClientException(
-            "%s did not arrive at %s within %s s; 'handoff status' shows the current "
-                + "state, 'handoff clear %s' cancels the move"
-                    .formatted(group, to, timeout.toSeconds(), group),
+            ("%s did not arrive at %s within %s s; 'handoff status' shows the current "
+                    + "state, 'handoff clear %s' cancels the move")
+                .formatted(group, to, timeout.toSeconds(), group),
             true);
       }
       time.pause(POLL_INTERVAL);
@@ -256,9 +256,9 @@ public final class Drill {
           && to.equals(failed.node())
           && failed.epoch() > previousEpoch) {
         throw new ClusterClientException(
-            "%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff "
-                + "clear %s' cancels the move, 'handoff cleanup %s %s' lets it try again"
-                    .formatted(group, to, failed.detail(), group, group, to),
+            ("%s did not start on %s: %s; 'handoff status' shows where it is, 'handoff "
+                    + "clear %s' cancels the move, 'handoff cleanup %s %s' lets it try again")
+                .formatted(group, to, failed.detail(), group, group, to),
             true);
       }
     }

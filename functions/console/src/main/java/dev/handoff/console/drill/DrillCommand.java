@@ -112,7 +112,7 @@ public final class DrillCommand implements Callable<Integer> {
       Drill drill = new Drill(client, time);
       Exercise exercise = drill.check(group, node);
       print(
-          "checked  %s is served by %s; %s could take it; %d nodes are online"
+          "checked  %s is served by %s; %s can take over; %d nodes are online"
               .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.nodes()));
       URI probeUrl = url == null ? exercise.url() : url;
       if (probeUrl == null) {

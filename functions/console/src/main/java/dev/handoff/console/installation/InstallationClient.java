@@ -66,9 +66,9 @@ public final class InstallationClient implements ClusterClient {
           throw new ClusterClientException("nothing was changed: " + not.why(), false);
       case InvocationResult.Indeterminate indeterminate ->
           throw new ClusterClientException(
-              "it is not known whether the command took effect: %s. 'handoff status' shows "
-                  + "the".formatted(indeterminate.why())
-                  + " current state; repeating the command does no harm",
+              ("it is not known whether the command took effect: %s. 'handoff status' "
+                      + "shows the current state; repeating the command does no harm")
+                  .formatted(indeterminate.why()),
               false);
     };
   }

@@ -37,9 +37,9 @@ final class Stacks {
     String json = outputs.get(OUTPUT);
     if (json == null) {
       throw new NoDeployment(
-          "the stack '%s' has no output %s, so it is not an installation of this "
-              + "version; it has %s"
-                  .formatted(stack, OUTPUT, outputs.isEmpty() ? "none" : outputs.keySet()));
+          ("the stack '%s' has no output %s, so it is not an installation of this "
+                  + "version; it has %s")
+              .formatted(stack, OUTPUT, outputs.isEmpty() ? "none" : outputs.keySet()));
     }
     try {
       return Deployment.parse(json);

@@ -51,9 +51,9 @@ final class SpecCompatibility {
         "group", required.groups, names(spec.groups().stream().map(GroupSpec::name)), missing);
     if (!missing.isEmpty()) {
       throw new InvalidInput(
-          "%s: it lacks %s; a replay needs every node and group in %s, so give them "
-              + "their".formatted(file, String.join(", ", missing), journal.file())
-              + " old names, or take out the lines from before they were removed");
+          ("%s: it lacks %s; a replay needs every node and group in %s, so give them "
+                  + "their old names, or take out the lines from before they were removed")
+              .formatted(file, String.join(", ", missing), journal.file()));
     }
   }
 

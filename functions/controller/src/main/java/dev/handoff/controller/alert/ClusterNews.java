@@ -32,8 +32,7 @@ final class ClusterNews {
                 .formatted(entry.cluster(), silent.node(), span(silent.silentFor())),
             """
             Its groups move to other nodes. An alert follows for each group when it has
-            moved or cannot move. If it served nothing, there is only one standby node
-            fewer.\
+            moved or cannot move. If it served nothing, one node fewer can take over.\
             """,
             STATUS,
             new Command("history --node " + silent.node(), "shows its latest events"))
@@ -162,8 +161,8 @@ final class ClusterNews {
             expiring.goesTo() == null ? Severity.INFO : Severity.WARNING,
             "%s: %s ends in %s, %s".formatted(place, what, left, then),
             """
-            The manual %s applies until %s. After that %s may run %s again, as the spec
-            allows: %s.\
+            The manual %s applies until %s.
+            After that %s may run %s again, as the spec allows: %s.\
             """
                 .formatted(
                     what,

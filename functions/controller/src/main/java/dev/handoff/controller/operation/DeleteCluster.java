@@ -54,8 +54,8 @@ final class DeleteCluster {
                 request.now(), new ClusterEvent.OperatorActed(request.command(), request.by()));
     return new Granted(
         deleting,
-        "cluster %s is being destroyed: %s; until that is done, 'handoff apply' "
-            + "cancels it".formatted(next.spec().cluster(), policy.describe()));
+        ("cluster %s is being destroyed: %s; until that is done, 'handoff apply' " + "cancels it")
+            .formatted(next.spec().cluster(), policy.describe()));
   }
 
   /** Moves every managed group to the node, overriding earlier manual moves and bans. */

@@ -74,7 +74,7 @@ record NodeService(ClusterRecord record, GroupSpec group, Beat beat, Instant now
     }
     Isolation isolation = record.spec().isolation();
     Instant heard = now.minus(age.reported());
-    String silence = "no sign of life from " + node() + " for " + TimeText.span(age.reported());
+    String silence = "no beat from " + node() + " for " + TimeText.span(age.reported());
     String rule = "; with isolation: " + Kebab.of(isolation.action());
     Duration stopped = isolation.stoppedAfter(group.stopTime());
     if (isolates() && age.certain().compareTo(stopped) >= 0) {

@@ -236,9 +236,9 @@ final class PublicIps implements AddressKind<Address.PublicIp> {
         ? new OciResult.Refused<>(
             refused.status(),
             refused.code(),
-            "%s cannot go to %s, which has the public IP %s (%s) already: unassign that "
-                + "first; %s"
-                    .formatted(id, target, other.getIpAddress(), other.getId(), refused.detail()))
+            ("%s cannot go to %s, which has the public IP %s (%s) already: unassign that"
+                    + " first; %s")
+                .formatted(id, target, other.getIpAddress(), other.getId(), refused.detail()))
         : refused;
   }
 }

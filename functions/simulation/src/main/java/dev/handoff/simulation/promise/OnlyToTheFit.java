@@ -36,7 +36,7 @@ final class OnlyToTheFit implements Invariant {
             : unfit(record, asked.group(), asked.node(), asked.address());
     unfit.ifPresent(why -> verdicts.broken(asked.line() + ", but " + why));
     if (unfit.isEmpty() && truth.wasKnownToBeSilent(asked.node(), asked.view())) {
-      verdicts.broken(asked.line() + ", but that node was known to be silent");
+      verdicts.broken(asked.line() + ", but that node was known to be unreachable");
     }
   }
 

@@ -31,7 +31,7 @@ final class StillWhenBlind implements Invariant {
     }
     if (record.spec().nodes().stream()
         .allMatch(node -> truth.wasKnownToBeSilent(node.name(), asked.view()))) {
-      verdicts.broken(asked.line() + ", but all nodes were known to be silent");
+      verdicts.broken(asked.line() + ", but all nodes were known to be unreachable");
     }
   }
 }

@@ -62,9 +62,9 @@ final class Gaps {
 
   void assumedCut(String node) {
     messages.add(
-        "%s was unreachable for less than %d s, and is assumed to have been cut off: "
-            + "machines do not".formatted(node, Silence.BOOT.toSeconds())
-            + " boot that fast (--silence off assumes a power loss)");
+        ("%s was unreachable for less than %d s, and is assumed to have been cut "
+                + "off: machines do not boot that fast (--silence off assumes a power loss)")
+            .formatted(node, Silence.BOOT.toSeconds()));
   }
 
   void assumedOff(String node) {

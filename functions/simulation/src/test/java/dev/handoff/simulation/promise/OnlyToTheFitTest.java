@@ -91,7 +91,7 @@ class OnlyToTheFitTest {
 
     cluster.asksFor("node-b");
 
-    assertEquals(List.of(CALL + ", but that node was known to be silent"), cluster.broken());
+    assertEquals(List.of(CALL + ", but that node was known to be unreachable"), cluster.broken());
   }
 
   @Test

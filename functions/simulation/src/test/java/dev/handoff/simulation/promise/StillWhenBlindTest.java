@@ -60,7 +60,7 @@ class StillWhenBlindTest {
 
     cluster.asksFor("node-b");
 
-    assertEquals(List.of(CALL + ", but all nodes were known to be silent"), cluster.broken());
+    assertEquals(List.of(CALL + ", but all nodes were known to be unreachable"), cluster.broken());
   }
 
   @Test

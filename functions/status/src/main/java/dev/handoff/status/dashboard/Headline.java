@@ -57,7 +57,7 @@ record Headline(Level level, String title, List<String> notes) {
             .collect(Collectors.joining(", ", "", "."));
   }
 
-  /** Lists the commands that would give a standby node to groups that have none. */
+  /** Lists the commands that would let groups fail over again. */
   private static List<String> remedies(ClusterView view) {
     return view.groups().stream()
         .flatMap(group ->
@@ -112,7 +112,7 @@ record Headline(Level level, String title, List<String> notes) {
             .orElse(0);
     String more =
         switch (least) {
-          case 0 -> ""; // Health already names the groups without a standby node.
+          case 0 -> ""; // Health already names the groups that cannot fail over.
           case 1 -> "; one more may fail";
           default -> "; " + least + " more may fail";
         };

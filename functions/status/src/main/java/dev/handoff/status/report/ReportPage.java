@@ -179,9 +179,9 @@ public final class ReportPage {
     html.element("h2", "Why it was decided");
     html.element(
         "p",
-        "The cause was recorded with the decision: %s. The explanation below uses the"
-            + " state".formatted(handover.cause().describe())
-            + " at report time.");
+        ("The cause was recorded with the decision: %s. The explanation below uses "
+                + "the state at report time.")
+            .formatted(handover.cause().describe()));
     pre(ExplanationText.lines(report.answer()));
   }
 

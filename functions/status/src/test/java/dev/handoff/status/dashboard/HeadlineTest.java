@@ -47,7 +47,7 @@ final class HeadlineTest {
     assertEquals("web is served by b.", headline.title());
     assertEquals(
         List.of(
-            "web has no standby node: no other node can take over.",
+            "web cannot fail over: no other node can take over.",
             "web cannot run on a (httpd failed 2 of 2) until 'handoff cleanup httpd a'.",
             "2 of 2 nodes are online."),
         headline.notes());

@@ -56,7 +56,7 @@ final class ReportPageTest {
             "stickiness 200",
             "<summary>shop/web: failing over a -&gt; b (httpd failed 2 of 2)</summary>",
             "<summary>shop/web: 52.198.1.2 moved a -&gt; b in 0.9 s",
-            "<summary>shop: a is silent")) {
+            "<summary>shop: a is unreachable")) {
       assertTrue(html.contains(said), () -> said + " is not in\n" + html);
     }
   }

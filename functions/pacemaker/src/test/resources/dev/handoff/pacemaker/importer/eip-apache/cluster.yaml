@@ -1,7 +1,7 @@
-# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# Imported from Pacemaker. Handoff's defaults apply to anything it did not set.
 # 'fill in' marks a placeholder, or something that was not carried over.
 # Afterwards: handoff validate FILE
-# To be told of moves, add: alerts: {topic: …}
+# To be notified of moves, add: alerts: {topic: …}
 
 cluster: clustername
 defaults:
@@ -18,7 +18,7 @@ nodes:
 
 groups:
   GP_LB:
-    # fill in: location of GP_LB (cli-ban-GP_LB-on-srv-lb01): leftover of an operator; if it is still meant: handoff ban GP_LB srv-lb01
+    # fill in: location of GP_LB (cli-ban-GP_LB-on-srv-lb01): left by a manual move or ban; to keep it, run: handoff ban GP_LB srv-lb01
     resources:
       res-eip:
         type: elastic-ip

@@ -1,7 +1,7 @@
-# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# Imported from Pacemaker. Handoff's defaults apply to anything it did not set.
 # 'fill in' marks a placeholder, or something that was not carried over.
 # Afterwards: handoff validate FILE
-# To be told of moves, add: alerts: {topic: …}
+# To be notified of moves, add: alerts: {topic: …}
 
 # fill in: node b.example.com: standby=on: a state, not a setting: after 'handoff apply', handoff standby b.example.com
 # fill in: property: maintenance-mode=true: a state, not a setting: after 'handoff apply', handoff maintenance on
@@ -30,9 +30,9 @@ groups:
     failure-timeout: 10m
     resources:
       db:
-        # fill in: db: multiple-active=block: two owners cannot be: orders carry an epoch
-        # fill in: location of db (l-gone): no node is called c.example.com
-        # fill in: order of front then db (o-front-db): with the others it goes round in a circle
+        # fill in: db: multiple-active=block: there cannot be two owners: orders carry an epoch
+        # fill in: location of db (l-gone): unknown node c.example.com
+        # fill in: order of front then db (o-front-db): it forms a cycle with other constraints
         type: ocf
         agent: heartbeat:pgsql
         parameters:

@@ -1,7 +1,7 @@
-# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# Imported from Pacemaker. Handoff's defaults apply to anything it did not set.
 # 'fill in' marks a placeholder, or something that was not carried over.
 # Afterwards: handoff validate FILE
-# To be told of moves, add: alerts: {topic: …}
+# To be notified of moves, add: alerts: {topic: …}
 
 cluster: imported                           # fill in: the name of the cluster
 defaults:
@@ -18,15 +18,15 @@ nodes:
 
 groups:
   web:
-    # fill in: location of web (cli-ban-web-on-node2): leftover of an operator; if it is still meant: handoff ban web node2
-    # fill in: location of web (cli-prefer-web): leftover of an operator; if it is still meant: handoff move web node1
+    # fill in: location of web (cli-ban-web-on-node2): left by a manual move or ban; to keep it, run: handoff ban web node2
+    # fill in: location of web (cli-prefer-web): left by a manual move or ban; to keep it, run: handoff move web node1
     resources:
       vip:
         type: private-ip
         address: 192.168.0.203
         prefix: 24
       httpd:
-        # fill in: location of httpd (cli-prefer-httpd): leftover of an operator; if it is still meant: handoff move web node2
+        # fill in: location of httpd (cli-prefer-httpd): left by a manual move or ban; to keep it, run: handoff move web node2
         type: ocf
         agent: heartbeat:apache
         parameters:

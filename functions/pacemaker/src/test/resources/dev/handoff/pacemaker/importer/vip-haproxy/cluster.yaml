@@ -1,7 +1,7 @@
-# Imported from Pacemaker. Where its configuration says nothing, Handoff's defaults apply.
+# Imported from Pacemaker. Handoff's defaults apply to anything it did not set.
 # 'fill in' marks a placeholder, or something that was not carried over.
 # Afterwards: handoff validate FILE
-# To be told of moves, add: alerts: {topic: …}
+# To be notified of moves, add: alerts: {topic: …}
 
 # fill in: ckVIP (ocf:heartbeat:VIPcheck): a guard against two owners: the controller alone names the owner
 cluster: imported                           # fill in: the name of the cluster
