@@ -14,5 +14,8 @@ public final class ExitCode {
   /** The cloud, or the lab, refused or could not be reached. */
   public static final int UNREACHABLE = 3;
 
+  /** A bug in Handoff. The value is {@code EX_SOFTWARE} of sysexits.h. */
+  public static final int CRASHED = 70;
+
   private ExitCode() {}
 }

@@ -19,10 +19,9 @@ public final class TerminalOptions {
       names = "--color",
       paramLabel = "WHEN",
       defaultValue = "auto",
-      description = {
-        "auto, always or never; auto: on a terminal,",
-        "unless NO_COLOR is set; default: ${DEFAULT-VALUE}"
-      })
+      description =
+          "When to use color: auto, always or never. Default: auto, which means on a"
+              + " terminal unless NO_COLOR is set.")
   private AnsiColors.When when = AnsiColors.When.AUTO;
 
   private final Map<String, String> environment;

@@ -8,10 +8,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Runs a node's beacon in this process. */
-@Command(name = "beacon", description = "Run a node's beacon.")
+@Command(
+    name = "beacon",
+    description = {
+      "Run the agent of a node in the foreground.",
+      "On a real node, the handoff-beacon package runs the agent as a systemd service."
+    },
+    footer = "handoff beacon --config beacon.yaml")
 final class BeaconCommand implements Callable<Integer> {
 
-  @Option(names = "--config", required = true, paramLabel = "FILE", description = "its file")
+  @Option(
+      names = "--config",
+      required = true,
+      paramLabel = "FILE",
+      description = "The configuration file of the agent.")
   private Path config = Path.of("");
 
   @Override

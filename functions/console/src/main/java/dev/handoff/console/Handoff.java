@@ -2,32 +2,14 @@ package dev.handoff.console;
 
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
-import dev.handoff.cli.TerminalOptions;
+import dev.handoff.cli.help.CommandIndex;
+import dev.handoff.cli.help.HelpPage;
+import dev.handoff.cli.help.HelpText;
 import dev.handoff.cli.operator.OperatorVerb;
-import dev.handoff.cli.operator.OperatorVerbs;
-import dev.handoff.console.acceptance.command.AcceptanceCommand;
-import dev.handoff.console.chaos.ChaosCommand;
-import dev.handoff.console.completion.CompletionCommand;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
-import dev.handoff.console.cost.CostCommand;
-import dev.handoff.console.doctor.DoctorCommand;
-import dev.handoff.console.drill.DrillCommand;
-import dev.handoff.console.lab.aws.AwsApiServer;
-import dev.handoff.console.man.ManCommand;
-import dev.handoff.console.replay.ReplayCommand;
-import dev.handoff.console.status.DashboardCommand;
-import dev.handoff.console.status.ExplainCommand;
-import dev.handoff.console.status.FailcountCommand;
-import dev.handoff.console.status.HistoryCommand;
-import dev.handoff.console.status.ReportCommand;
-import dev.handoff.console.status.StatusCommand;
-import dev.handoff.console.validate.ValidateCommand;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.client.LabClient;
-import dev.handoff.lab.command.LabCommand;
-import dev.handoff.pacemaker.importer.ImportCommand;
-import dev.handoff.pacemaker.simulate.SimulateCommand;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
@@ -35,6 +17,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,24 +30,42 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The command line {@code handoff}. */
 @Command(
     name = "handoff",
-    description = "Keeps an address alive: when its holder fails, the address moves.",
-    mixinStandardHelpOptions = true,
+    description = {
+      "Handoff moves an IP address to a healthy node when its node or service fails.",
+      "Run 'handoff COMMAND --help' for the details of a command."
+    },
     versionProvider = Handoff.Version.class,
-    synopsisSubcommandLabel = "COMMAND",
-    footer = {
-      "",
-      "Start here: handoff lab",
-      "Exit codes: 0 done, 1 it did not come about, 2 bad input, 3 refused or out of reach."
-    })
-public final class Handoff {
+    footer = "handoff lab")
+public final class Handoff implements CommandIndex {
 
-  private static final String CONNECTION = "connection";
+  private final Subcommands subcommands;
 
-  private Handoff() {}
+  private Handoff(Subcommands subcommands) {
+    this.subcommands = subcommands;
+  }
 
   /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
+    // Picocli handles only exceptions. After an Error the JVM would exit with 1.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, problem) ->
+            System.exit(
+                printCrash(problem, new PrintWriter(System.err, true, StandardCharsets.UTF_8))));
+    Subcommands subcommands = new Subcommands(System.getenv());
+    System.exit(build(subcommands, subcommands.neededFor(List.of(args))).execute(args));
+  }
+
+  @Override
+  public List<HelpPage.Section> commandGroups() {
+    return subcommands.groups().stream().map(Handoff::section).toList();
+  }
+
+  private static HelpPage.Section section(Subcommands.Group group) {
+    return new HelpPage.Section(
+        group.heading(),
+        group.entries().stream()
+            .map(entry -> new HelpPage.Item(entry.name(), entry.summary()))
+            .toList());
   }
 
   /** Builds the command tree with this process's environment. */
@@ -74,34 +75,20 @@ public final class Handoff {
 
   /** Builds the command tree with the given environment variables. */
   static CommandLine commandLine(Map<String, String> environment) {
-    CommandLine line = new CommandLine(new Handoff());
-    line.addSubcommand(new LabCommand((url, spec) -> AwsApiServer.of(url, spec, System.getenv())));
-    line.addSubcommand(new ValidateCommand());
-    line.addSubcommand(new ImportCommand());
-    line.addSubcommand(
-        new StatusCommand(new TargetOptions(environment), new TerminalOptions(environment)));
-    line.addSubcommand(
-        new HistoryCommand(new TargetOptions(environment), new TerminalOptions(environment)));
-    line.addSubcommand(
-        new ExplainCommand(new TargetOptions(environment), new TerminalOptions(environment)));
-    line.addSubcommand(new FailcountCommand(new TargetOptions(environment)));
-    line.addSubcommand(new DashboardCommand(new TargetOptions(environment)));
-    line.addSubcommand(new ReportCommand(new TargetOptions(environment)));
-    line.addSubcommand(new DrillCommand(new TargetOptions(environment)));
-    for (Class<? extends OperatorVerb> verb : OperatorVerbs.all()) {
-      CommandLine subcommand = new CommandLine(verb);
-      subcommand.addMixin(CONNECTION, new TargetOptions(environment));
-      line.addSubcommand(subcommand);
-    }
-    line.addSubcommand(new DoctorCommand(new TargetOptions(environment)));
-    line.addSubcommand(new CostCommand());
-    line.addSubcommand(new AcceptanceCommand(environment));
-    line.addSubcommand(new SimulateCommand());
-    line.addSubcommand(new ReplayCommand(new TerminalOptions(environment)));
-    line.addSubcommand(new ChaosCommand());
-    line.addSubcommand(new BeaconCommand());
-    line.addSubcommand(new CompletionCommand(environment));
-    line.addSubcommand(new ManCommand());
+    Subcommands subcommands = new Subcommands(environment);
+    return build(subcommands, subcommands.all());
+  }
+
+  private static CommandLine build(Subcommands subcommands, List<Subcommands.Entry> needed) {
+    CommandLine line = new CommandLine(new Handoff(subcommands));
+    addHelp(line);
+    line.getCommandSpec()
+        .addOption(
+            CommandLine.Model.OptionSpec.builder("-V", "--version")
+                .versionHelp(true)
+                .description("Show the version.")
+                .build());
+    needed.forEach(entry -> line.addSubcommand(entry.factory().get()));
     line.getSubcommands().values().forEach(Handoff::addHelp);
     line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
@@ -128,7 +115,7 @@ public final class Handoff {
         .addOption(
             CommandLine.Model.OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
-                .description("show this help")
+                .description("Show this help.")
                 .build());
   }
 
@@ -138,12 +125,18 @@ public final class Handoff {
       // Picocli does not report an unknown command when help is requested.
       throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
     }
+    for (CommandLine command : parsed.asCommandLineList()) {
+      if (command.isUsageHelpRequested()) {
+        printHelp(command.getCommandSpec(), command.getOut());
+        return ExitCode.DONE;
+      }
+    }
     Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
     if (helpExitCode != null) {
       return helpExitCode;
     }
     if (!parsed.hasSubcommand()) {
-      parsed.commandSpec().commandLine().usage(parsed.commandSpec().commandLine().getErr());
+      printHelp(parsed.commandSpec(), parsed.commandSpec().commandLine().getErr());
       return ExitCode.BAD_INPUT;
     }
     CommandSpec leaf = parsed.subcommand().commandSpec();
@@ -152,8 +145,13 @@ public final class Handoff {
         : new RunLast().execute(parsed);
   }
 
+  private static void printHelp(CommandSpec command, PrintWriter out) {
+    out.print(HelpText.of(HelpPage.of(command)));
+    out.flush();
+  }
+
   private static int send(CommandSpec leaf, OperatorVerb verb) {
-    CommandSpec mixin = leaf.mixins().get(CONNECTION);
+    CommandSpec mixin = leaf.mixins().get(Subcommands.CONNECTION);
     if (mixin == null || !(mixin.userObject() instanceof TargetOptions connection)) {
       throw new IllegalStateException(leaf.name() + " was added without a connection");
     }
@@ -167,7 +165,7 @@ public final class Handoff {
         leaf.commandLine().getOut().println(controller.operate(wanted));
       }
       return ExitCode.DONE;
-    } catch (InvalidInput | NoController | ClusterClientException e) {
+    } catch (InvalidInput | NoController | ClusterClientException | RuntimeException e) {
       return printError(e, leaf.commandLine(), null);
     }
   }
@@ -184,12 +182,15 @@ public final class Handoff {
             case UNREACHABLE -> ExitCode.UNREACHABLE;
           };
       case NoController _, IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
-      default -> {
-        // This is a bug. A bug report needs the stack trace.
-        problem.printStackTrace(line.getErr());
-        yield ExitCode.UNREACHABLE;
-      }
+      default -> printCrash(problem, line.getErr());
     };
+  }
+
+  private static int printCrash(Throwable problem, PrintWriter err) {
+    err.println("Handoff crashed. Please report this bug with the following lines.");
+    problem.printStackTrace(err);
+    err.flush();
+    return ExitCode.CRASHED;
   }
 
   /** The version that the build wrote into the jar. */

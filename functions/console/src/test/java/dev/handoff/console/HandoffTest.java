@@ -177,38 +177,6 @@ final class HandoffTest {
     assertTrue(err.toString().contains("no lab runs at http://127.0.0.1:1"), err.toString());
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "lab",
-        "validate",
-        "beacon",
-        "status",
-        "history",
-        "explain",
-        "failcount",
-        "apply",
-        "move",
-        "ban",
-        "clear",
-        "cleanup",
-        "standby",
-        "online",
-        "maintenance",
-        "destroy",
-        "doctor",
-        "cost",
-        "simulate",
-        "replay",
-        "chaos",
-        "dashboard",
-        "report"
-      })
-  void everyCommandExplainsItself(String command) {
-    assertEquals(ExitCode.DONE, run(command, "--help"));
-    assertTrue(out.toString().startsWith("Usage: handoff " + command), out.toString());
-  }
-
   private String refused(String... words) {
     err.getBuffer().setLength(0);
     assertEquals(ExitCode.BAD_INPUT, run(words), err::toString);

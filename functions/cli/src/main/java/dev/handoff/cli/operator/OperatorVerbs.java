@@ -36,9 +36,16 @@ public final class OperatorVerbs {
         Destroy.class);
   }
 
-  @Command(name = "apply", description = "Store a cluster spec: from now on it is what is wanted.")
+  @Command(
+      name = "apply",
+      description = {
+        "Create or update a cluster from its spec.",
+        "The controller stores the spec. It then starts, stops and moves resources to"
+            + " match it."
+      },
+      footer = "handoff apply cluster.yaml --deployment deployment.json")
   static final class Apply implements OperatorVerb {
-    @Parameters(paramLabel = "FILE", description = "the spec")
+    @Parameters(paramLabel = "FILE", description = "The cluster spec.")
     private Path file = Path.of("");
 
     private List<String> warnings = List.of();
@@ -70,21 +77,30 @@ public final class OperatorVerbs {
   @Command(
       name = "move",
       description = {
-        "Move a group to a node; with no node, away from where it is.",
-        "It prefers that node for an hour, or for the lifetime given, or until 'clear'."
-      })
+        "Move a group to another node.",
+        "The group prefers that node until the move expires or you run 'handoff clear'."
+            + " It can still fail over."
+      },
+      footer = "handoff move web node-b --lifetime 30m")
   static final class Move implements OperatorVerb {
-    @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or one of its resources")
+    @Parameters(
+        index = "0",
+        paramLabel = "GROUP",
+        description = "A group, or one of its resources.")
     private String group = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "where to")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "The target node. Default: the best other node.")
     private @Nullable String node;
 
     @Option(
         names = "--lifetime",
         paramLabel = "DURATION",
         converter = LifetimeWithUnit.class,
-        description = "for how long, for example 30m, or forever; default: 1h")
+        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
     private @Nullable Lifetime lifetime;
 
     @Override
@@ -96,21 +112,30 @@ public final class OperatorVerbs {
   @Command(
       name = "ban",
       description = {
-        "Forbid a node to a group, even the last one; with no node named, the one where it is.",
-        "It is over after an hour, or after the lifetime given, or at 'clear'."
-      })
+        "Keep a group off a node.",
+        "The ban applies even if no other node can run the group. It lasts until it"
+            + " expires or you run 'handoff clear'."
+      },
+      footer = "handoff ban web node-a --lifetime 2h")
   static final class Ban implements OperatorVerb {
-    @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or one of its resources")
+    @Parameters(
+        index = "0",
+        paramLabel = "GROUP",
+        description = "A group, or one of its resources.")
     private String group = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "which node")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "The node to ban. Default: the node that runs the group.")
     private @Nullable String node;
 
     @Option(
         names = "--lifetime",
         paramLabel = "DURATION",
         converter = LifetimeWithUnit.class,
-        description = "for how long, for example 30m, or forever; default: 1h")
+        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
     private @Nullable Lifetime lifetime;
 
     @Override
@@ -119,12 +144,22 @@ public final class OperatorVerbs {
     }
   }
 
-  @Command(name = "clear", description = "Take back what 'move' and 'ban' have said of a group.")
+  @Command(
+      name = "clear",
+      description = "Remove the moves and bans of a group.",
+      footer = "handoff clear web")
   static final class Clear implements OperatorVerb {
-    @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or one of its resources")
+    @Parameters(
+        index = "0",
+        paramLabel = "GROUP",
+        description = "A group, or one of its resources.")
     private String group = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "only of this node")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "Remove only those for this node.")
     private @Nullable String node;
 
     @Override
@@ -135,12 +170,17 @@ public final class OperatorVerbs {
 
   @Command(
       name = "cleanup",
-      description = "Forgive failures: the fail-count is zero again, and the node may serve again.")
+      description = "Reset failure counts so that a node can serve again.",
+      footer = "handoff cleanup web node-a")
   static final class Cleanup implements OperatorVerb {
-    @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or one resource")
+    @Parameters(index = "0", paramLabel = "GROUP", description = "A group, or a single resource.")
     private String target = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "only on this node")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "Reset only the counts on this node.")
     private @Nullable String node;
 
     @Override
@@ -149,9 +189,15 @@ public final class OperatorVerbs {
     }
   }
 
-  @Command(name = "standby", description = "Empty a node and keep it empty, for maintenance of it.")
+  @Command(
+      name = "standby",
+      description = {
+        "Move everything off a node and keep it empty.",
+        "Use this before you patch or reboot the node. 'handoff online' ends the standby."
+      },
+      footer = "handoff standby node-a")
   static final class Standby implements OperatorVerb {
-    @Parameters(paramLabel = "NODE", description = "which node")
+    @Parameters(paramLabel = "NODE", description = "The node to empty.")
     private String node = "";
 
     @Override
@@ -160,9 +206,12 @@ public final class OperatorVerbs {
     }
   }
 
-  @Command(name = "online", description = "Take a node back after standby.")
+  @Command(
+      name = "online",
+      description = "Return a node to service after a standby.",
+      footer = "handoff online node-a")
   static final class Online implements OperatorVerb {
-    @Parameters(paramLabel = "NODE", description = "which node")
+    @Parameters(paramLabel = "NODE", description = "The node that is on standby.")
     private String node = "";
 
     @Override
@@ -174,18 +223,20 @@ public final class OperatorVerbs {
   @Command(
       name = "maintenance",
       description = {
-        "While on, the controller watches and changes nothing.",
-        "It turns itself off after an hour, or after the lifetime given."
-      })
+        "Pause or resume all automatic actions.",
+        "During maintenance the controller reports failures, but does not start, stop or"
+            + " move anything. Maintenance ends when its lifetime expires."
+      },
+      footer = "handoff maintenance on --lifetime 4h")
   static final class Maintenance implements OperatorVerb {
-    @Parameters(paramLabel = "on|off", description = "on or off")
+    @Parameters(paramLabel = "on|off", description = "Start or end the maintenance.")
     private Switch wanted = Switch.on;
 
     @Option(
         names = "--lifetime",
         paramLabel = "DURATION",
         converter = LifetimeWithUnit.class,
-        description = "for how long, for example 4h, or forever; default: 1h")
+        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
     private @Nullable Lifetime lifetime;
 
     @Override
@@ -203,16 +254,23 @@ public final class OperatorVerbs {
   @Command(
       name = "destroy",
       description = {
-        "Forget the cluster, for good once it is done; until then 'apply' takes it back.",
-        "keep: services go on running, addresses stay where they are (the default).",
-        "release: groups are stopped, then their addresses are taken off.",
-        "NODE: every group is moved to that node first."
-      })
+        "Remove a cluster from the controller.",
+        "Until the removal has finished, 'handoff apply' cancels it."
+      },
+      footer = "handoff destroy --addresses keep --yes")
   static final class Destroy implements OperatorVerb {
-    @Option(names = "--addresses", paramLabel = "keep|release|NODE", description = "see above")
+    @Option(
+        names = "--addresses",
+        paramLabel = "keep|release|NODE",
+        description =
+            "With keep, services and addresses stay as they are. With release, the groups"
+                + " stop and their addresses are detached. With the name of a node, all groups move"
+                + " there first. Default: keep.")
     private String addresses = "keep";
 
-    @Option(names = "--yes", description = "do it: nothing else asks")
+    @Option(
+        names = "--yes",
+        description = "Confirm the removal. Without this option nothing is removed.")
     private boolean yes;
 
     @Override

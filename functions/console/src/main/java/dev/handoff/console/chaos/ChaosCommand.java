@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.ProgressReporter;
+import dev.handoff.cli.text.Timestamps;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
@@ -15,7 +16,6 @@ import dev.handoff.simulation.promise.Violation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -30,10 +30,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "chaos",
     description = {
-      "Simulate clusters under faults, and check every promise of docs/explanation/guarantees.md.",
-      "The same seed gives the same history on every machine."
+      "Simulate random faults and check the guarantees.",
+      "Each seed defines one simulation and gives the same result on every machine. The"
+          + " exit code is 1 if a guarantee is violated."
     },
-    footer = "Exit codes: 0 all promises were kept, 1 a promise was broken.")
+    footer = "handoff chaos --seeds 100 --dense")
 public final class ChaosCommand implements Callable<Integer> {
 
   private static final int MAX_TRACES = 3;
@@ -42,42 +43,41 @@ public final class ChaosCommand implements Callable<Integer> {
       names = "--seeds",
       required = true,
       paramLabel = "N",
-      description = "how many seeds to play; each stands for one world")
+      description = "The number of simulations to run.")
   private int seeds;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "the first seed (default: ${DEFAULT-VALUE})")
+      description = "The first seed. Default: ${DEFAULT-VALUE}.")
   private long first;
 
   @Option(
       names = "--calm",
-      description = {
-        "play only the seeds whose worlds live for weeks, or have a thousand clusters:",
-        "about one of sixteen"
-      })
+      description =
+          "Run only the simulations that last for weeks or have a thousand clusters. That"
+              + " is about one in sixteen.")
   private boolean calm;
 
   @Option(
       names = "--dense",
-      description = "play only the others, full of faults: most of what breaks, breaks there")
+      description = "Run only the short simulations with many faults. They find the most bugs.")
   private boolean dense;
 
   @Option(
       names = "--jobs",
       paramLabel = "J",
-      description = "worlds that are played at the same time (default: one for each processor)")
+      description = "The number of parallel simulations. Default: one per processor.")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--cloud",
       paramLabel = "CLOUD",
-      description = "whose cloud is simulated: aws or oci (default: aws)")
+      description = "The cloud to simulate: aws or oci. Default: aws.")
   private Provider cloud = Provider.AWS;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();
@@ -190,7 +190,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
   private static JsonObject event(String name) {
     JsonObject line = new JsonObject();
-    line.addProperty("at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
+    line.addProperty("at", Timestamps.iso(Instant.now()));
     line.addProperty("event", name);
     return line;
   }

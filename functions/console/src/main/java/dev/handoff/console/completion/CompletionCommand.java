@@ -17,18 +17,22 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = {
-      "Print completion for bash and zsh.",
-      "For this shell: source <(handoff completion)",
-      "For good, in bash: handoff completion > ~/.local/share/bash-completion/completions/handoff"
-    })
+      "Print the completion script for bash and zsh.",
+      "To use it in the current shell, run 'source <(handoff completion)'."
+    },
+    footer = "handoff completion > ~/.local/share/bash-completion/completions/handoff")
 public final class CompletionCommand implements Callable<Integer> {
 
   @Spec private CommandSpec command = CommandSpec.create();
 
-  @Option(names = "--names", description = "print the names that may follow the words")
+  @Option(
+      names = "--names",
+      description =
+          "Print the group or node names that can follow the words. The script uses this"
+              + " option.")
   private boolean names;
 
-  @Parameters(paramLabel = "WORD", description = "with --names: a command line so far, after --")
+  @Parameters(paramLabel = "WORD", description = "With --names: the words typed so far, after --.")
   private List<String> typed = new ArrayList<>();
 
   private final Map<String, String> environment;

@@ -2,6 +2,7 @@ package dev.handoff.console.connection;
 
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.help.OptionSection;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.Deployment;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
 import software.amazon.awssdk.regions.Region;
 
 /** Options that select a controller: an installation or a running lab. */
-public final class TargetOptions {
+public final class TargetOptions implements OptionSection {
 
   private static final String TOKEN = "HANDOFF_TOKEN";
   private static final String STACK = "HANDOFF_STACK";
@@ -36,51 +37,43 @@ public final class TargetOptions {
   @Option(
       names = "--stack",
       paramLabel = "NAME",
-      description = {"the installation of a CloudFormation stack;", "default: " + STACK})
+      description = "The CloudFormation stack of the installation. Default: HANDOFF_STACK.")
   private @Nullable String stack;
 
   @Option(
       names = "--deployment",
       paramLabel = "FILE",
-      description = {
-        "the installation whose output 'Deployment' it is,",
-        "or what 'terraform output -json' printed;",
-        "default: " + DEPLOYMENT
-      })
+      description =
+          "A file with the output of 'terraform output -json', or with the stack output"
+              + " 'Deployment'. Default: HANDOFF_DEPLOYMENT.")
   private @Nullable Path deployment;
 
   @Option(
       names = "--cloud",
       paramLabel = "aws|oci",
-      description = {
-        "whose cloud that installation is on: another is",
-        "refused. Where both variables are set, this says",
-        "which counts: a stack is on AWS"
-      })
+      description =
+          "Accept only an installation on this cloud. If both variables are set, aws"
+              + " selects the stack.")
   private @Nullable CloudName cloud;
 
   @Option(
       names = "--region",
       paramLabel = "REGION",
-      description = {"where that stack is;", "default: AWS_REGION, or the profile's"})
+      description = "The region of the stack. Default: AWS_REGION, or the region of your profile.")
   private @Nullable String region;
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "which cluster, if there is more than one")
+      description = "The cluster, if there are several.")
   private @Nullable String cluster;
 
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = {
-        "the running lab to talk to; default, where no",
-        "installation is named: the only one, or for",
-        "commands that only read, the one started last.",
-        "Its token comes from " + TOKEN + ",",
-        "or from the lab's own file."
-      })
+      description =
+          "The URL of a running lab. HANDOFF_TOKEN overrides its token. Default without an"
+              + " installation: the only lab, or the newest for read-only commands.")
   private @Nullable String endpoint;
 
   private final Map<String, String> environment;
@@ -89,6 +82,11 @@ public final class TargetOptions {
   /** Creates the options with the given environment variables. */
   public TargetOptions(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
+  }
+
+  @Override
+  public String heading() {
+    return "Connection options";
   }
 
   /** No controller was found. The message suggests a fix. */

@@ -21,9 +21,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cost",
     description = {
-      "Calculate what a cluster costs in a month, from list prices; asks nobody.",
-      "The machines, their addresses and their traffic are not in it: they are there anyway."
-    })
+      "Estimate the monthly cost of a cluster.",
+      "The estimate uses built-in list prices and needs no account. It excludes your"
+          + " instances, their addresses and their traffic."
+    },
+    footer = "handoff cost --nodes 2 --beat 2s")
 public final class CostCommand implements Callable<Integer> {
 
   private static final int MAX_NODES = 1_000;
@@ -33,7 +35,7 @@ public final class CostCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "2",
-      description = "nodes of the cluster; default: ${DEFAULT-VALUE}")
+      description = "The number of nodes. Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
   @Option(
@@ -41,25 +43,25 @@ public final class CostCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "2s",
       converter = DurationWithUnit.class,
-      description = "beat.interval of its spec; default: ${DEFAULT-VALUE}")
+      description =
+          "The heartbeat interval (beat.interval in the spec). Default: ${DEFAULT-VALUE}.")
   private Duration beat = Duration.ofSeconds(2);
 
   @Option(
       names = "--cloud",
       paramLabel = "aws|oci",
       defaultValue = "aws",
-      description = "AWS (default), or Oracle Cloud")
+      description = "The cloud whose prices apply. Default: aws.")
   private CloudName cloud = CloudName.aws;
 
   @Option(
       names = "--metrics",
-      description = {
-        "with the cluster's own CloudWatch metrics (ClusterMetrics, cluster_metrics);",
-        "AWS only"
-      })
+      description =
+          "AWS: include the optional CloudWatch metrics of the cluster (ClusterMetrics,"
+              + " cluster_metrics).")
   private boolean metrics;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();

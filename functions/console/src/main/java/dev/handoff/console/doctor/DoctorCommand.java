@@ -25,15 +25,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description = {
-      "Look an installation over: what would keep it from failing over, and how to fix it.",
-      "Nothing is changed. What you may not look at is said, and is no fault."
+      "Find problems that would prevent a failover.",
+      "The command checks an installation and suggests a fix for each problem. It"
+          + " changes nothing. If you lack the permission for a check, it says so and does not"
+          + " count a failure.",
+      "The exit code is 1 if a check fails."
     },
-    footer = "Exit codes: 0 nothing failed, 1 something did.")
+    footer = "handoff doctor --deployment deployment.json")
 public final class DoctorCommand implements Callable<Integer> {
 
   @Mixin private final TargetOptions connection;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();

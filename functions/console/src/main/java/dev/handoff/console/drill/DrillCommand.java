@@ -35,13 +35,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "drill",
     description = {
-      "Rehearse a failover on purpose: look whether it can go well, move the group as 'handoff move'",
-      "does, and measure how long it took and what a client saw. Nothing is begun while a node is",
-      "silent, or when no other node could take the group. A wish of its own ends after 10 minutes;",
-      "with --back, what an operator had asked for before is in force again in the end."
+      "Move a group as a test, and measure the outage.",
+      "The drill does not start if a node is silent or if no other node can run the"
+          + " group. It moves the group like 'handoff move', but the move expires after 10"
+          + " minutes.",
+      "The exit code is 1 if the drill does not start, a move does not finish, or the"
+          + " URL does not answer at the end."
     },
-    footer =
-        "Exit codes: 0 the group has moved, and back if asked, and its client is served, 1 it has not, or was not begun.")
+    footer = "handoff drill web --url http://203.0.113.10/ --back")
 public final class DrillCommand implements Callable<Integer> {
 
   private static final Duration STEADY = Duration.ofSeconds(1);
@@ -51,40 +52,40 @@ public final class DrillCommand implements Callable<Integer> {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "a group, or a resource of it")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "A group, or one of its resources.")
   private String group = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NODE",
-      description = "where it is to go; default: the best other node")
+      description = "The target node. Default: the best other node.")
   private @Nullable String node;
 
   @Option(
       names = "--url",
       paramLabel = "URL",
-      description = {
-        "what a client asks for meanwhile, over a new",
-        "connection each time; default in a lab: the",
-        "group's own address"
-      })
+      description =
+          "Request this URL throughout the drill, with a new connection each time. Default"
+              + " in a lab: the address of the group.")
   private @Nullable URI url;
 
-  @Option(names = "--back", description = "move it back in the end")
+  @Option(
+      names = "--back",
+      description = "Move the group back afterwards, and restore earlier moves and bans.")
   private boolean back;
 
   @Option(
-      names = "--within",
-      paramLabel = "TIME",
+      names = "--timeout",
+      paramLabel = "DURATION",
       converter = OperatorVerbs.DurationWithUnit.class,
-      description = "how long each move may take (default: 2m)")
-  private Duration within = Duration.ofMinutes(2);
+      description = "The time limit for each move, at most 10m. Default: 2m.")
+  private Duration timeout = Duration.ofMinutes(2);
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "a report of the handover, as one HTML file")
+      description = "Write an HTML report to this file.")
   private @Nullable Path output;
 
   @Mixin private final TargetOptions connection;
@@ -102,8 +103,8 @@ public final class DrillCommand implements Callable<Integer> {
     if (url != null && !String.valueOf(url.getScheme()).matches("https?")) {
       throw new InvalidInput("--url " + url + ": it must begin with http:// or https://");
     }
-    if (within.compareTo(Drill.MOVE_DURATION) > 0) {
-      throw new InvalidInput("--within: at most 10m, because the drill's move expires then");
+    if (timeout.compareTo(Drill.MOVE_DURATION) > 0) {
+      throw new InvalidInput("--timeout: at most 10m, because the drill's move expires then");
     }
     if (output != null && !isWritable(output.toAbsolutePath())) {
       throw new InvalidInput(output + ": it cannot be written; no drill, and nothing was changed");
@@ -159,11 +160,11 @@ public final class DrillCommand implements Callable<Integer> {
       throws ClusterClientException, InvalidInput {
     OutageLog seen = outages == null ? new OutageLog(time.nanos()) : outages;
     seen.mark(time.nanos());
-    ClusterEvent.OwnerChanged firstMove = drill.move(exercise, within);
+    ClusterEvent.OwnerChanged firstMove = drill.move(exercise, timeout);
     boolean served = reportMove(firstMove, outages);
     if (back) {
       seen.mark(time.nanos());
-      served &= reportMove(drill.moveBack(exercise, firstMove, within), outages);
+      served &= reportMove(drill.moveBack(exercise, firstMove, timeout), outages);
     }
     if (output != null) {
       write(HandoverReport.of(client, exercise.group(), firstMove.epoch()), output);

@@ -28,20 +28,16 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "replay",
     description = {
-      "Show what a changed spec would have done with the recorded past.",
-      "The journal is read for what befell the cluster: failed services, lost nodes, operators'",
-      "commands. That is played to the controller and to the beacons in a simulation, under",
-      "the changed spec, and shown beside what was recorded. Nothing is asked of any cloud."
+      "Show how a changed spec would have handled past failures.",
+      "The command reads service failures, lost nodes and operator commands from a"
+          + " journal. It simulates them with the changed spec and prints the result next to"
+          + " what really happened. It needs no account.",
+      "A '!' marks a different result. A '?' marks an unreliable row: the simulation"
+          + " with the recorded spec does not match the journal there."
     },
     footer = {
-      "",
-      "For example:",
-      "  handoff history --json --limit 1000 > journal.jsonl",
-      "  handoff replay --journal journal.jsonl --recorded-spec cluster.yaml --spec new.yaml",
-      "",
-      "Marks: ! the changed spec does otherwise, ? the replay under the recorded spec does not do",
-      "what was recorded, so do not trust that row.",
-      "Exit codes: 0 done, 2 bad input."
+      "handoff history --json --limit 1000 > journal.jsonl",
+      "handoff replay --journal journal.jsonl --spec new.yaml"
     })
 public final class ReplayCommand implements Callable<Integer> {
 
@@ -49,42 +45,40 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--journal",
       required = true,
       paramLabel = "FILE",
-      description = "the past, as 'handoff history --json' writes it")
+      description = "The output of 'handoff history --json'.")
   private Path journal = Path.of("");
 
-  @Option(names = "--spec", required = true, paramLabel = "FILE", description = "the changed spec")
+  @Option(names = "--spec", required = true, paramLabel = "FILE", description = "The changed spec.")
   private Path spec = Path.of("");
 
   @Option(
       names = "--recorded-spec",
       paramLabel = "FILE",
-      description = {
-        "the spec that was in force; with it the replay is",
-        "checked: does it do what was recorded?"
-      })
+      description =
+          "The spec that applied at the time. It is used to check that the simulation"
+              + " matches the journal.")
   private @Nullable Path recordedSpec;
 
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "value of {{NAME}} in the specs; can be repeated")
+      description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
   private Map<String, String> variables = new HashMap<>();
 
   @Option(
       names = "--silence",
       paramLabel = "WHAT",
       defaultValue = "auto",
-      description = {
-        "what a silent node is taken for: off, cut (it ran,",
-        "and was not heard), or auto: cut if it was heard",
-        "again within a minute; default: ${DEFAULT-VALUE}"
-      })
+      description =
+          "How to simulate a silent node: off (powered off), cut (running but"
+              + " disconnected), or auto (cut if it returned within a minute). Default:"
+              + " ${DEFAULT-VALUE}.")
   private Silence silence = Silence.AUTO;
 
-  @Option(names = "--changed", description = "only rows that would have been different")
+  @Option(names = "--changed", description = "Show only the rows that differ.")
   private boolean onlyChanged;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Mixin private final TerminalOptions terminal;

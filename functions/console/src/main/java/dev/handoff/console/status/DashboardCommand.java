@@ -21,17 +21,19 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "dashboard",
     description = {
-      "Show a cluster as a page in your browser: what is where, live beats, the last day, and",
-      "why. It is read-only, it reads with your own credentials, and only this machine can reach",
-      "it, at the address that is printed. It runs until it is stopped."
-    })
+      "Show a cluster live in your browser.",
+      "The page shows where each group runs and why, the heartbeats, and the last day."
+          + " It is read-only and uses your credentials. Only this machine can reach it. Press"
+          + " Ctrl-C to stop it."
+    },
+    footer = "handoff dashboard --deployment deployment.json")
 public final class DashboardCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
       defaultValue = "8421",
-      description = "where it listens on 127.0.0.1, 0: any; default: ${DEFAULT-VALUE}")
+      description = "The port on 127.0.0.1, or 0 for any free port. Default: ${DEFAULT-VALUE}.")
   private int port;
 
   @Mixin private final TargetOptions connection;

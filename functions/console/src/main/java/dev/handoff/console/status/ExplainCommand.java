@@ -26,13 +26,18 @@ import picocli.CommandLine.Spec;
 /** Explains a group's placement. */
 @Command(
     name = "explain",
-    description = "Say why a group is where it is, why not elsewhere, and what would move it.")
+    description = {
+      "Explain why a group runs where it does.",
+      "The command also shows why the other nodes were not chosen, and what would move"
+          + " the group."
+    },
+    footer = "handoff explain web")
 public final class ExplainCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "GROUP", description = "a group, or a resource of it")
+  @Parameters(paramLabel = "GROUP", description = "A group, or one of its resources.")
   private String group = "";
 
-  @Option(names = "--json", description = "as one JSON object")
+  @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
   @Mixin private final TargetOptions connection;

@@ -32,22 +32,27 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "failcount",
     description = {
-      "Show how often services failed on each node, and when that is forgiven.",
-      "'handoff cleanup GROUP|RESOURCE [NODE]' sets the counts back to zero."
-    })
+      "Show how often each service failed on each node.",
+      "The command also shows when the failures expire. 'handoff cleanup' resets the" + " counts."
+    },
+    footer = "handoff failcount web node-a")
 public final class FailcountCommand implements Callable<Integer> {
 
   @Parameters(
       index = "0",
       arity = "0..1",
       paramLabel = "GROUP|RESOURCE",
-      description = "only of this group or resource")
+      description = "Show only this group or resource.")
   private @Nullable String target;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "only on this node")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NODE",
+      description = "Show only this node.")
   private @Nullable String node;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Mixin private final TargetOptions connection;

@@ -38,9 +38,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "history",
     description = {
-      "Show the journal: what happened, when, and why.",
-      "Marks: + well again, ~ on the move, ! look at it, x broken."
-    })
+      "Show what happened, when, and why.",
+      "Entries are marked '+' (recovered), '~' (moving), '!' (warning) or 'x'" + " (failure)."
+    },
+    footer = "handoff history --group web --since 12h")
 public final class HistoryCommand implements Callable<Integer> {
 
   private static final int MAX_ENTRIES = 1_000;
@@ -51,16 +52,16 @@ public final class HistoryCommand implements Callable<Integer> {
       names = {"-n", "--limit"},
       paramLabel = "NUMBER",
       defaultValue = "100",
-      description = "at most so many of the newest entries; default: ${DEFAULT-VALUE}")
+      description = "Show at most this many of the newest entries. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
   @Option(
       names = "--group",
       paramLabel = "GROUP",
-      description = "only what is about this group, or a resource of it")
+      description = "Show only entries about this group or resource.")
   private @Nullable String group;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "only what is about this node")
+  @Option(names = "--node", paramLabel = "NODE", description = "Show only entries about this node.")
   private @Nullable String node;
 
   @Option(
@@ -68,19 +69,18 @@ public final class HistoryCommand implements Callable<Integer> {
       paramLabel = "KIND",
       split = ",",
       completionCandidates = Kinds.class,
-      description = {"only entries of these kinds, for example", "owner-changed,node-silent"})
+      description = "Show only entries of these kinds, such as owner-changed,node-silent.")
   private List<String> kinds = List.of();
 
   @Option(
       names = "--since",
       paramLabel = "WHEN",
-      description = {
-        "only what is no older: 30m, 12h, 7d,",
-        "or a moment such as 2026-01-31T12:00:00Z"
-      })
+      description =
+          "Show only newer entries. Give an age such as 30m, 12h or 7d, or a time such as"
+              + " 2026-01-31T12:00:00Z.")
   private @Nullable String since;
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   /** Shell completion candidates for {@code --kind}. */

@@ -25,28 +25,33 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description = {
-      "Write a failover down as one HTML file for the post-mortem: cause, timeline with durations,",
-      "what was seen of each node, the decision explained, the alerts. Without a group and an",
-      "epoch it is the last failover."
-    })
+      "Write an HTML report of a failover.",
+      "The report has the cause, a timeline, the state of each node, the decision and"
+          + " the alerts. By default it covers the last failover."
+    },
+    footer = "handoff report web --output failover.html")
 public final class ReportCommand implements Callable<Integer> {
 
   private static final String STANDARD_OUTPUT = "-";
 
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "a group, or a resource of it")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "GROUP",
+      description = "A group, or one of its resources.")
   private @Nullable String group;
 
   @Option(
       names = "--epoch",
       paramLabel = "NUMBER",
-      description = "which handover; 'handoff history --json' tells the epochs")
+      description = "The number of the handover, as 'handoff history --json' shows it.")
   private @Nullable Long epoch;
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
       description =
-          "where it is written, '-' for standard output; default: a name of its own, here")
+          "The file to write, or - for standard output. Default: a generated name in the"
+              + " current directory.")
   private @Nullable String output;
 
   @Mixin private final TargetOptions connection;

@@ -35,11 +35,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description = {
-      "Show whether a cluster is well, where its addresses are and who could take over,",
-      "fail-counts, bans and what else is in force. Of several clusters: a line each.",
-      "Marks: + well, ~ on the move, ! look at it, x broken.",
-      "Exit code 1: a cluster is DOWN or UNKNOWN."
-    })
+      "Show the health of a cluster and where its addresses are.",
+      "The command also shows which nodes could take over, failure counts, moves and"
+          + " bans. If there are several clusters, it prints one line for each.",
+      "Lines are marked '+' (healthy), '~' (moving), '!' (warning) or 'x' (failure)."
+          + " The exit code is 1 if a cluster is DOWN or UNKNOWN."
+    },
+    footer = "handoff status --deployment deployment.json --watch")
 public final class StatusCommand implements Callable<Integer> {
 
   private static final long REFRESH_MILLIS = 1_000;
@@ -48,13 +50,13 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Mixin private final TerminalOptions terminal;
 
-  @Option(names = "--watch", description = "show it in place every second, until q or Ctrl-C")
+  @Option(names = "--watch", description = "Refresh every second until you press q or Ctrl-C.")
   private boolean watch;
 
-  @Option(names = "--all", description = "a line for each cluster, the worst first")
+  @Option(names = "--all", description = "Print one line per cluster, the worst first.")
   private boolean all;
 
-  @Option(names = "--json", description = "as one JSON object a line for each cluster")
+  @Option(names = "--json", description = "Print one line of JSON per cluster.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();

@@ -23,19 +23,24 @@ import picocli.CommandLine.Spec;
 /** Checks a spec or a scenario without running anything. */
 @Command(
     name = "validate",
-    description = "Check a cluster spec (or with --scenario a scenario): what is wrong, and where.")
+    description = {
+      "Check a cluster spec or a lab scenario for errors.",
+      "Each error comes with its line and column. The command needs no account. The"
+          + " exit code is 1 if the spec is valid but still has placeholders."
+    },
+    footer = "handoff validate cluster.yaml")
 public final class ValidateCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "FILE", description = "the file to check")
+  @Parameters(paramLabel = "FILE", description = "The file to check.")
   private Path file = Path.of("");
 
-  @Option(names = "--scenario", description = "it is a scenario")
+  @Option(names = "--scenario", description = "Check the file as a lab scenario.")
   private boolean isScenario;
 
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "value of {{NAME}} in the file; can be repeated")
+      description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
   private Map<String, String> variables = new HashMap<>();
 
   @Spec private CommandSpec command = CommandSpec.create();

@@ -47,27 +47,30 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "lab",
     description = {
-      "Run a cluster on this machine: real beacons, real services, and a cloud of its own.",
-      "With --scenario it plays a story and checks what is expected; without one you break",
-      "things yourself and watch; the default limit on moves is then 60 a minute."
-    })
+      "Run a cluster on this machine, without a cloud account.",
+      "The lab runs real beacons and services against a simulated cloud. With"
+          + " --scenario it runs the steps of a file and checks the results.",
+      "Without a scenario you cause failures yourself: type 'help' at the prompt. The"
+          + " default limit on moves is then 60 per minute."
+    },
+    footer = "handoff lab --dashboard 8421")
 public final class LabCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "SPEC",
       description =
-          "the cluster spec to run; default: the quickstart's. With - it is read from"
-              + " standard input, and the lab shows one failover")
+          "The cluster spec to run. With -, the lab reads it from standard input and shows"
+              + " one failover. Default: the quickstart.")
   private @Nullable Path specFile;
 
-  @Option(names = "--scenario", paramLabel = "FILE", description = "the scenario to play")
+  @Option(names = "--scenario", paramLabel = "FILE", description = "The scenario to run.")
   private @Nullable Path scenarioFile;
 
   @Option(
       names = "--set",
       paramLabel = "NAME=VALUE",
-      description = "value of {{NAME}} in scenario and spec; can be repeated")
+      description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
   private Map<String, String> variables = new HashMap<>();
 
   @Option(
@@ -75,29 +78,31 @@ public final class LabCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "1m",
       converter = DurationWithUnit.class,
-      description = "how often the controller looks by itself; default: ${DEFAULT-VALUE}")
+      description =
+          "The interval between scheduled runs of the controller. Default:" + " ${DEFAULT-VALUE}.")
   private Duration schedule = Duration.ofMinutes(1);
 
   @Option(
       names = "--cloud",
       paramLabel = "embedded|aws",
       defaultValue = "embedded",
-      description = "the lab's own cloud (default), or an AWS API server such as moto")
+      description =
+          "Use the simulated cloud, or an AWS API server such as moto. Default: embedded.")
   private CloudKind cloud = CloudKind.embedded;
 
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = "that server, for example http://127.0.0.1:5000")
+      description = "The URL of the AWS API server, such as http://127.0.0.1:5000.")
   private @Nullable String endpoint;
 
   @Option(
       names = "--dashboard",
       paramLabel = "PORT",
-      description = "show it as a page, too, at that port of 127.0.0.1; 0: any that is free")
+      description = "Serve the dashboard on this port of 127.0.0.1. Use 0 for any free port.")
   private @Nullable Integer dashboard;
 
-  @Option(names = "--json", description = "tell everything as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();

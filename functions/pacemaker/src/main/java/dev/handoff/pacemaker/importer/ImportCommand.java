@@ -23,35 +23,39 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Turn a Pacemaker or keepalived configuration into a cluster spec.",
-      "It reads CIB XML, what 'crm configure show' or 'pcs config' prints, and",
-      "keepalived.conf with its notify scripts. What was not carried over is marked",
-      "'fill in' in the spec and listed on standard error; the exit code is then 1."
-    })
+      "Convert a Pacemaker or keepalived configuration to a spec.",
+      "The command reads CIB XML, the output of 'crm configure show' or 'pcs config',"
+          + " and keepalived.conf with its notify scripts.",
+      "Anything it cannot convert is marked 'fill in' in the spec and listed on"
+          + " standard error. The exit code is then 1."
+    },
+    footer = "handoff import cib.xml --output cluster.yaml")
 public final class ImportCommand implements Callable<Integer> {
 
   @Parameters(
       index = "0",
       paramLabel = "FILE",
-      description = "the configuration; - for standard input")
+      description = "The configuration, or - for standard input.")
   private Path file = Path.of("");
 
   @Parameters(
       index = "1..*",
       paramLabel = "MORE",
-      description = "keepalived.conf of the other nodes, and scripts that are not beside it")
+      description = "The keepalived.conf of the other nodes, and scripts from other directories.")
   private List<Path> more = new ArrayList<>();
 
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FILE",
-      description = "where the spec goes, a file that is not there yet (standard output)")
+      description = "Write the spec to this new file. Default: standard output.")
   private @Nullable Path output;
 
   @Option(
       names = "--cloud",
       paramLabel = "aws|oci",
-      description = "whose ids the placeholders look like (as the agents suggest, else aws)")
+      description =
+          "The cloud for placeholder IDs. Default: the cloud of the resource agents, or"
+              + " else aws.")
   private @Nullable TargetCloud cloud;
 
   @Spec private CommandSpec command = CommandSpec.create();

@@ -13,7 +13,12 @@ import picocli.CommandLine.Spec;
 /** Places the resources of Pacemaker's CIBs. */
 @Command(
     name = "simulate",
-    description = "Place the resources of Pacemaker's CIBs as this controller would.")
+    description = {
+      "Show where Handoff would place the resources of a CIB.",
+      "A CIB is the configuration and state of a Pacemaker cluster, as 'pcs cluster"
+          + " cib' prints it."
+    },
+    footer = "handoff simulate --cib cib.xml")
 public final class SimulateCommand implements Callable<Integer> {
 
   @Option(
@@ -21,10 +26,10 @@ public final class SimulateCommand implements Callable<Integer> {
       required = true,
       arity = "1..*",
       paramLabel = "FILE",
-      description = "CIBs as XML, or folders of them")
+      description = "The CIB XML files, or directories that contain them.")
   private List<Path> files = new ArrayList<>();
 
-  @Option(names = "--json", description = "as one JSON object a line")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();

@@ -40,15 +40,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "acceptance",
     description = {
-      "Prove on your own account that failovers work there.",
-      "It creates an installation and two nodes in a network of their own with",
-      "Terraform, causes failures, measures the failovers, goes through the checklist",
-      "of the documentation, writes a report, and removes everything.",
-      "The expected cost is printed first, and nothing is created before you agree."
+      "Test real failovers in your own cloud account.",
+      "Terraform creates an installation and two nodes in a separate network. The"
+          + " command causes failures, measures the failovers, writes a report and removes"
+          + " everything.",
+      "It prints the expected cost first and creates nothing until you agree. The exit"
+          + " code is 1 if a check fails."
     },
-    footer =
-        "Exit codes: 0 no check failed, 1 one did, 2 bad input, 3 the cloud refused or is out of"
-            + " reach.")
+    footer = "handoff acceptance --region eu-central-1")
 public final class AcceptanceCommand implements Callable<Integer> {
 
   private static final String NO_RUN = ": no unfinished run is there";
@@ -59,15 +58,15 @@ public final class AcceptanceCommand implements Callable<Integer> {
       names = "--folder",
       paramLabel = "DIR",
       defaultValue = "handoff-acceptance",
-      description = "state and reports of the run; default: ${DEFAULT-VALUE}")
+      description = "The directory for the state and the reports. Default: ${DEFAULT-VALUE}.")
   private Path folder = Path.of("handoff-acceptance");
 
-  @Option(names = "--yes", description = "create everything without a question")
+  @Option(names = "--yes", description = "Create the resources without asking.")
   private boolean agreed;
 
   @ArgGroup private @Nullable RecoveryOptions recovery;
 
-  @Option(names = "--json", description = "print the report as one JSON object")
+  @Option(names = "--json", description = "Print the report as one JSON object.")
   private boolean json;
 
   @Spec private CommandSpec command = CommandSpec.create();
@@ -81,10 +80,10 @@ public final class AcceptanceCommand implements Callable<Integer> {
 
   /** Options for a killed run. */
   static final class RecoveryOptions {
-    @Option(names = "--resume", description = "continue a run that was interrupted or killed")
+    @Option(names = "--resume", description = "Continue an interrupted run.")
     boolean resume;
 
-    @Option(names = "--destroy", description = "only remove what such a run has created")
+    @Option(names = "--destroy", description = "Only remove what an interrupted run created.")
     boolean destroy;
   }
 

@@ -38,41 +38,41 @@ final class AcceptanceSite {
       names = "--cloud",
       paramLabel = "aws|oci",
       defaultValue = "aws",
-      description = "AWS (default), or Oracle Cloud")
+      description = "The cloud to test. Default: aws.")
   private CloudName cloud = CloudName.aws;
 
   @Option(
       names = "--region",
       paramLabel = "REGION",
-      description = "default: AWS_REGION, or the profile's")
+      description = "The region to test in. Default: AWS_REGION, or the region of your profile.")
   private @Nullable String region;
 
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
-      description = {
-        "a local AWS API server such as moto in place of an",
-        "account: beacons on this machine stand in for the",
-        "instances, and the report says what was simulated"
-      })
+      description =
+          "Use a local AWS API server such as moto instead of an account. Local processes"
+              + " replace the instances, and the report says what was simulated.")
   private @Nullable String endpoint;
 
   @Option(
       names = "--function",
       paramLabel = "FILE",
-      description = {"the function to install;", "default: what was built here"})
+      description = "The Lambda zip to install. Default: the one that comes with this version.")
   private @Nullable Path function;
 
   @Option(
       names = "--package",
       paramLabel = "FILE",
-      description = {"the beacon's .rpm for the nodes;", "default: what was built here"})
+      description =
+          "The .rpm of the beacon for the nodes. Default: the one that comes with this"
+              + " version.")
   private @Nullable Path beacon;
 
   @Option(
       names = "--email",
       paramLabel = "ADDRESS",
-      description = "also mail the run's alerts there; can be repeated")
+      description = "Also send the alerts to this address. Can be repeated.")
   private List<String> emails = new ArrayList<>();
 
   @Mixin private final OracleOptions oracle = new OracleOptions();
@@ -82,22 +82,21 @@ final class AcceptanceSite {
     @Option(
         names = "--compartment",
         paramLabel = "OCID",
-        description = "Oracle Cloud: where everything is created")
+        description = "Oracle Cloud: the compartment for all resources.")
     @Nullable String compartment;
 
     @Option(
         names = "--image",
         paramLabel = "IMAGE",
-        description = "Oracle Cloud: the function's image in OCIR")
+        description = "Oracle Cloud: the image of the function in OCIR.")
     @Nullable String image;
 
     @Option(
         names = "--home-region",
         paramLabel = "REGION",
-        description = {
-          "Oracle Cloud: where groups and policies are made;",
-          "default: the same region"
-        })
+        description =
+            "Oracle Cloud: the region for groups and policies. Default: the value of"
+                + " --region.")
     @Nullable String homeRegion;
   }
 

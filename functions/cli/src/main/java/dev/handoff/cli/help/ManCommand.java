@@ -1,4 +1,4 @@
-package dev.handoff.console.man;
+package dev.handoff.cli.help;
 
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
@@ -23,22 +23,20 @@ import picocli.CommandLine.Spec;
 /** Prints the manual, or writes it as files that {@code man} finds. */
 @Command(
     name = "man",
-    description = {
-      "Print a page of the manual: handoff man status | man -l -",
-      "Or write all pages: handoff man --into ~/.local/share/man/man1"
-    })
+    description = "Print or install the manual pages.",
+    footer = {"handoff man status | man -l -", "handoff man --into ~/.local/share/man/man1"})
 public final class ManCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "COMMAND",
-      description = "of which command; default: of handoff itself")
+      description = "The command to describe. Default: handoff itself.")
   private @Nullable String name;
 
   @Option(
       names = "--into",
       paramLabel = "FOLDER",
-      description = "write every page there, as handoff.1, handoff-status.1 ...")
+      description = "Write all pages to this directory.")
   private @Nullable Path folder;
 
   @Spec private CommandSpec command = CommandSpec.create();
