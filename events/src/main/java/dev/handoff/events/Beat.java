@@ -1,5 +1,7 @@
 package dev.handoff.events;
 
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heartbeat that a beacon publishes. Its size is bounded, because a node can write anything. A
@@ -27,6 +30,7 @@ import java.util.TreeMap;
  *     #REFUSED_PLAN}. Like the names of cluster, node and plan, they are kept as {@linkplain
  *     PlainText plain text}, because commands print them to a terminal
  * @param missed peers whose beats have stopped, as this node sees it
+ * @param link null: the node does not use the peer link
  */
 public record Beat(
     String cluster,
@@ -41,7 +45,8 @@ public record Beat(
     List<GroupReport> groups,
     List<ResourceReport> resources,
     Map<String, String> attributes,
-    List<MissedBeat> missed) {
+    List<MissedBeat> missed,
+    @Nullable LinkReport link) {
 
   /**
    * How many groups, resources, attributes and missed beats each a beat may have: more than the
@@ -94,6 +99,43 @@ public record Beat(
     missed = List.copyOf(missed);
   }
 
+  /** Creates the beat of a node without a link. */
+  public Beat(
+      String cluster,
+      String node,
+      String boot,
+      long sequence,
+      Duration uptime,
+      Instant sent,
+      boolean urgent,
+      boolean leaving,
+      String planVersion,
+      List<GroupReport> groups,
+      List<ResourceReport> resources,
+      Map<String, String> attributes,
+      List<MissedBeat> missed) {
+    this(
+        cluster,
+        node,
+        boot,
+        sequence,
+        uptime,
+        sent,
+        urgent,
+        leaving,
+        planVersion,
+        groups,
+        resources,
+        attributes,
+        missed,
+        null);
+  }
+
+  /** Returns how much later than one interval the next beat may come. */
+  public Duration quietDelay(BeatSpec spec) {
+    return link != null && link.isHealthy() ? spec.quietDelay() : Duration.ZERO;
+  }
+
   private static Map<String, String> plain(Map<String, String> attributes) {
     Map<String, String> plain = new TreeMap<>();
     attributes.forEach((name, value) ->
@@ -124,7 +166,8 @@ public record Beat(
         groups,
         resources,
         more,
-        missed);
+        missed,
+        link);
   }
 
   /** Returns the attributes that probes published. */

@@ -33,6 +33,8 @@ public record Warning(
     CANNOT_START,
     FAILURE_NOT_HANDLED,
     GROUP_DOWN,
+    FAILSAFE,
+    LINK_DOWN,
     ADDRESS_CONTESTED,
     MAINTENANCE,
     MAINTENANCE_ENDING,
@@ -54,6 +56,8 @@ public record Warning(
       case PLAN_REFUSED -> node + " refuses the spec";
       case CANNOT_START -> node + " would not be able to start " + resource;
       case FAILURE_NOT_HANDLED -> resource + " is down on " + node + " and is not restarted";
+      case FAILSAFE -> node + " cannot reach the store and keeps serving";
+      case LINK_DOWN -> "the peer link is down";
       case GROUP_DOWN -> group + " is still not running";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;
       case MAINTENANCE -> "maintenance is still on";

@@ -183,6 +183,7 @@ public final class BeaconProcess {
       case Action.Publish a -> runAsync(() -> store.publish(a));
       case Action.ReadPeers a -> runAsync(() -> store.readPeers(a));
       case Action.FetchPlan a -> runAsync(() -> fetchPlan(a));
+      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
       case Action.Inspect a -> host.inspect(a);
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);

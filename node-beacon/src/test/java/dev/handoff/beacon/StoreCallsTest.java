@@ -36,7 +36,7 @@ class StoreCallsTest {
               Duration.ofSeconds(1),
               false,
               false,
-              new Status("", List.of(), List.of(), Map.of(), List.of())));
+              new Status("", List.of(), List.of(), Map.of(), List.of(), null)));
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 

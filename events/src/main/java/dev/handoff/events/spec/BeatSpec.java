@@ -1,16 +1,38 @@
 package dev.handoff.events.spec;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How often nodes send beats, and how long they may be silent.
  *
  * @param interval between two ordinary beats, at least 100 ms
  * @param timeout silence after which a node counts as lost, at least two intervals
+ * @param link null: the beacons use only the store
  */
-public record BeatSpec(Duration interval, Duration timeout) {
+public record BeatSpec(Duration interval, Duration timeout, @Nullable LinkSpec link) {
 
   public static final BeatSpec DEFAULT = new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8));
+
+  private static final Duration MAX_QUIET_INTERVAL = Duration.ofSeconds(10);
+
+  /** Creates the timing of a cluster without a link. */
+  public BeatSpec(Duration interval, Duration timeout) {
+    this(interval, timeout, null);
+  }
+
+  /**
+   * Returns how much later than usual a beat may come while the link is healthy. Such beats are
+   * five intervals apart, but at most 10 s. Zero without a link.
+   */
+  public Duration quietDelay() {
+    Duration room = MAX_QUIET_INTERVAL.minus(interval);
+    return link == null || room.isNegative()
+        ? Duration.ZERO
+        : Collections.min(List.of(interval.multipliedBy(4), room));
+  }
 
   /**
    * Returns the time that a node has from an order until its report: the work itself, one beat to

@@ -119,6 +119,24 @@ public record ClusterSpec(
         topic);
   }
 
+  /** Returns a copy with another peer link; null: with none. */
+  public ClusterSpec withLink(@Nullable LinkSpec link) {
+    BeatSpec timing = new BeatSpec(beat.interval(), beat.timeout(), link);
+    return new ClusterSpec(
+        cluster,
+        timing,
+        isolation,
+        fence,
+        limits,
+        symmetric,
+        nodes,
+        groups,
+        constraints,
+        probes,
+        options,
+        topic);
+  }
+
   /** Whether a failed start bans the node at once. */
   public boolean startFailureIsFatal() {
     return !options.contains(ClusterOption.START_FAILURES_COUNT_ONE);

@@ -8,6 +8,7 @@ import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
@@ -21,6 +22,7 @@ import org.yaml.snakeyaml.nodes.Node;
 final class ClusterReader {
 
   static final Duration MIN_DURATION = Duration.ofMillis(100);
+  static final Duration MIN_LINK_INTERVAL = Duration.ofMillis(20);
   static final Duration HOUR = Duration.ofHours(1);
   static final Duration MIN_WINDOW = Duration.ofSeconds(1);
   static final Duration MAX_WINDOW = Duration.ofDays(30);
@@ -37,7 +39,8 @@ final class ClusterReader {
   ClusterSpec read(Node root) {
     Fields top = Fields.of(root, "the spec", problems);
     String cluster = top.text("cluster", Forms.CLUSTER_NAME);
-    BeatSpec beat = beat(top);
+    BeatSpec timing = beat(top);
+    BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), link(top));
     Isolation isolation = isolation(top);
     Fencing fence = top.choice("fence", Fencing.NONE);
     Limits limits = limits(top);
@@ -86,6 +89,21 @@ final class ClusterReader {
     Duration timeout = fields.duration("timeout", BeatSpec.DEFAULT.timeout(), MIN_DURATION, HOUR);
     fields.refuseUnknown();
     return new BeatSpec(interval, timeout);
+  }
+
+  private @Nullable LinkSpec link(Fields top) {
+    Node node = top.optional("link");
+    if (node == null) {
+      return null;
+    }
+    Fields fields = Fields.of(node, "link", problems);
+    LinkSpec link =
+        new LinkSpec(
+            fields.integer("port", LinkSpec.DEFAULT.port(), 1, 65_535),
+            fields.duration("interval", LinkSpec.DEFAULT.interval(), MIN_LINK_INTERVAL, HOUR),
+            fields.duration("timeout", LinkSpec.DEFAULT.timeout(), MIN_DURATION, HOUR));
+    fields.refuseUnknown();
+    return link;
   }
 
   private Place placeOfInterval(Fields top) {

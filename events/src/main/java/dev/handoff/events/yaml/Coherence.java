@@ -6,6 +6,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Durations;
@@ -47,6 +48,9 @@ final class Coherence {
     }
     if (spec.isolation().action() != Isolation.Action.IGNORE) {
       isolation(spec);
+    }
+    if (beat.link() != null) {
+      link(spec, beat.link());
     }
     if (spec.fence() == Fencing.STOP) {
       spec.nodes().stream().filter(node -> node.instance() == null).forEach(this::cannotBeFenced);
@@ -143,6 +147,36 @@ final class Coherence {
               + Problems.quoted(probe.name())
               + ", which a probe publishes",
           "rename one of them");
+    }
+  }
+
+  private void link(ClusterSpec spec, LinkSpec link) {
+    Place place = places.apply("link");
+    if (spec.nodes().size() > LinkSpec.MAX_NODES) {
+      problems.add(
+          place,
+          "the link cannot connect " + spec.nodes().size() + " nodes",
+          "at most " + LinkSpec.MAX_NODES + " nodes, or no 'link'");
+    }
+    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    // An echo is up to two intervals old when nothing is lost.
+    Duration min = link.interval().multipliedBy(4);
+    Duration max = (isolates ? spec.isolation().after() : spec.beat().timeout()).dividedBy(2);
+    if (link.timeout().isZero() || max.isZero()) {
+      return; // The reader has reported the value.
+    }
+    String timeout = "a link timeout of " + Durations.format(link.timeout());
+    if (link.timeout().compareTo(min) < 0) {
+      problems.add(
+          place,
+          timeout + " is shorter than four link intervals",
+          "to tolerate a lost datagram, use at least " + Durations.format(min));
+    } else if (link.timeout().compareTo(max) > 0) {
+      problems.add(
+          place,
+          timeout + " leaves a node too little time to fall back to the store",
+          "at most %s, which is half of %s"
+              .formatted(Durations.format(max), isolates ? "isolation.after" : "beat.timeout"));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.events.yaml;
 
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,6 +29,12 @@ record ValueChecks(Problems problems) {
   void timing(BeatSpec beat, Isolation isolation) {
     within("beat interval", beat.interval(), ClusterReader.MIN_DURATION, Duration.ofMinutes(1));
     within("beat timeout", beat.timeout(), ClusterReader.MIN_DURATION, ClusterReader.HOUR);
+    LinkSpec link = beat.link();
+    if (link != null) {
+      port("link port", link.port());
+      within("link interval", link.interval(), ClusterReader.MIN_LINK_INTERVAL, ClusterReader.HOUR);
+      within("link timeout", link.timeout(), ClusterReader.MIN_DURATION, ClusterReader.HOUR);
+    }
     if (isolation.action() != Isolation.Action.IGNORE) {
       within("isolation after", isolation.after(), ClusterReader.MIN_DURATION, YEAR);
     }

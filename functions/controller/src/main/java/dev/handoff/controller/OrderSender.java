@@ -1,5 +1,6 @@
 package dev.handoff.controller;
 
+import dev.handoff.controller.decision.LinkPeers;
 import dev.handoff.controller.decision.NodeOrders;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
@@ -8,6 +9,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashMap;
@@ -49,13 +51,19 @@ final class OrderSender {
     for (NodeSpec node : record.spec().nodes()) {
       NodeReading reading = readings.get(node.name());
       Orders stored = reading == null ? null : reading.orders();
+      List<LinkPeer> peers = LinkPeers.of(record, node.name(), readings, stored);
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
         String plan = publishPlan(record, node, beat);
         Orders wanted = NodeOrders.of(record, version, node.name(), beat.boot(), plan);
-        replace(record.spec(), node, stored, NodeOrders.noOlderThan(stored, wanted), newest);
+        replace(
+            record.spec(),
+            node,
+            stored,
+            NodeOrders.noOlderThan(stored, wanted).withPeers(peers),
+            newest);
       } else if (stored != null) {
         Orders wanted = NodeOrders.revoked(record, version, node.name(), stored);
-        replace(record.spec(), node, stored, wanted, newest);
+        replace(record.spec(), node, stored, wanted.withPeers(peers), newest);
       }
     }
   }

@@ -108,7 +108,13 @@ final class ClusterViewBuilder {
 
   private static boolean isListed(Warning warning) {
     return switch (warning.kind()) {
-      case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START, FAILURE_NOT_HANDLED, ADDRESS_CONTESTED ->
+      case CHECK_UNAVAILABLE,
+          PLAN_REFUSED,
+          CANNOT_START,
+          FAILURE_NOT_HANDLED,
+          ADDRESS_CONTESTED,
+          FAILSAFE,
+          LINK_DOWN ->
           true;
       case GROUP_DOWN, MAINTENANCE, MAINTENANCE_ENDING, STANDBY, BAN -> false;
     };

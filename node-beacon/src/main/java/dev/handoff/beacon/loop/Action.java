@@ -1,6 +1,8 @@
 package dev.handoff.beacon.loop;
 
 import dev.handoff.events.Plan;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
@@ -82,4 +84,22 @@ public sealed interface Action {
 
   /** Exit the beacon. Always the last action. */
   record Exit() implements Action {}
+
+  /**
+   * Listen on a UDP port, and accept datagrams only from these peers.
+   *
+   * @param port zero: close the socket
+   * @param peers by node name
+   */
+  record ConfigureLink(int port, Map<String, LinkEndpoint> peers) implements Action {
+    public ConfigureLink {
+      peers = Map.copyOf(peers);
+    }
+  }
+
+  /** Send one datagram, without blocking. */
+  record SendToPeer(String node, LinkMessage message) implements Action {}
+
+  /** Read this node's orders, strongly consistently, without writing a beat. */
+  record PollOrders(long task) implements Action {}
 }

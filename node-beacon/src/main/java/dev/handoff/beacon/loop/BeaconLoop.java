@@ -5,6 +5,7 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
+import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import java.time.Duration;
@@ -35,6 +36,8 @@ public final class BeaconLoop {
   private final AcceptedOrders orders;
   private final ServiceRegistry registry;
   private final PeerWatch peers = new PeerWatch();
+  private final PeerLink link = new PeerLink();
+  private final OrderPoller poller;
   private final IsolationGuard isolation;
   private final AddressLeases leases = new AddressLeases();
   private final PauseDetector pauseDetector;
@@ -51,7 +54,8 @@ public final class BeaconLoop {
   /** When the next work is due. The pause detector may wake the loop earlier. */
   private long due;
 
-  private Status status = new Status("", List.of(), List.of(), Map.of(), List.of());
+  private Status status = new Status("", List.of(), List.of(), Map.of(), List.of(), null);
+  private Status published = status;
   private Significance significance = Significance.NOTHING;
 
   /** Whether the status has a change that the controller may need to act on. */
@@ -71,6 +75,7 @@ public final class BeaconLoop {
     isolation = new IsolationGuard(nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
+    poller = new OrderPoller(scheduler);
     wake = nowNanos;
     due = nowNanos;
   }
@@ -94,21 +99,28 @@ public final class BeaconLoop {
   public List<Action> handle(List<Event> events, long nowNanos) {
     Pause pause = pauseDetector.wake(nowNanos);
     registry.everyMachine(machine -> machine.onPause(pause));
-    if (pauseDetector.isLongPause(pause)) {
+    boolean paused = pauseDetector.isLongPause(pause);
+    if (paused) {
       resume(pause, nowNanos);
-    } else if (isOnlyATick(events) && nowNanos < due) {
-      sleep(nowNanos);
-      return List.of();
     }
+    // Most ticks and datagrams change nothing, and then the services are not looked at.
+    boolean routine = !paused && nowNanos < due;
     for (Event event : events) {
+      routine &= event instanceof Event.Tick || event instanceof Event.PeerMessage;
       if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
         take(event, nowNanos);
       }
     }
-    if (shutdown.stage() != ShutdownSequence.Stage.GONE) {
+    routine &= !link.advance(nowNanos, out);
+    renewByPromises();
+    if (!routine && shutdown.stage() != ShutdownSequence.Stage.GONE) {
       advance(nowNanos);
     }
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
+      link.mode(LinkMessage.Mode.CLOSING);
+    }
+    link.send(nowNanos, out);
+    if (!routine && shutdown.stage() == ShutdownSequence.Stage.GONE) {
       out.add(new Action.Exit());
     }
     sleep(nowNanos);
@@ -117,7 +129,7 @@ public final class BeaconLoop {
 
   private void sleep(long now) {
     due = nextDue(now);
-    wake = pauseDetector.expect(due, now);
+    wake = pauseDetector.expect(Math.min(due, link.nextWake()), now);
   }
 
   /** Returns when the loop needs a {@link Event.Tick} if no other event arrives. */
@@ -125,8 +137,13 @@ public final class BeaconLoop {
     return wake;
   }
 
-  private static boolean isOnlyATick(List<Event> events) {
-    return events.size() == 1 && events.getFirst() instanceof Event.Tick;
+  /** A datagram that every peer has promised postpones isolation like an acknowledged beat. */
+  private void renewByPromises() {
+    long sentAt = link.promised();
+    if (sentAt != 0 && !isolation.isRecovering(orders)) {
+      isolation.acknowledged(sentAt);
+      leases.acknowledged(sentAt);
+    }
   }
 
   private void take(Event event, long now) {
@@ -142,6 +159,14 @@ public final class BeaconLoop {
       }
       case Event.PeersRead e -> peers.read(e.reading(), e.beats(), now);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());
+      case Event.LinkOpened e -> link.opened(e.endpoint());
+      case Event.PeerMessage e -> {
+        if (link.receive(e, now)) {
+          poller.nudge(now);
+        }
+      }
+      case Event.PeerRefused e -> link.refused(e.node());
+      case Event.OrdersPolled e -> poller.polled(e);
       case Event.Inspected e ->
           registry.everyMachine(m -> m.inspected(e.task(), e.finding(), now, out));
       case Event.StartEnded e ->
@@ -177,9 +202,12 @@ public final class BeaconLoop {
     leases.follow(registry.groups(), plan.isolation(), plan.beat().timeout());
     pauseDetector.follow(plan);
     scheduler.follow(plan.beat());
+    poller.follow(plan.beat());
+    link.follow(plan.beat(), out);
   }
 
   private void acknowledged(long sequence, @Nullable Orders found, long now) {
+    Significance earlier = scheduler.reported();
     long sentAt = scheduler.acknowledged(sequence);
     if (sentAt == Nanos.NEVER) {
       return;
@@ -187,11 +215,22 @@ public final class BeaconLoop {
     shutdown.acknowledged(sequence);
     isolation.acknowledged(sentAt);
     leases.acknowledged(sentAt);
+    link.beatAcknowledged(sentAt, now);
+    if (scheduler.reported().isUrgentAfter(earlier) && link.nudge()) {
+      poller.nudge(now);
+    }
     if (unsureSince <= sentAt) {
       unsureSince = Nanos.NEVER;
     }
-    if (orders.isStaleReply(found, sentAt)) {
-      return;
+    if (!orders.isStaleReply(found, sentAt)) {
+      ordersArrived(found, sentAt, now);
+    }
+  }
+
+  private void ordersArrived(@Nullable Orders found, long sentAt, long now) {
+    poller.beatAcknowledged(found, sentAt);
+    if (found == null || found.boot().equals(self.boot())) {
+      link.follow(found, peers, now, out);
     }
     if (found == null) {
       if (orders.forgotten(now, out)) {
@@ -217,6 +256,7 @@ public final class BeaconLoop {
     registry.everyMachine(machine -> machine.resume(now, out));
     probes.reset(now, out);
     peers.reset(now);
+    link.reset();
     scheduler.reset();
     unsureSince = now;
   }
@@ -233,6 +273,7 @@ public final class BeaconLoop {
     registry.advance(this::steering, now, out);
     leases.advance(isolation, out);
     probes.advance(now, out);
+    peers.skipQuiet(link);
     peers.advance(now, out);
     plans.advance(now, out);
     remember();
@@ -240,7 +281,25 @@ public final class BeaconLoop {
       shutdown.quiet();
     }
     refreshStatus();
+    LinkMessage.Mode mode = mode();
+    link.mode(mode);
+    scheduler.quiet(mode == LinkMessage.Mode.QUIET);
     beat(now);
+    poller.advance(now, out);
+  }
+
+  private LinkMessage.Mode mode() {
+    if (status.link() == null || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
+      return LinkMessage.Mode.NORMAL;
+    }
+    if (scheduler.isFailing()) {
+      return significance.needsPlacementAfter(scheduler.reported())
+          ? LinkMessage.Mode.NORMAL
+          : LinkMessage.Mode.FAILSAFE;
+    }
+    return link.isHealthy() && status.equals(published)
+        ? LinkMessage.Mode.QUIET
+        : LinkMessage.Mode.NORMAL;
   }
 
   private void isolate(long now) {
@@ -328,6 +387,8 @@ public final class BeaconLoop {
 
   private long publish(boolean urgent, boolean leaving, long now) {
     long sequence = scheduler.send(significance, now);
+    published = status;
+    link.beatSent(sequence);
     Duration uptime = Duration.ofNanos(now);
     out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, urgent, leaving, status)));
     return sequence;
@@ -341,7 +402,8 @@ public final class BeaconLoop {
             registry.groupReports(orders),
             registry.resourceReports(),
             attributes(),
-            peers.missed());
+            peers.missed(),
+            link.report());
     if (!seen.equals(status)) {
       status = seen;
       Plan plan = plans.held();
@@ -381,7 +443,7 @@ public final class BeaconLoop {
     if (shutdown.stage() == ShutdownSequence.Stage.GONE) {
       return Nanos.NEVER;
     }
-    long beat = nextBeat(now);
+    long beat = Math.min(nextBeat(now), poller.nextWake());
     long silence = unsureSince == Nanos.NEVER ? isolation.nextWake() : Nanos.NEVER;
     long watching = Math.min(Math.min(peers.nextWake(), probes.nextWake()), plans.nextWake());
     return Math.min(Math.min(beat, silence), Math.min(watching, registry.nextWake(now)));

@@ -27,6 +27,7 @@ public record BeatDraft(
         status.groups(),
         status.resources(),
         status.attributes(),
-        status.missed());
+        status.missed(),
+        status.link());
   }
 }

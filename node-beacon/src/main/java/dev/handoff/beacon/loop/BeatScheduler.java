@@ -18,6 +18,7 @@ import java.util.Map;
  *   <li>After reporting a failure the beacon expects orders, which arrive in the reply to a beat.
  *       For {@link #FAST_PERIOD}, or until newer orders arrive, it beats every {@link
  *       #FAST_INTERVAL}, but at most ten times per interval.
+ *   <li>In quiet mode an ordinary beat is later by {@link BeatSpec#quietDelay}.
  * </ul>
  */
 final class BeatScheduler {
@@ -33,7 +34,7 @@ final class BeatScheduler {
   private static final int MAX_UNANSWERED = 16;
 
   /** A beat that was sent. */
-  record Sent(long at, Significance told) {}
+  record Sent(long at, Significance reported) {}
 
   private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
   private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
@@ -47,12 +48,14 @@ final class BeatScheduler {
   /** The highest acknowledged sequence. */
   private long acknowledged;
 
-  private Significance told = Significance.NOTHING;
+  private Significance reported = Significance.NOTHING;
   private boolean hasReported;
   private boolean dueNow;
   private long lastSent;
   private long failedInARow;
   private long fastUntil;
+  private long quietDelay;
+  private boolean quiet;
 
   /**
    * Creates a scheduler.
@@ -67,6 +70,25 @@ final class BeatScheduler {
 
   void follow(BeatSpec beat) {
     interval = Nanos.of(beat.interval());
+    quietDelay = Nanos.of(beat.quietDelay());
+  }
+
+  void quiet(boolean wanted) {
+    quiet = wanted;
+  }
+
+  boolean isQuiet() {
+    return quiet;
+  }
+
+  /** Makes the next beat due as soon as none is in flight. */
+  void sendNow() {
+    dueNow = true;
+  }
+
+  /** Returns the content of the newest acknowledged beat. */
+  Significance reported() {
+    return reported;
   }
 
   /** Whether a beat with this content is due. */
@@ -88,7 +110,8 @@ final class BeatScheduler {
     if (urgent) {
       return 0;
     }
-    return Nanos.after(lastSent, lastSent < fastUntil ? fastInterval() : interval);
+    long ordinary = quiet ? interval + quietDelay : interval;
+    return Nanos.after(lastSent, lastSent < fastUntil ? fastInterval() : ordinary);
   }
 
   /** Whether a whole interval has passed since the last beat was sent. */
@@ -97,7 +120,7 @@ final class BeatScheduler {
   }
 
   boolean isUrgent(Significance content) {
-    return !hasReported || content.isUrgentAfter(told);
+    return !hasReported || content.isUrgentAfter(reported);
   }
 
   /** Makes the next beat due at once after a pause, even if one is in flight. */
@@ -155,10 +178,10 @@ final class BeatScheduler {
     failedInARow = 0;
     if (answered > acknowledged) {
       acknowledged = answered;
-      if (sent.told().hasNewFailureAfter(told)) {
+      if (sent.reported().hasNewFailureAfter(reported)) {
         fastUntil = Nanos.after(sent.at(), FAST_PERIOD);
       }
-      told = sent.told();
+      reported = sent.reported();
       hasReported = true;
     }
     return sent.at();

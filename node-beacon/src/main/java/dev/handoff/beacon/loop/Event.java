@@ -2,6 +2,8 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -88,4 +90,20 @@ public sealed interface Event {
    * @param keepServices only the beacon is replaced: leave everything as it is
    */
   record ShutdownAsked(boolean keepServices) implements Event {}
+
+  /** The link's socket is open. */
+  record LinkOpened(LinkEndpoint endpoint) implements Event {}
+
+  /** An authentic datagram arrived from the process with this endpoint. It may be a replay. */
+  record PeerMessage(String node, LinkEndpoint from, LinkMessage message) implements Event {}
+
+  /** A peer's kernel rejected a datagram: the machine is up, but no beacon listens. */
+  record PeerRefused(String node) implements Event {}
+
+  /**
+   * The orders were read without a beat.
+   *
+   * @param orders null: there are none, or the read failed
+   */
+  record OrdersPolled(long task, @Nullable Orders orders) implements Event {}
 }

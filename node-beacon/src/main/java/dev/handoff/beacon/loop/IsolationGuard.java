@@ -103,6 +103,12 @@ final class IsolationGuard {
     return rule.action();
   }
 
+  /** Whether isolation has triggered, and the controller has not yet confirmed every group. */
+  boolean isRecovering(AcceptedOrders orders) {
+    return triggeredAt != Nanos.NEVER
+        || (!held.isEmpty() && held.keySet().stream().anyMatch(group -> orders.of(group) != null));
+  }
+
   boolean holdsDown(String group) {
     return held.containsKey(group);
   }

@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Plan;
+import dev.handoff.events.link.BeatId;
 import dev.handoff.events.spec.BeatSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,11 @@ final class PeerWatch {
   /** A read times out after an interval, or after this if it is longer. */
   static final Duration MIN_READ_TIMEOUT = Duration.ofMillis(200);
 
+  private List<Plan.Peer> planned = List.of();
+
+  /** The planned peers that should write every interval. */
   private List<Plan.Peer> peers = List.of();
+
   private long interval = Nanos.of(BeatSpec.DEFAULT.interval());
   private long timeout = Nanos.of(BeatSpec.DEFAULT.timeout());
   private final Map<String, LastSeen> lastSeen = new LinkedHashMap<>();
@@ -42,10 +47,38 @@ final class PeerWatch {
   }
 
   void follow(List<Plan.Peer> watched, BeatSpec beat) {
-    peers = List.copyOf(watched);
+    planned = List.copyOf(watched);
     interval = Nanos.of(beat.interval());
     timeout = Nanos.of(beat.timeout());
+    watch(planned);
+  }
+
+  /** Leaves out the peers that write rarely on purpose. The link watches those. */
+  void skipQuiet(PeerLink link) {
+    for (Plan.Peer peer : planned) {
+      if (link.isQuiet(peer.node()) == peers.contains(peer)) {
+        watch(planned.stream().filter(each -> !link.isQuiet(each.node())).toList());
+        return;
+      }
+    }
+  }
+
+  private void watch(List<Plan.Peer> watched) {
+    peers = watched;
     lastSeen.keySet().retainAll(peers.stream().map(Plan.Peer::key).toList());
+  }
+
+  /** Returns when a beat of a peer was first read; never: it is not the newest that was read. */
+  long firstSeen(String node, BeatId beat) {
+    for (Plan.Peer peer : peers) {
+      LastSeen seen = lastSeen.get(peer.key());
+      if (peer.node().equals(node)
+          && seen != null
+          && beat.equals(new BeatId(seen.boot(), seen.sequence()))) {
+        return seen.since();
+      }
+    }
+    return Nanos.NEVER;
   }
 
   void advance(long now, Outbox out) {

@@ -4,9 +4,11 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,11 +29,12 @@ record Significance(
     Map<String, Long> failures,
     Set<String> serving,
     Map<String, String> attributes,
-    Map<String, Silence> silences) {
+    Map<String, Silence> silences,
+    @Nullable LinkReport link) {
 
   /** The state before the first report. */
   static final Significance NOTHING =
-      new Significance(Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
+      new Significance(Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), null);
 
   /**
    * An unreachable peer. It causes an urgent beat when first seen, and again after each further
@@ -52,6 +55,7 @@ record Significance(
   }
 
   static Significance of(Status status, Set<String> serving, Duration timeout) {
+
     return new Significance(
         status.groups().stream()
             .filter(report -> isSettled(report.progress()))
@@ -61,7 +65,8 @@ record Significance(
         serving,
         status.attributes(),
         status.missed().stream()
-            .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))));
+            .collect(Collectors.toMap(MissedBeat::node, missed -> silence(missed, timeout))),
+        status.link());
   }
 
   /** Returns whether the controller may need to act on a change. */
@@ -73,7 +78,13 @@ record Significance(
         || hasMore(settled, reported.settled)
         || hasMore(silences, reported.silences)
         || !reported.serving.containsAll(serving)
+        || !Objects.equals(link, reported.link)
         || !attributes.equals(reported.attributes);
+  }
+
+  /** Whether a group or a probe has changed. A restart in place changes neither. */
+  boolean needsPlacementAfter(Significance reported) {
+    return hasMore(settled, reported.settled) || !attributes.equals(reported.attributes);
   }
 
   /** Returns whether something has failed or become unreachable, so orders are likely. */

@@ -104,6 +104,7 @@ public final class Meter {
 
   private void onEvent(Event event, long now) {
     switch (event) {
+      case Event.LinkOpened _, Event.PeerMessage _, Event.PeerRefused _, Event.OrdersPolled _ -> {}
       case Event.PlanArrived e -> planned(e.plan());
       case Event.BeatAcknowledged e -> {
         acknowledged++;
@@ -138,6 +139,7 @@ public final class Meter {
 
   private void onAction(Action action, long now) {
     switch (action) {
+      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
       case Action.Publish a -> {
         sent++;
         beats.put(a.draft().sequence(), now);

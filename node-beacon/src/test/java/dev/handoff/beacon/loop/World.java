@@ -222,6 +222,7 @@ final class World {
 
   private void perform(Action action) {
     switch (action) {
+      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
       case Action.Publish a -> publish(a);
       case Action.ReadPeers a ->
           answer(

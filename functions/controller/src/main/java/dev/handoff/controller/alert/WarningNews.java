@@ -46,6 +46,24 @@ final class WarningNews {
                   "Handoff does not act on this. If it is not intended, restart the service by hand.",
                   new Command("maintenance off", "lets Handoff act, if maintenance is the reason"),
                   STATUS);
+          case FAILSAFE ->
+              News.of(
+                  Severity.WARNING,
+                  subject,
+"""
+The node keeps its groups while its peers hear it. It cannot read new orders, so
+any change fails them over. Check its route to the store and its permissions.\
+""",
+                  STATUS);
+          case LINK_DOWN ->
+              News.of(
+                  Severity.WARNING,
+                  subject,
+"""
+Failover still works, but more slowly, and there is no failsafe mode.
+Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
+""",
+                  STATUS);
           case GROUP_DOWN ->
               News.of(
                   Severity.CRITICAL,

@@ -97,7 +97,9 @@ public final class PendingProbes {
 
   private static boolean runs(
       ClusterSpec spec, GroupSpec group, LivenessVerdict verdict, String service) {
-    return (!verdict.isOffline() || Clearance.keepsRunning(spec, group, verdict))
+    return (!verdict.isOffline()
+            || verdict.leaseMayLast()
+            || Clearance.keepsRunning(spec, group, verdict))
         && verdict
             .lastBeat()
             .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))

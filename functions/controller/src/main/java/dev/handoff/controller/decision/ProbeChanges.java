@@ -32,7 +32,7 @@ final class ProbeChanges {
     ClusterRecord next = record;
     for (AttributeCondition condition : conditions) {
       for (LivenessVerdict verdict : verdicts.values()) {
-        if (verdict instanceof LivenessVerdict.Alive(Beat beat)
+        if (verdict instanceof LivenessVerdict.Alive(Beat beat, _)
             && next.outbox().size() < FULL_OUTBOX) {
           next = note(next, condition, beat, now);
         }

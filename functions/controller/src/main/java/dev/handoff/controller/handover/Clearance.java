@@ -24,7 +24,10 @@ import java.util.TreeMap;
 public enum Clearance {
   /** The node runs nothing of the group and will not start it. It is no longer a holder. */
   CLEAR,
-  /** The node runs nothing, but its start order may still be stored. The addresses may move. */
+  /**
+   * The node is stopped or lost, but its start order or its lease may still be valid. The addresses
+   * may move.
+   */
   STOPPED,
   /** The node may run the group, and has until the deadline to stop it. */
   STOPPING,
@@ -71,7 +74,8 @@ public enum Clearance {
         order == null
             ? !unreadable
             : order.role() == Role.STANDBY && order.epoch() > holder.epoch();
-    return revoked ? CLEAR : STOPPED;
+    boolean leased = c.verdict(node).leaseMayLast() && !c.group().exclusiveServices().isEmpty();
+    return revoked && !leased ? CLEAR : STOPPED;
   }
 
   private static Clearance byEvidence(HandoverContext c, LivenessVerdict verdict, Holder holder) {

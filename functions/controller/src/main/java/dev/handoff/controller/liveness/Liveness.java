@@ -41,7 +41,7 @@ public final class Liveness {
     for (NodeSpec node : evidence.record().spec().nodes()) {
       verdicts.put(node.name(), judge(evidence, node.name()));
     }
-    return verdicts;
+    return LinkEvidence.refine(evidence, verdicts);
   }
 
   private static LivenessVerdict judge(Evidence evidence, String node) {
@@ -76,7 +76,7 @@ public final class Liveness {
     if (inGraceWindow(evidence, spec)) {
       return new LivenessVerdict.Unreadable(malformed.detail());
     }
-    Duration lookAgain = confirmationTime(spec);
+    Duration lookAgain = confirmationTime(spec).plus(spec.quietDelay());
     if (asMalformed(evidence.firstLook().get(node)) instanceof NodeReading.Malformed before
         && evidence.sinceFirstLook().compareTo(lookAgain) >= 0) {
       if (before.text().equals(malformed.text())) {
@@ -111,11 +111,13 @@ public final class Liveness {
       return new LivenessVerdict.Silent(beat, unmoved);
     }
     Optional<Duration> peerReport = peerReport(evidence, beat);
-    boolean stale = unmoved.compareTo(spec.timeout()) >= 0;
+    Duration delay = beat.quietDelay(spec);
+    boolean stale = unmoved.compareTo(spec.timeout().plus(delay)) >= 0;
     if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
       return new LivenessVerdict.Alive(beat);
     }
-    Duration lookAgain = peerReport.isPresent() ? spec.interval() : confirmationTime(spec);
+    Duration lookAgain =
+        peerReport.isPresent() ? spec.interval() : confirmationTime(spec).plus(delay);
     if (unchangedBetweenReads(evidence, beat, lookAgain)) {
       return new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()));
     }
@@ -169,7 +171,7 @@ public final class Liveness {
    * After a hold every node gets a whole timeout to report again. A start time more than a timeout
    * in the future was written by a wrong clock, and is ignored.
    */
-  private static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
+  static boolean inGraceWindow(Evidence evidence, BeatSpec spec) {
     Instant fresh = evidence.record().graceSince();
     return fresh != null
         && Duration.between(fresh, evidence.now()).abs().compareTo(spec.timeout()) < 0;

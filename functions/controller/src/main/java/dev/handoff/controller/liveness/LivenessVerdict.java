@@ -8,8 +8,16 @@ import org.jspecify.annotations.Nullable;
 /** The liveness of one node. */
 public sealed interface LivenessVerdict {
 
-  /** The node's beats advance, or nothing suggests a failure. */
-  record Alive(Beat beat) implements LivenessVerdict {}
+  /**
+   * The node's beats advance, or nothing suggests a failure.
+   *
+   * @param heardBy the peer that hears it while it cannot reach the store; usually null
+   */
+  record Alive(Beat beat, @Nullable String heardBy) implements LivenessVerdict {
+    public Alive(Beat beat) {
+      this(beat, null);
+    }
+  }
 
   /**
    * The node may have failed, but its beat looks fresh: clocks are skewed, or a peer's report is
@@ -25,9 +33,14 @@ public sealed interface LivenessVerdict {
    * @param beat the last beat; null: the stored text is malformed and does not change
    * @param instead the malformed text; empty if nothing or a valid beat is stored
    * @param silentFor the duration of the silence, as far as it is known
+   * @param leaseMayLast its isolation may not have stopped its services yet; see {@link
+   *     LinkEvidence}
    */
-  record Silent(@Nullable Beat beat, String instead, Duration silentFor)
+  record Silent(@Nullable Beat beat, String instead, Duration silentFor, boolean leaseMayLast)
       implements LivenessVerdict {
+    public Silent(@Nullable Beat beat, String instead, Duration silentFor) {
+      this(beat, instead, silentFor, false);
+    }
 
     public Silent(Beat beat, Duration silentFor) {
       this(beat, "", silentFor);
@@ -79,5 +92,10 @@ public sealed interface LivenessVerdict {
   /** Whether the node's groups may be taken over without its confirmation. */
   default boolean isOffline() {
     return this instanceof Silent || this instanceof Left;
+  }
+
+  /** Whether the node is lost, but may still run its groups until a peer has released it. */
+  default boolean leaseMayLast() {
+    return false;
   }
 }

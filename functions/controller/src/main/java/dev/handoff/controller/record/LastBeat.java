@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.link.BeatId;
 import java.time.Instant;
 
 /**
@@ -32,5 +33,9 @@ public record LastBeat(String boot, long sequence, Instant since) {
 
   public boolean isOf(String otherBoot, long otherSequence) {
     return boot.equals(otherBoot) && sequence == otherSequence;
+  }
+
+  public BeatId id() {
+    return new BeatId(boot, sequence);
   }
 }

@@ -28,7 +28,8 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
     if (noted != null && noted.boot().equals(beat.boot())) {
       long later = Math.clamp(beat.sequence() - noted.sequence(), 0, MAX_COUNTED_BEATS);
       Duration counted =
-          Duration.between(noted.since(), now).minus(spec.interval().multipliedBy(later));
+          Duration.between(noted.since(), now)
+              .minus(spec.interval().plus(spec.quietDelay()).multipliedBy(later));
       if (later == 0) {
         reported = longer(reported, counted);
       }
@@ -36,7 +37,10 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
     }
     return silent
         ? new BeatAge(longer(reported, spec.timeout()), longer(certain, spec.timeout()), true)
-        : new BeatAge(reported, certain, reported.abs().compareTo(spec.timeout()) >= 0);
+        : new BeatAge(
+            reported,
+            certain,
+            reported.abs().compareTo(spec.timeout().plus(beat.quietDelay(spec))) >= 0);
   }
 
   private static Duration longer(Duration one, Duration other) {

@@ -45,6 +45,9 @@ public final class Conditions {
     conditions.ofOperators(now);
     record.spec().groups().forEach(conditions::ofGroup);
     verdicts.values().forEach(verdict -> verdict.heard().ifPresent(conditions::ofNode));
+    if (record.spec().beat().link() != null) {
+      conditions.ofLink(verdicts);
+    }
     return conditions.found;
   }
 
@@ -162,5 +165,26 @@ public final class Conditions {
             && !service.monitors().isEmpty()
             && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
     return ignored ? Optional.of("it has on-fail: ignore") : Optional.empty();
+  }
+
+  private void ofLink(Map<String, LivenessVerdict> verdicts) {
+    List<Beat> live = new ArrayList<>();
+    List<String> down = new ArrayList<>();
+    for (LivenessVerdict verdict : verdicts.values()) {
+      if (verdict instanceof LivenessVerdict.Alive(Beat beat, String heardBy)) {
+        if (heardBy != null) {
+          found.add(new Warning(Kind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));
+        }
+        for (Beat other : live) {
+          if (beat.link() == null || !beat.link().state(other.node()).isUp()) {
+            down.add("between " + other.node() + " and " + beat.node());
+          }
+        }
+        live.add(beat);
+      }
+    }
+    if (!down.isEmpty()) {
+      found.add(new Warning(Kind.LINK_DOWN, null, null, null, String.join(", ", down)));
+    }
   }
 }

@@ -80,6 +80,7 @@ public final class Warnings {
     return node != null
         && node.heard().isEmpty()
         && active.raised() != null
+        && kind != Kind.FAILSAFE
         && kind != Kind.STANDBY
         && kind != Kind.BAN;
   }
@@ -118,7 +119,8 @@ public final class Warnings {
             .orElse(Duration.ZERO);
     Predicate<Duration> lasted = time -> !now.isBefore(active.since().plus(time));
     return switch (active.warning().kind()) {
-      case FAILURE_NOT_HANDLED, MAINTENANCE_ENDING -> true;
+      case FAILURE_NOT_HANDLED, MAINTENANCE_ENDING, FAILSAFE -> true;
+      case LINK_DOWN -> lasted.test(Duration.ofMinutes(5));
       case ADDRESS_CONTESTED -> active.occurrences().size() >= CONTESTED_AFTER;
       case CHECK_UNAVAILABLE, PLAN_REFUSED, CANNOT_START -> lasted.test(restart.plusSeconds(30));
       case GROUP_DOWN -> lasted.test(restart.plusMinutes(10));

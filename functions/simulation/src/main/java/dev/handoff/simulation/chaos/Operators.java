@@ -96,6 +96,9 @@ final class Operators {
 
   /** A spec that a person might apply by mistake. */
   static ClusterSpec wrong(ClusterSpec spec, SeededRandom random) {
+    if (spec.beat().link() != null && random.chance(0.2)) {
+      return spec.withLink(null);
+    }
     GroupSpec group = random.pick(spec.groups());
     return switch (random.below(7)) {
       case 0 -> withNodes(spec, node -> new NodeSpec(node.name(), null, null, node.attributes()));

@@ -196,6 +196,7 @@ final class PlantedBugs {
         groups,
         resources,
         beat.attributes(),
-        beat.missed());
+        beat.missed(),
+        beat.link());
   }
 }

@@ -33,6 +33,11 @@ public final class Scenes {
 
   private static final int CROWD = 1_000;
 
+  /** The shares of dense and of calm simulations whose clusters have a peer link. */
+  private static final double DENSE_LINKED = 0.35;
+
+  private static final double CALM_LINKED = 0.1;
+
   private final long seed;
   private final Provider provider;
   private final SeededRandom random;
@@ -65,6 +70,16 @@ public final class Scenes {
     return !isCalm(seed) && !isCrowded(seed);
   }
 
+  /** Whether this seed's clusters have a peer link. */
+  public static boolean isLinked(long seed) {
+    return !isCrowded(seed)
+        && new SeededRandom(seed).fork("link").chance(isCalm(seed) ? CALM_LINKED : DENSE_LINKED);
+  }
+
+  private ClusterSpec linked(ClusterSpec spec) {
+    return isLinked(seed) ? Specs.withLink(spec) : spec;
+  }
+
   private static boolean isCalm(long seed) {
     return new SeededRandom(seed).fork("calm").chance(CALM);
   }
@@ -75,7 +90,7 @@ public final class Scenes {
 
   private Scene calm() {
     List<ClusterSpec> specs =
-        List.of(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1")));
+        List.of(linked(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1"))));
     long safety = random.between(MIN_CALM, MAX_CALM).toNanos();
     long meanGap = random.between(Duration.ofMinutes(30), Duration.ofHours(6)).toNanos();
     return scene(specs, safety, meanGap, true);
@@ -98,6 +113,7 @@ public final class Scenes {
         IntStream.rangeClosed(1, clusters)
             .mapToObj(
                 i -> Specs.draw("cluster" + i, provider, new SeededRandom(seed).fork("spec" + i)))
+            .map(this::linked)
             .toList();
     long interval =
         specs.stream().mapToLong(spec -> spec.beat().interval().toNanos()).min().orElseThrow();
@@ -142,8 +158,9 @@ public final class Scenes {
   private List<Fault> faults(List<ClusterSpec> specs, long safety, long meanGap) {
     List<FaultKind> kinds = new ArrayList<>();
     double share = 0.1 + 0.5 * random.fraction();
+    double linkShare = isLinked(seed) ? 0.6 : 0;
     for (FaultKind kind : FaultKind.values()) {
-      if (kind.happensAt(provider) && random.chance(share)) {
+      if (kind.happensAt(provider) && random.chance(kind.isOfLink() ? linkShare : share)) {
         kinds.add(kind);
       }
     }

@@ -9,6 +9,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
@@ -65,6 +66,14 @@ final class Specs {
   /** Generates a spec with the longest interval. */
   static ClusterSpec calm(String cluster, Provider provider, SeededRandom random) {
     return new Specs(random, provider, INTERVALS.getLast()).draw(cluster);
+  }
+
+  /** Adds the slowest valid link, because each datagram costs time. */
+  static ClusterSpec withLink(ClusterSpec spec) {
+    BeatSpec beat = spec.beat();
+    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    Duration timeout = (isolates ? spec.isolation().after() : beat.timeout()).dividedBy(2);
+    return spec.withLink(new LinkSpec(LinkSpec.DEFAULT.port(), timeout.dividedBy(4), timeout));
   }
 
   private ClusterSpec draw(String cluster) {

@@ -102,7 +102,8 @@ final class World {
       machines.put(spec.cluster(), ofCluster);
       for (NodeSpec node : spec.nodes()) {
         SeededRandom its = random.fork(spec.cluster() + node.name());
-        Machine machine = new Machine(cloud, spec.cluster(), node.name(), its, functions);
+        Machine machine =
+            new Machine(cloud, spec.cluster(), node.name(), its, functions, ofCluster);
         ofCluster.put(node.name(), machine);
         queue.after(its.between(Duration.ZERO, STARTS_WITHIN), machine::powerOn);
       }

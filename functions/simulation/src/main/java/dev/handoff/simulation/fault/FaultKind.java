@@ -23,6 +23,17 @@ public enum FaultKind {
   PROBE_BLIND("has a probe that cannot run"),
   PEERS_LATE("sees its peers' beats late, by a cursor that lags behind"),
 
+  PARTITION("reaches neither the store nor its peers"),
+  STORE_OUTAGE("and all other nodes cannot reach the store"),
+
+  // The peer link.
+  LINK_CUT("has no link to its peers"),
+  LINK_ONE_WAY("hears its peers, but they do not hear it"),
+  LINK_LOSES("has a link that loses half of the datagrams"),
+  LINK_DELAYS("has a link that delays and reorders datagrams"),
+  LINK_REPLAYS("has a link that repeats old datagrams"),
+  LINK_FORGED("has a link with forged datagrams"),
+
   // Services.
   SERVICE_CRASH("has a service that dies"),
   SERVICE_HANGS("has a service that gives no answer until it is restarted"),
@@ -114,5 +125,10 @@ public enum FaultKind {
   /** Whether it affects one node. */
   public boolean isNodeFault() {
     return compareTo(STORE_DOWN) < 0;
+  }
+
+  /** Whether it affects only the peer link. */
+  public boolean isOfLink() {
+    return compareTo(LINK_CUT) >= 0 && compareTo(LINK_FORGED) <= 0;
   }
 }

@@ -7,6 +7,7 @@ import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.beacon.loop.Identity;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.port.Cloud;
@@ -49,6 +50,7 @@ public final class Machine {
   private final Uplink uplink;
   private final StoreLink link;
   private final Host host;
+  private final PeerNetwork network;
   private final List<Runnable> frozenWork = new ArrayList<>();
 
   private boolean lost;
@@ -74,7 +76,12 @@ public final class Machine {
    * @param controller is notified of beats in the way of the simulated cloud
    */
   public Machine(
-      Cloud cloud, String cluster, String name, SeededRandom random, Controller controller) {
+      Cloud cloud,
+      String cluster,
+      String name,
+      SeededRandom random,
+      Controller controller,
+      Map<String, Machine> peers) {
     this.cloud = cloud;
     this.queue = cloud.queue();
     this.cluster = cluster;
@@ -84,6 +91,7 @@ public final class Machine {
     this.uplink = new Uplink(random);
     this.link = new StoreLink(this, cloud, controller, random);
     this.host = new Host(this, random);
+    this.network = new PeerNetwork(this, queue, peers, random.fork("link"));
   }
 
   public String name() {
@@ -104,6 +112,19 @@ public final class Machine {
 
   Uplink uplink() {
     return uplink;
+  }
+
+  void noteImpairment() {
+    truth.impaired(loop == null || frozen || !uplink.returns() || uplink.slow > 0, queue.now());
+  }
+
+  PeerNetwork network() {
+    return network;
+  }
+
+  /** Returns the beat timeout of the node's plan, in nanoseconds. */
+  long beatTimeout() {
+    return (keptPlan == null ? BeatSpec.DEFAULT : keptPlan.beat()).timeout().toNanos();
   }
 
   Host host() {
@@ -171,6 +192,7 @@ public final class Machine {
     if (on && loop == null) {
       beaconGeneration++;
       loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
+      noteImpairment();
       Plan plan = planOnDisk ? keptPlan : null;
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
@@ -182,6 +204,8 @@ public final class Machine {
     beaconGeneration++;
     alarm = Long.MAX_VALUE;
     host.orphan();
+    network.close();
+    noteImpairment();
   }
 
   /** Begins (1) or ends (-1) a failure of the disk. The files that it has lost stay lost. */
@@ -298,6 +322,9 @@ public final class Machine {
       case Action.Publish a -> link.publish(a);
       case Action.ReadPeers a -> link.readPeers(a);
       case Action.FetchPlan _ -> link.fetchPlan();
+      case Action.PollOrders a -> link.pollOrders(a);
+      case Action.ConfigureLink a -> network.configure(a);
+      case Action.SendToPeer a -> network.send(a);
       case Action.Inspect a -> host.inspect(a);
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);

@@ -60,7 +60,13 @@ public final class NodeFaultInjector {
           machine.truth().forget(); // The report of unmanaged or unstoppable services is lost.
         }
       }
-      case CUT -> machine.uplink().cut++;
+      case PARTITION -> {
+        machine.uplink().cut++;
+        machine.network().fault(fault.kind(), 1);
+      }
+      case LINK_CUT, LINK_ONE_WAY, LINK_LOSES, LINK_DELAYS, LINK_REPLAYS, LINK_FORGED ->
+          machine.network().fault(fault.kind(), 1);
+      case CUT, STORE_OUTAGE -> machine.uplink().cut++;
       case DISK_FAILS -> machine.failDisk(1);
       case REPLIES_LOST -> machine.uplink().repliesLost++;
       case PEERS_UNREADABLE -> machine.uplink().peersLost++;
@@ -70,6 +76,7 @@ public final class NodeFaultInjector {
       case PROBE_BLIND -> machine.host().probesBlind++;
       default -> service(fault, 1);
     }
+    machine.noteImpairment();
   }
 
   /** Ends a fault. */
@@ -87,7 +94,13 @@ public final class NodeFaultInjector {
       }
       case NODE_CLOCK_JUMP -> machine.clock().setWallError(0);
       case NODE_CLOCK_DRIFT -> machine.clock().rate(1, queue.now());
-      case CUT -> machine.uplink().cut--;
+      case PARTITION -> {
+        machine.uplink().cut--;
+        machine.network().fault(fault.kind(), -1);
+      }
+      case LINK_CUT, LINK_ONE_WAY, LINK_LOSES, LINK_DELAYS, LINK_REPLAYS, LINK_FORGED ->
+          machine.network().fault(fault.kind(), -1);
+      case CUT, STORE_OUTAGE -> machine.uplink().cut--;
       case DISK_FAILS -> machine.failDisk(-1);
       case REPLIES_LOST -> machine.uplink().repliesLost--;
       case PEERS_UNREADABLE -> machine.uplink().peersLost--;
@@ -98,6 +111,7 @@ public final class NodeFaultInjector {
       case NODE_REBOOT, GARBLED_BEAT -> {}
       default -> service(fault, -1);
     }
+    machine.noteImpairment();
   }
 
   private void service(Fault fault, int step) {

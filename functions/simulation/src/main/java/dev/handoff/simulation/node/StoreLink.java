@@ -164,6 +164,16 @@ final class StoreLink {
     answer(machine.beacon(), new Event.PeersRead(action.reading(), beats));
   }
 
+  void pollOrders(Action.PollOrders action) {
+    if (uplink.returns()) {
+      answer(
+          machine.beacon(),
+          new Event.OrdersPolled(action.task(), cloud.mailbox(machine.key()).orders()));
+    } else if (uplink.noticesLoss()) {
+      answer(machine.beacon(), new Event.OrdersPolled(action.task(), null));
+    }
+  }
+
   void fetchPlan() {
     Plan plan = cloud.mailbox(machine.key()).plan();
     if (!uplink.returns() || plan == null) {

@@ -109,7 +109,7 @@ public final class Cloud {
     return mailboxes.computeIfAbsent(key, k -> new Mailbox());
   }
 
-  NavigableSet<JournalEntry> journal(String cluster) {
+  public NavigableSet<JournalEntry> journal(String cluster) {
     return journal.computeIfAbsent(cluster, c -> new TreeSet<>(ORDER));
   }
 

@@ -8,6 +8,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.spec.ClusterSpec;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +89,8 @@ public final class Mailbox {
         && next.groups().equals(last.groups())
         && next.resources().equals(last.resources())
         && next.attributes().equals(last.attributes())
-        && next.missed().equals(last.missed());
+        && next.missed().equals(last.missed())
+        && Objects.equals(next.link(), last.link());
   }
 
   private static NodeReading garbled(String text, @Nullable Orders orders) {

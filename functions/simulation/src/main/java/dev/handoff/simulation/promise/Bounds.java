@@ -26,12 +26,14 @@ public final class Bounds {
 
   /**
    * The time to confirm a silence without watchers: one schedule sees the beat; another finds it
-   * unchanged for a timeout by the wall clock, and waits another timeout to confirm that.
+   * unchanged for a timeout by the wall clock, and waits another timeout to confirm that. With a
+   * link, the release takes a third timeout.
    */
   static Duration detection(ClusterSpec spec) {
     return spec.beat()
         .timeout()
-        .multipliedBy(2)
+        .plus(spec.beat().quietDelay())
+        .multipliedBy(spec.beat().link() == null ? 2 : 3)
         .plus(spec.beat().interval())
         .plus(SCHEDULE.multipliedBy(2));
   }

@@ -91,6 +91,10 @@ final class NoMoveWithoutReason implements Invariant {
       return true;
     }
     long timeout = record.spec().beat().timeout().toNanos();
+    if (truth.spec().beat().link() != null) {
+      // Long gaps between beats are normal here. Faults of the link alone are no reason.
+      return truth.node(node).wasImpairedSince(now - RECENT);
+    }
     return truth.node(node).wasSilentFor(timeout / 10 * 9, now - RECENT, now);
   }
 

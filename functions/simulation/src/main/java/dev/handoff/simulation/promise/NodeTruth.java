@@ -32,6 +32,7 @@ public final class NodeTruth {
   private long lastArrival = -1;
   private long left = Long.MIN_VALUE;
   private boolean forgotten;
+  private long impairedUntil = Long.MAX_VALUE;
   private int unresponsive;
   private long lastUnresponsive = Long.MIN_VALUE / 2;
 
@@ -203,5 +204,14 @@ public final class NodeTruth {
   /** Whether the node was unresponsive at any time since then. */
   boolean wasUnresponsiveSince(long since) {
     return unresponsive > 0 || lastUnresponsive >= since;
+  }
+
+  /** Notes whether the node is down, or has a faulty connection to the store. */
+  public void impaired(boolean impaired, long at) {
+    impairedUntil = impaired ? Long.MAX_VALUE : Math.min(impairedUntil, at);
+  }
+
+  boolean wasImpairedSince(long since) {
+    return impairedUntil >= since;
   }
 }

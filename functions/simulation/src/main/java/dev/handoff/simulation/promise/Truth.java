@@ -2,6 +2,7 @@ package dev.handoff.simulation.promise;
 
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,7 +91,8 @@ public final class Truth {
       return false;
     }
     long since = Math.max(known.at, graceBegan);
-    Duration timeout = view.record().spec().beat().timeout();
+    BeatSpec beat = view.record().spec().beat();
+    Duration timeout = beat.timeout().plus(beat.quietDelay());
     return view.begun() - since > timeout.plus(MARGIN).toNanos() && clocksWrong < since;
   }
 

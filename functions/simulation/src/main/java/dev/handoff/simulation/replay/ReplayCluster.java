@@ -61,7 +61,8 @@ final class ReplayCluster {
     for (NodeSpec node : spec.nodes()) {
       machines.put(
           node.name(),
-          new Machine(cloud, spec.cluster(), node.name(), random.fork(node.name()), functions));
+          new Machine(
+              cloud, spec.cluster(), node.name(), random.fork(node.name()), functions, machines));
     }
     switch (provider) {
       case AWS -> functions.schedule(spec.cluster());

@@ -1,0 +1,277 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.node.Machine;
+import dev.handoff.simulation.promise.Fact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The cases of docs/explanation/peer-link.md, with the production loop and controller. */
+class PeerLinkTest extends ScriptedCluster {
+
+  private static final String SPEC =
+      """
+      cluster: c
+      beat: {interval: 2s, timeout: 8s}
+      link: {}
+      isolation: {after: 4s, do: stop}
+      defaults: {resource-stickiness: INFINITY, migration-threshold: 2}
+      nodes: {a: {}, b: {}}
+      groups:
+        web:
+          resources:
+            httpd: {type: process, command: [/bin/httpd], start-timeout: 1s, stop-timeout: 1s}
+      constraints:
+        - {type: location, group: web, node: a, score: 100}
+      """;
+  private static final String THREE_NODES = SPEC.replace("nodes: {", "nodes: {c: {}, ");
+
+  @Test
+  void lostNodeIsReplacedAfterTwoLinkTimeouts() {
+    start(SPEC.replace("do: stop", "do: ignore"));
+    begin("a", FaultKind.NODE_CRASH);
+    assertBetween(1_800, 3_000, millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void withIsolationTheHandoverBeginsAtOnceAndTheStartWaitsForTheBeatTimeout() {
+    start(SPEC);
+    begin("a", FaultKind.NODE_CRASH);
+    long decided = millisUntil(() -> "b".equals(record().group("web").owner()));
+    assertBetween(1_800, 3_000, decided);
+    assertBetween(7_800, 9_000, decided + millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void threeNodesDetectALossAsFastAsTwo() {
+    start(THREE_NODES);
+    begin("a", FaultKind.NODE_CRASH);
+    assertBetween(1_800, 3_000, millisUntil(() -> !"a".equals(record().group("web").owner())));
+  }
+
+  @Test
+  void restartOfTheBeaconMayTakeLongerThanTheLinkTimeout() {
+    start(SPEC);
+    Runnable restart = begin("a", FaultKind.BEACON_CRASH);
+    pass(Duration.ofSeconds(6));
+    restart.run();
+    assertServedByAFor(Duration.ofMinutes(2));
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "LINK_.*")
+  void faultOfTheLinkAloneMovesNothingForAnHour(FaultKind kind) {
+    start(SPEC);
+    begin("a", kind);
+    assertServedByAFor(Duration.ofHours(1));
+    assertEquals(List.of(), events(ClusterEvent.NodeSilent.class));
+  }
+
+  @Test
+  void linkThatStaysDownIsReportedOnce() {
+    start(SPEC);
+    begin("a", FaultKind.LINK_CUT);
+    pass(Duration.ofMinutes(20));
+    assertEquals(List.of(Warning.Kind.LINK_DOWN), warnings());
+  }
+
+  @Test
+  void withoutAWorkingLinkALostNodeIsReplacedAfterTheBeatTimeout() {
+    start(SPEC);
+    fault("a", FaultKind.LINK_CUT);
+    begin("a", FaultKind.NODE_CRASH);
+    assertBetween(6_000, 11_500, millisUntil(() -> runs("b")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a b", "b a"})
+  void ownerServesThroughAnOutageOfTheStoreWhicheverNodeLosesItFirst(String nodes) {
+    start(SPEC);
+    List<Runnable> ends = new ArrayList<>();
+    for (String node : nodes.split(" ", -1)) {
+      ends.add(begin(node, FaultKind.CUT));
+      assertServedByAFor(Duration.ofMinutes(5));
+    }
+    for (Runnable end : ends) {
+      end.run();
+      assertServedByAFor(Duration.ofMinutes(3));
+    }
+  }
+
+  @Test
+  void serviceThatCrashesDuringAnOutageOfTheStoreIsRestartedInPlace() {
+    start(SPEC);
+    Runnable endA = begin("a", FaultKind.CUT);
+    Runnable endB = fault("b", FaultKind.CUT);
+    begin("a", FaultKind.SERVICE_CRASH);
+    assertBetween(0, 1_000, millisUntil(() -> runs("a")));
+    assertServedByAFor(Duration.ofMinutes(3));
+    endB.run();
+    assertServedByAFor(Duration.ofMinutes(1));
+    endA.run();
+    assertServedByAFor(Duration.ofMinutes(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ownerWithoutTheStoreStopsInTimeWhenAnyPeerDies(boolean three) {
+    start(three ? THREE_NODES : SPEC);
+    machines.keySet().forEach(node -> begin(node, FaultKind.CUT));
+    assertServedByAFor(Duration.ofMinutes(1));
+    begin("b", FaultKind.NODE_CRASH);
+    assertBetween(3_000, 5_000, millisUntil(() -> !runs("a")));
+  }
+
+  @Test
+  void failsafeIsReportedOnceWhenItBeginsAndOnceWhenItEnds() {
+    start(SPEC);
+    Runnable end = begin("a", FaultKind.CUT);
+    assertServedByAFor(Duration.ofMinutes(10));
+    end.run();
+    assertServedByAFor(Duration.ofMinutes(2));
+    assertEquals(List.of(Warning.Kind.FAILSAFE), warnings());
+    assertEquals(1, events(ClusterEvent.WarningCleared.class).size());
+  }
+
+  @Test
+  void groupThatFailsForGoodOnAnOwnerInFailsafeMoves() {
+    start(SPEC);
+    fault("a", FaultKind.CUT);
+    fault("a", FaultKind.SERVICE_CRASH);
+    begin("a", FaultKind.SERVICE_CRASH);
+    assertBetween(0, 11_000, millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void operatorCanTakeAGroupFromAnOwnerInFailsafe() {
+    start(SPEC);
+    fault("a", FaultKind.CUT);
+    functions.operate("c", new OperatorCommand.Standby("a"), _ -> {});
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void specThatDropsTheLinkDuringFailsafeRunsNothingTwice() {
+    start(SPEC);
+    fault("a", FaultKind.CUT);
+    functions.operate("c", new OperatorCommand.Apply(record().spec().withLink(null)), _ -> {});
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void lostNodeWithAMalformedBeatIsReleased() {
+    start(SPEC);
+    begin("a", FaultKind.NODE_CRASH);
+    begin("a", FaultKind.GARBLED_BEAT);
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void beatsAreRareOnlyWhileTheLinkIsHealthy() {
+    start(SPEC);
+    assertBetween(59, 61, beatsInTenMinutes());
+    fault("b", FaultKind.LINK_ONE_WAY);
+    assertBetween(295, 301, beatsInTenMinutes());
+  }
+
+  @Test
+  void orderReachesAQuietNodeWithinOneBeatInterval() {
+    start(SPEC);
+    for (int i = 0; i < 10; i++) {
+      boolean on = i % 2 == 0;
+      pass(Duration.ofMillis(30_000 + 1_100 * i));
+      functions.operate("c", new OperatorCommand.Maintenance(on), _ -> {});
+      assertBetween(0, 2_250, millisUntil(() -> machine("a").hasUnmanagedGroup() == on));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 500, 1_000, 1_500})
+  void nextOwnerDoesNotWaitForItsBeatAfterACrash(int phase) {
+    start(SPEC);
+    fault("a", FaultKind.SERVICE_CRASH);
+    pass(Duration.ofMillis(phase));
+    begin("a", FaultKind.SERVICE_CRASH);
+    millisUntil(() -> record().group("web").phase() instanceof Phase.Starting);
+    assertBetween(0, 400, millisUntil(() -> runs("b")));
+  }
+
+  private Runnable begin(String node, FaultKind kind) {
+    Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
+    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
+    injector(node).begin(fault);
+    return () -> injector(node).end(fault);
+  }
+
+  private long beatsInTenMinutes() {
+    long before = sequenceOfA();
+    pass(Duration.ofMinutes(10));
+    return sequenceOfA() - before;
+  }
+
+  private long sequenceOfA() {
+    return Objects.requireNonNull(cloud.mailbox("c/a").peerBeat("c/a")).sequence();
+  }
+
+  private void assertServedByAFor(Duration time) {
+    long end = queue.now() + time.toNanos();
+    while (queue.now() < end) {
+      assertTrue(runs("a") && !runs("b"), () -> events(ClusterEvent.class).toString());
+      pass(Duration.ofMillis(50));
+    }
+  }
+
+  /** Returns the virtual time until a condition holds, at most a minute. */
+  private long millisUntil(BooleanSupplier condition) {
+    long millis = 0;
+    for (; millis < 60_000 && !condition.getAsBoolean(); millis += 10) {
+      pass(Duration.ofMillis(10));
+    }
+    return millis;
+  }
+
+  private static void assertBetween(long min, long max, long actual) {
+    assertTrue(min <= actual && actual <= max, actual + " is not from " + min + " to " + max);
+  }
+
+  private List<Warning.Kind> warnings() {
+    return events(ClusterEvent.WarningRaised.class).stream().map(e -> e.warning().kind()).toList();
+  }
+
+  private <T> List<T> events(Class<T> type) {
+    return cloud.journal("c").stream()
+        .map(JournalEntry::happening)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
+  }
+
+  private ClusterRecord record() {
+    return Objects.requireNonNull(history.truth("c").record());
+  }
+
+  private Machine machine(String node) {
+    return Objects.requireNonNull(machines.get(node));
+  }
+
+  private boolean runs(String node) {
+    return machine(node).runs("httpd");
+  }
+}

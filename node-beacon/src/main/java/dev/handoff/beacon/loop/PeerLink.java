@@ -1,0 +1,196 @@
+package dev.handoff.beacon.loop;
+
+import dev.handoff.events.Orders;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage.Mode;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.text.Kebab;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The link to all other nodes; docs/explanation/peer-link.md has the protocol. */
+final class PeerLink {
+
+  private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
+  private @Nullable LinkSpec spec;
+  private long beatTimeout = Nanos.of(BeatSpec.DEFAULT.timeout());
+  private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
+  private @Nullable LinkEndpoint endpoint;
+
+  private long beat;
+  private long nudges;
+  private Mode mode = Mode.NORMAL;
+
+  private long nextSend;
+  private long nextChange = Nanos.NEVER;
+
+  /** Whether a datagram has changed what the rest of the loop reads from this class. */
+  private boolean changed;
+
+  void follow(BeatSpec timing, Outbox out) {
+    spec = timing.link();
+    beatTimeout = Nanos.of(timing.timeout());
+    configure(out);
+  }
+
+  /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
+  void follow(@Nullable Orders orders, PeerWatch watch, long now, Outbox out) {
+
+    List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
+    if (peers.isEmpty() && sessions.isEmpty()) {
+      return;
+    }
+    sessions.keySet().retainAll(peers.stream().map(LinkPeer::node).toList());
+    for (LinkPeer peer : peers) {
+      sessions
+          .computeIfAbsent(peer.node(), _ -> new LinkSession(peer, now))
+          .follow(peer, watch, now);
+    }
+    configure(out);
+  }
+
+  private void configure(Outbox out) {
+    Map<String, LinkEndpoint> peers = new HashMap<>();
+    sessions.forEach((node, session) -> {
+      LinkEndpoint theirs = session.peer().endpoint();
+      if (spec != null && theirs != null) {
+        peers.put(node, theirs);
+      }
+    });
+    var wanted = new Action.ConfigureLink(spec == null ? 0 : spec.port(), peers);
+    if (wanted.port() != configured.port()) {
+      endpoint = null;
+    }
+    if (!wanted.equals(configured)) {
+      configured = wanted;
+      nextSend = 0;
+      out.add(wanted);
+    }
+  }
+
+  void opened(LinkEndpoint own) {
+    endpoint = spec == null ? null : own;
+  }
+
+  /** Accepts a datagram. Returns whether it is a nudge. */
+  boolean receive(Event.PeerMessage event, long now) {
+    LinkSession session = sessions.get(event.node());
+    if (endpoint == null || session == null || !event.from().equals(session.peer().endpoint())) {
+      return false;
+    }
+    boolean wasQuiet = session.isQuiet();
+    boolean wasPromising = session.isPromising();
+    boolean nudge = session.receive(event.message(), now);
+    changed |= nudge || wasQuiet != session.isQuiet() || wasPromising != session.isPromising();
+    return nudge;
+  }
+
+  void refused(String node) {
+    LinkSession session = sessions.get(node);
+    if (session != null) {
+      session.explainSilence();
+    }
+  }
+
+  /** Discards the silence that was measured while this beacon was paused. */
+  void reset() {
+    sessions.values().forEach(LinkSession::explainSilence);
+  }
+
+  /** Announces a beat at once, so that peers know the last one if this node dies. */
+  void beatSent(long sequence) {
+    beat = sequence;
+    nextSend = 0;
+  }
+
+  void beatAcknowledged(long sentAt, long now) {
+    sessions.values().forEach(session -> session.beatAcknowledged(sentAt, now));
+  }
+
+  /** Asks the peers to read their orders. Returns whether there are any peers. */
+  boolean nudge() {
+    nudges++;
+    nextSend = 0;
+    return !sessions.isEmpty();
+  }
+
+  void mode(Mode next) {
+    if (next != mode) {
+      mode = next;
+      nextSend = 0;
+    }
+  }
+
+  /** Updates the state of each peer. Returns whether anything has changed since the last call. */
+  boolean advance(long now, Outbox out) {
+    boolean any = changed;
+    changed = false;
+    nextChange = Nanos.NEVER;
+    long timeout = spec == null ? 0 : Nanos.of(spec.timeout());
+    for (LinkSession session : sessions.values()) {
+      LinkReport.State before = session.state();
+      if (spec == null) {
+        session.explainSilence();
+      }
+      nextChange = Math.min(nextChange, session.advance(timeout, beatTimeout, now));
+      if (session.state() != before) {
+        any = true;
+        out.log("link to " + session.peer().node() + ": " + Kebab.of(session.state()));
+      }
+    }
+    return any;
+  }
+
+  /** Sends a datagram to each peer if one is due. */
+  void send(long now, Outbox out) {
+    if (spec == null || now < nextSend()) {
+      return;
+    }
+    nextSend = Nanos.after(now, spec.interval());
+    sessions.forEach((node, session) -> {
+      if (session.peer().endpoint() != null) {
+        out.add(new Action.SendToPeer(node, session.send(beat, nudges, mode, now)));
+      }
+    });
+  }
+
+  /** Returns the send time of the newest datagram that every peer has promised; zero: none. */
+  long promised() {
+    long oldest = sessions.isEmpty() ? 0 : Nanos.NEVER;
+    for (LinkSession session : sessions.values()) {
+      oldest = Math.min(oldest, session.promiseReceived());
+    }
+    return oldest;
+  }
+
+  /** Whether there are peers, and each keeps renewing its promise. */
+  boolean isHealthy() {
+    return !sessions.isEmpty() && sessions.values().stream().allMatch(LinkSession::isPromising);
+  }
+
+  /** Whether a peer writes rarely on purpose. */
+  boolean isQuiet(String node) {
+    LinkSession session = sessions.get(node);
+    return session != null && session.isQuiet();
+  }
+
+  @Nullable LinkReport report() {
+    return endpoint == null && sessions.isEmpty()
+        ? null
+        : new LinkReport(endpoint, sessions.values().stream().map(LinkSession::report).toList());
+  }
+
+  long nextWake() {
+    return Math.min(nextSend(), nextChange);
+  }
+
+  private long nextSend() {
+    return endpoint == null || configured.peers().isEmpty() ? Nanos.NEVER : nextSend;
+  }
+}
