@@ -31,6 +31,7 @@
     <module>functions/pacemaker</module>
     <module>functions/status</module>
     <module>functions/lab</module>
+    <module>functions/init</module>
     <module>functions/console</module>
     <module>infra/packages</module>
     <module>infra/tests</module>
@@ -158,6 +159,11 @@
       <dependency>
         <groupId>dev.handoff</groupId>
         <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>init</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

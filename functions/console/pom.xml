@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
+      <artifactId>init</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
       <artifactId>aws</artifactId>
       <exclusions>
         <exclusion>

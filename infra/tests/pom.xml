@@ -99,6 +99,17 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>init</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>dev.handoff</groupId>
+              <artifactId>oci</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <!-- The real transport of a node's beacon, against the node's policy. -->
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>

@@ -8,6 +8,7 @@ import dev.handoff.console.acceptance.command.AcceptanceCommand;
 import dev.handoff.console.chaos.ChaosCommand;
 import dev.handoff.console.completion.CompletionCommand;
 import dev.handoff.console.connection.TargetOptions;
+import dev.handoff.console.connection.UserAccounts;
 import dev.handoff.console.cost.CostCommand;
 import dev.handoff.console.doctor.DoctorCommand;
 import dev.handoff.console.drill.DrillCommand;
@@ -20,6 +21,7 @@ import dev.handoff.console.status.HistoryCommand;
 import dev.handoff.console.status.ReportCommand;
 import dev.handoff.console.status.StatusCommand;
 import dev.handoff.console.validate.ValidateCommand;
+import dev.handoff.init.InitCommand;
 import dev.handoff.lab.command.LabCommand;
 import dev.handoff.pacemaker.importer.ImportCommand;
 import dev.handoff.pacemaker.simulate.SimulateCommand;
@@ -92,6 +94,7 @@ final class Subcommands {
         new Entry(
             LabCommand.class,
             () -> new LabCommand((url, spec) -> AwsApiServer.of(url, spec, System.getenv()))),
+        new Entry(InitCommand.class, () -> new InitCommand(new UserAccounts(environment))),
         new Entry(ImportCommand.class, () -> new ImportCommand()),
         new Entry(CostCommand.class, () -> new CostCommand()));
   }

@@ -14,12 +14,26 @@ public final class Instances implements OciService {
   private static final String STATE = "lifecycleState";
 
   private final Items instances = new Items();
+  private final Items attachments = new Items();
   private final Map<String, Integer> polls = new HashMap<>();
   private int looksNeeded = 2;
 
   /** Makes an instance in a state, such as RUNNING. */
   public synchronized String instance(String state) {
     return instances.add(Item.of("instance").set(STATE, state)).id();
+  }
+
+  /** Makes a running instance with a display name and VNICs. */
+  public synchronized String named(String name, String... vnics) {
+    String id = instances.get(instance("RUNNING")).set("displayName", name).id();
+    for (String vnic : vnics) {
+      attachments.add(
+          Item.of("vnicattachment")
+              .set("instanceId", id)
+              .set("vnicId", vnic)
+              .set(STATE, "ATTACHED"));
+    }
+    return id;
   }
 
   /** Sets the number of polls until a stopping instance is off. */
@@ -39,6 +53,12 @@ public final class Instances implements OciService {
 
   @Override
   public synchronized Optional<OciReply> answer(OciRequest request) {
+    if (request.isExactly("GET", "20160918", "instances")) {
+      return Optional.of(instances.list(request));
+    }
+    if (request.isExactly("GET", "20160918", "vnicAttachments")) {
+      return Optional.of(attachments.list(request, "instanceId"));
+    }
     if (!request.isExactly(request.method(), "20160918", "instances", "*")) {
       return Optional.empty();
     }

@@ -54,6 +54,22 @@ final class Items {
     return item;
   }
 
+  /**
+   * Answers a list call, filtered by compartment and the given parameters. Pages hold two items.
+   */
+  OciReply list(OciRequest request, String... filters) {
+    String compartment =
+        request
+            .query("compartmentId")
+            .orElseThrow(() -> new OciRefusal(400, "MissingParameter", "compartmentId is needed"));
+    Predicate<Item> wanted = item -> item.is("compartmentId", compartment);
+    for (String name : filters) {
+      wanted =
+          wanted.and(item -> request.query(name).map(value -> item.is(name, value)).orElse(true));
+    }
+    return Pages.of(request, all(wanted).stream().map(Item::shown).toList(), 2);
+  }
+
   List<Item> all(Predicate<Item> wanted) {
     return byId.values().stream().filter(wanted).toList();
   }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Vcn implements OciService {
 
+  static final String ID = "ocid1.vcn.oc1.local.only";
+
   private final Items subnets = new Items();
   private final Items vnics = new Items();
   private final VcnIps v4 = new VcnIps("privateIps", "privateip", vnics, subnets);
@@ -23,6 +25,9 @@ public final class Vcn implements OciService {
 
   @Override
   public synchronized Optional<OciReply> answer(OciRequest request) {
+    if (request.isExactly("GET", "20160918", "subnets", "*")) {
+      return Optional.of(subnets.get(request.path().get(2)).reply());
+    }
     return Stream.<Optional<OciReply>>of(
             vnic(request),
             v4.answer(request),
@@ -56,7 +61,14 @@ public final class Vcn implements OciService {
    * @param v6 the same of its IPv6 addresses
    */
   public synchronized String subnet(String v4, String v6) {
-    return subnets.add(Item.of("subnet").set("privateIps", v4).set("ipv6", v6)).id();
+    return subnets
+        .add(
+            Item.of("subnet")
+                .set("vcnId", ID)
+                .set("cidrBlock", v4 + "0/24")
+                .set("privateIps", v4)
+                .set("ipv6", v6))
+        .id();
   }
 
   /** Makes a VNIC with its primary private IP, with its source/destination check off. */
@@ -64,12 +76,18 @@ public final class Vcn implements OciService {
     Item vnic =
         vnics.add(
             Item.of("vnic")
+                .set("isPrimary", true)
                 .set("subnetId", subnet)
                 .set("lifecycleState", "AVAILABLE")
                 .set("privateIp", address)
                 .set("skipSourceDestCheck", true));
     v4.add(subnet, address, vnic.id(), true, "EPHEMERAL");
     return vnic.id();
+  }
+
+  /** Makes a VNIC that is not the first of its instance. */
+  public synchronized String secondaryVnic(String subnet, String address) {
+    return vnics.get(vnic(subnet, address)).set("isPrimary", false).id();
   }
 
   /** Turns the source/destination check of a VNIC on or off. */

@@ -63,6 +63,9 @@ final class VcnPublicIps {
   }
 
   Optional<OciReply> answer(OciRequest request) {
+    if (request.isExactly("GET", "20160918", "publicIps")) {
+      return Optional.of(ips.list(request, "scope", "lifetime"));
+    }
     if (request.isExactly("POST", "20160918", "publicIps", "actions", "getByPrivateIpId")) {
       return Optional.of(at(request.json().get("privateIpId").getAsString()).reply());
     }

@@ -26,10 +26,16 @@ final class VcnRouteTables {
 
   Item add(List<JsonObject> rules) {
     return tables.add(
-        Item.of("routetable").set("lifecycleState", "AVAILABLE").set(RULES, List.copyOf(rules)));
+        Item.of("routetable")
+            .set("vcnId", Vcn.ID)
+            .set("lifecycleState", "AVAILABLE")
+            .set(RULES, List.copyOf(rules)));
   }
 
   Optional<OciReply> answer(OciRequest request) {
+    if (request.isExactly("GET", "20160918", "routeTables")) {
+      return Optional.of(tables.list(request, "vcnId"));
+    }
     if (!request.isExactly(request.method(), "20160918", "routeTables", "*")) {
       return Optional.empty();
     }

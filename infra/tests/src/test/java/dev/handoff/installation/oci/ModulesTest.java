@@ -7,13 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.init.InitCommand;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;
 import dev.handoff.installation.Program.Result;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /**
  * Validates the OCI modules with the real Terraform against an extract of the provider's schema,
@@ -120,6 +126,39 @@ final class ModulesTest {
     String told = flush.output().replaceAll("[\\s│]+", " ");
     assertNotEquals(0, flush.code(), told);
     assertTrue(told.contains(complaint), told);
+  }
+
+  @Test
+  void initWritesTerraformThatGrantsWhatTheSpecNeeds() throws IOException {
+    Infra.copy(folder.resolve("infra"));
+    Path project = folder.resolve("terraform/web");
+    String options =
+        "--cloud oci --offline --node y,n --address route --ip 192.168.9.9 --service none"
+            + " --region eu-frankfurt-1 --compartment ocid1.compartment.oc1..c"
+            + " --image fra.ocir.io/space/handoff:1";
+    InitCommand init =
+        new InitCommand(
+            (_, _, _) -> {
+              throw new IOException("offline");
+            },
+            folder,
+            Optional::empty);
+    new CommandLine(init)
+        .setOut(new PrintWriter(new StringWriter()))
+        .execute((options.replace(' ', '\n') + "\n--output=" + project).split("\n", -1));
+    try (var test = ModulesTest.class.getResourceAsStream("init.tftest.hcl")) {
+      Files.copy(Objects.requireNonNull(test), project.resolve("init.tftest.hcl"));
+    }
+    initialise("web");
+
+    Result unfinished = terraform("web", "test", "-no-color");
+    Path spec = project.resolve("cluster.yaml");
+    Files.writeString(spec, Files.readString(spec).replace("FILL-IN-", "oc1.."));
+    Result finished = terraform("web", "test", "-no-color");
+
+    assertTrue(unfinished.output().contains("still has placeholders"), unfinished::output);
+    assertTrue(finished.output().contains("1 passed, 0 failed"), finished::output);
+    assertEquals("", terraform("web", "fmt", "-check", "-diff").output());
   }
 
   @Test

@@ -100,7 +100,7 @@ final class Terraform {
     return program("output", "-raw", name).output(folder);
   }
 
-  private Program program(String... arguments) {
+  Program program(String... arguments) {
     String[] all = new String[arguments.length + 1];
     all[0] = "-chdir=" + folder;
     System.arraycopy(arguments, 0, all, 1, arguments.length);

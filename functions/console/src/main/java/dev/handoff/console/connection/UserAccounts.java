@@ -1,0 +1,58 @@
+package dev.handoff.console.connection;
+
+import com.oracle.bmc.auth.RegionProvider;
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.console.installation.AwsAccess;
+import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.OciAccess;
+import dev.handoff.init.account.CloudAccount;
+import dev.handoff.init.account.Ec2Inventory;
+import dev.handoff.init.account.OciInventory;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.regions.Region;
+
+/** Opens an account for {@code handoff init}, with the credentials that all commands use. */
+public record UserAccounts(Map<String, String> environment) implements CloudAccount.Opener {
+
+  @Override
+  public CloudAccount open(CloudName cloud, @Nullable String region, String compartment)
+      throws InvalidInput, IOException {
+    try {
+      return cloud == CloudName.aws ? aws(region) : oci(region, compartment);
+    } catch (NoCredentials | IllegalArgumentException e) {
+      // The SDKs report a missing key file or a malformed endpoint as an illegal argument.
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private CloudAccount aws(@Nullable String given) throws InvalidInput, NoCredentials {
+    AwsAccess access = AwsAccess.of(environment);
+    access.check();
+    Region region =
+        given == null ? access.region().orElseThrow(UserAccounts::noRegion) : Region.of(given);
+    return new Ec2Inventory(region, access.endpoint("ec2", region), access.credentials());
+  }
+
+  private CloudAccount oci(@Nullable String given, String compartment)
+      throws InvalidInput, NoCredentials {
+    var credentials = OciAccess.credentials(environment);
+    String region = given;
+    if (region == null
+        && credentials instanceof RegionProvider profile
+        && profile.getRegion() != null) {
+      region = profile.getRegion().getRegionId();
+    }
+    if (region == null) {
+      throw noRegion();
+    }
+    return new OciInventory(
+        region, environment.getOrDefault("HANDOFF_OCI_ENDPOINT", ""), compartment, credentials);
+  }
+
+  private static InvalidInput noRegion() {
+    return new InvalidInput("your profile names no region; add --region");
+  }
+}

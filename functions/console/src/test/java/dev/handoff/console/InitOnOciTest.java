@@ -1,0 +1,123 @@
+package dev.handoff.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.oci.local.Instances;
+import dev.handoff.oci.local.LocalOci;
+import dev.handoff.oci.local.Principal;
+import dev.handoff.oci.local.Vcn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs Oracle's SDK against our own API server, which here denies everything but GET. */
+final class InitOnOciTest {
+
+  private final Vcn vcn = new Vcn();
+  private final Instances instances = new Instances();
+  private final LocalOci oci = LocalOci.start(vcn, instances);
+  private final String subnet = vcn.subnet("10.0.0.", "fd00::");
+  private final String vnic = vcn.vnic(subnet, "10.0.0.11");
+  private String instance = "";
+
+  @TempDir private Path folder = Path.of("");
+
+  @BeforeEach
+  void createAccount() throws IOException {
+    instances.state(instances.named("a"), "TERMINATED");
+    instances.named("b", vcn.vnic(subnet, "10.0.0.12"));
+    instance = instances.named("a", vcn.secondaryVnic(subnet, "10.0.0.13"), vnic);
+    oci.policy(request -> request.method().equals("GET"));
+    Principal user = oci.user("ann");
+    Path key = Files.writeString(folder.resolve("key.pem"), user.privateKey());
+    Files.writeString(
+        folder.resolve("config"),
+        "[DEFAULT]\ntenancy=%s\nuser=%s\nfingerprint=%s\nkey_file=%s\nregion=%s\n"
+            .formatted(Principal.TENANCY, user.ocid(), user.fingerprint(), key, LocalOci.REGION));
+  }
+
+  @AfterEach
+  void stop() {
+    oci.close();
+  }
+
+  @Test
+  void findsPrimaryVnicSubnetAndTenancy() throws IOException {
+    InitRun run = init("--address private-ip --ip 10.0.0.50");
+
+    assertEquals(new NodeSpec("a", instance, vnic, Map.of()), run.spec().nodes().getFirst());
+    assertEquals(new Address.PrivateIp("address", "10.0.0.50", 24), run.address());
+    String variables = Files.readString(folder.resolve("terraform.tfvars"));
+    assertTrue(
+        Stream.of(subnet, Principal.TENANCY, LocalOci.REGION).allMatch(variables::contains),
+        variables);
+  }
+
+  @Test
+  void findsTheReservedPublicIpOfTheNodes() {
+    vcn.reservedPublicIp("203.0.113.1", null);
+    String id = vcn.reservedPublicIp("203.0.113.2", vcn.primaryIp(vnic));
+
+    assertEquals(new Address.PublicIp("address", id, null), init("--address public-ip").address());
+  }
+
+  @Test
+  void aRouteNeedsTheSourceCheckOff() {
+    String table = vcn.routeTable();
+    vcn.check(vnic, true);
+
+    InitRun run = init("--address route --ip 0.0.0.0/0 --route-table " + table);
+
+    assertEquals(new Address.Route("address", "0.0.0.0/0", List.of(table)), run.address());
+    run.assertSays("--vnic-id " + vnic);
+    assertFalse(run.output().contains("check of node b"), run::output);
+  }
+
+  @Test
+  void rejectsAPrivateIpAcrossSubnets() {
+    instances.named("c", vcn.vnic(vcn.subnet("10.0.1.", "fd01::"), "10.0.1.11"));
+
+    init("--node c --address private-ip --ip 10.0.0.50")
+        .assertFails(ExitCode.BAD_INPUT, "use a route");
+  }
+
+  @Test
+  void deniedAccessSuggestsOffline() {
+    oci.policy(_ -> false);
+
+    init("--address public-ip").assertFails(ExitCode.UNREACHABLE, "--offline");
+  }
+
+  @Test
+  void aMissingKeyFileIsNoCrash() throws IOException {
+    Files.delete(folder.resolve("key.pem"));
+
+    init("--address public-ip").assertFails(ExitCode.UNREACHABLE, "cannot read the account");
+  }
+
+  private InitRun init(String options) {
+    return InitRun.of(
+        Map.of(
+            "OCI_CLI_CONFIG_FILE",
+            folder.resolve("config").toString(),
+            "HANDOFF_OCI_ENDPOINT",
+            oci.endpoint().toString()),
+        folder,
+        "--cloud oci --node a,b --service httpd --compartment "
+            + LocalOci.COMPARTMENT
+            + " "
+            + options);
+  }
+}

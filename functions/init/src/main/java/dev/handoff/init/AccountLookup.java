@@ -1,0 +1,142 @@
+package dev.handoff.init;
+
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.init.account.CloudAccount;
+import dev.handoff.init.account.CloudResource;
+import dev.handoff.init.account.PrimaryInterface;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/** Finds IDs in the account. It asks if a name matches nothing or several resources. */
+final class AccountLookup implements IdLookup {
+
+  private final CloudName cloud;
+  private final CloudAccount account;
+  private final Prompter prompter;
+  private final List<CloudResource> instances;
+  private final SequencedMap<String, PrimaryInterface> nodes = new LinkedHashMap<>();
+
+  AccountLookup(CloudName cloud, CloudAccount account, Prompter prompter) throws IOException {
+    this.cloud = cloud;
+    this.account = account;
+    this.prompter = prompter;
+    this.instances = account.instances();
+  }
+
+  @Override
+  public String instanceChoices() {
+    return Prompter.list(instances);
+  }
+
+  @Override
+  public NodeSpec node(String name, String instance) throws InvalidInput, IOException {
+    List<CloudResource> named = matching(instances, name);
+    String id =
+        prompter.get(
+            "--node " + name + "=INSTANCE",
+            instance.isEmpty() && named.size() == 1 ? name : instance,
+            "Which instance is node "
+                + name
+                + "?"
+                + Prompter.list(named.isEmpty() ? instances : named),
+            text -> one(instances, text));
+    PrimaryInterface primary = account.primaryInterface(id);
+    nodes.put(name, primary);
+    return new NodeSpec(name, id, primary.id(), Map.of());
+  }
+
+  @Override
+  public String publicIp(String resource, String given) throws InvalidInput, IOException {
+    List<CloudResource> all = account.publicIps();
+    List<CloudResource> held =
+        all.stream().filter(new AddressChecks(cloud, nodes)::isOnANode).toList();
+    String preset = held.size() == 1 ? held.getFirst().id() : "";
+    String question =
+        "Which public IP should resource '%s' move?%s"
+            .formatted(resource, preset.isEmpty() ? "" : " [" + preset + "]");
+    return prompter.get(
+        "--ip",
+        given,
+        question + Prompter.list(all),
+        text -> one(all, text.isEmpty() ? preset : text));
+  }
+
+  @Override
+  public List<String> routeTables(String resource, List<String> given)
+      throws InvalidInput, IOException {
+    // There is no default: a route in the wrong table can cut off a whole subnet.
+    List<CloudResource> all = account.routeTables(first().network());
+    String question =
+        "Which route tables should resource '" + resource + "' change? Separate them with commas.";
+    return prompter.get(
+        "--route-table",
+        String.join(",", given),
+        question + Prompter.list(all),
+        text -> {
+          List<String> ids = new ArrayList<>();
+          for (String table : text.split(",", -1)) {
+            ids.add(one(all, table.strip()));
+          }
+          return ids;
+        });
+  }
+
+  @Override
+  public int prefix(String ip) throws InvalidInput {
+    return new AddressChecks(cloud, nodes).privateIp(ip);
+  }
+
+  @Override
+  public List<String> check(ClusterSpec spec) throws InvalidInput, IOException {
+    AddressChecks checks = new AddressChecks(cloud, nodes);
+    List<String> publicIps = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    for (Address address : spec.addresses().toList()) {
+      switch (address) {
+        case Address.PrivateIp ip -> checks.privateIp(ip.address());
+        case Address.Route _ -> warnings.addAll(checks.route());
+        case Address.ElasticIp ip -> publicIps.add(ip.allocation());
+        case Address.PublicIp ip -> publicIps.add(ip.id());
+      }
+    }
+    if (!publicIps.isEmpty()) {
+      warnings.addAll(checks.publicIps(publicIps, account.publicIps()));
+    }
+    return warnings.stream().distinct().toList();
+  }
+
+  @Override
+  public Map<String, String> variables() {
+    Map<String, String> variables = new HashMap<>(account.variables());
+    variables.put("subnet_id", first().subnet());
+    return variables;
+  }
+
+  private PrimaryInterface first() {
+    return nodes.sequencedValues().getFirst();
+  }
+
+  private static List<CloudResource> matching(List<CloudResource> all, String text) {
+    return all.stream().filter(resource -> resource.matches(text)).toList();
+  }
+
+  private static String one(List<CloudResource> all, String text) throws InvalidInput {
+    List<CloudResource> found = matching(all, text);
+    return switch (found.size()) {
+      case 1 -> found.getFirst().id();
+      case 0 ->
+          throw new InvalidInput("'" + text + "' was not found; choose from:" + Prompter.list(all));
+      default ->
+          throw new InvalidInput("'" + text + "' is ambiguous; use an ID:" + Prompter.list(found));
+    };
+  }
+}

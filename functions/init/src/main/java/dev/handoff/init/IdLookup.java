@@ -1,0 +1,45 @@
+package dev.handoff.init;
+
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Turns the names that the user knows into the IDs that a spec needs. */
+interface IdLookup {
+
+  /** Marks an unknown ID. {@code handoff validate} and {@code handoff apply} look for it. */
+  String PLACEHOLDER = "FILL-IN";
+
+  /** Returns the instances to choose from, as lines to append to a question. */
+  String instanceChoices();
+
+  /**
+   * Finds a node. Call this for all nodes before the other lookups.
+   *
+   * @param instance the name or ID of its instance; empty if it has the name of the node
+   */
+  NodeSpec node(String name, String instance) throws InvalidInput, IOException;
+
+  /** Returns the ID of an Elastic IP or reserved public IP. */
+  String publicIp(String resource, String given) throws InvalidInput, IOException;
+
+  /** Returns the IDs of the tables for a route, at least one. */
+  List<String> routeTables(String resource, List<String> given) throws InvalidInput, IOException;
+
+  /** Returns the prefix length for a private IP. */
+  int prefix(String ip) throws InvalidInput;
+
+  /**
+   * Compares the finished spec with the account.
+   *
+   * @return what the user should change or know before the first failover
+   * @throws InvalidInput if an address can never move between the nodes
+   */
+  List<String> check(ClusterSpec spec) throws InvalidInput, IOException;
+
+  /** Returns the values of Terraform variables that were found. */
+  Map<String, String> variables();
+}

@@ -1,0 +1,171 @@
+package dev.handoff.init;
+
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.init.account.CloudAccount;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Writes the files that put existing instances under Handoff's control. */
+@Command(
+    name = "init",
+    description = {
+      "Write a cluster spec and Terraform for existing instances.",
+      "On a terminal, the command asks for what the options leave open. It looks up instances"
+          + " and addresses with your credentials and changes nothing in the account.",
+      "It writes cluster.yaml, main.tf and terraform.tfvars, and prints the commands to run"
+          + " next. It never overwrites a file. The exit code is 1 if an import is incomplete."
+    },
+    footer = {
+      "handoff init --output web",
+      "handoff init --cloud aws --address elastic-ip --node a,b --service haproxy",
+      "handoff init --cloud aws --from-pacemaker cib.xml"
+    })
+public final class InitCommand implements Callable<Integer> {
+
+  @Mixin private final InitOptions options = new InitOptions();
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  private final CloudAccount.Opener accounts;
+  private final Path home;
+  private final Supplier<Optional<BufferedReader>> terminal;
+
+  /** Uses the terminal of this process, and the modules under the property {@code handoff.home}. */
+  public InitCommand(CloudAccount.Opener accounts) {
+    this(accounts, Path.of(System.getProperty("handoff.home", "")), InitCommand::console);
+  }
+
+  /**
+   * Creates the command.
+   *
+   * @param home the directory that contains {@code infra/terraform}
+   * @param terminal supplies the user's input; empty if nobody can answer questions
+   */
+  public InitCommand(
+      CloudAccount.Opener accounts, Path home, Supplier<Optional<BufferedReader>> terminal) {
+    this.accounts = accounts;
+    this.home = home.toAbsolutePath().normalize();
+    this.terminal = terminal;
+  }
+
+  private static Optional<BufferedReader> console() {
+    return Optional.ofNullable(System.console())
+        .filter(Console::isTerminal)
+        .map(console -> new BufferedReader(console.reader()));
+  }
+
+  @Override
+  public Integer call() throws InvalidInput, IOException {
+    new ProjectFiles(options.output).checkUnused();
+    Prompter prompter = new Prompter(terminal.get().orElse(null), command.commandLine().getOut());
+    CloudName cloud =
+        prompter.get("--cloud", options.cloud, "Which cloud, aws or oci?", InitCommand::cloud);
+    options.check(cloud);
+    if (options.offline) {
+      return run(cloud, prompter, new OfflineLookup(cloud));
+    }
+    String compartment = cloud == CloudName.oci ? compartment(prompter) : "";
+    try (CloudAccount account =
+        accounts.open(cloud, options.region.isEmpty() ? null : options.region, compartment)) {
+      return run(cloud, prompter, new AccountLookup(cloud, account, prompter));
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot read the account: "
+              + e.getMessage()
+              + "\nCheck your credentials and region, or use --offline to write placeholders.",
+          e);
+    }
+  }
+
+  private int run(CloudName cloud, Prompter prompter, IdLookup lookup)
+      throws InvalidInput, IOException {
+    Draft draft =
+        options.pacemaker == null
+            ? new NewSpec(cloud, options, prompter, lookup).draft()
+            : new ImportedSpec(options, lookup).draft(cloud, options.pacemaker);
+    List<String> notes = new ArrayList<>(draft.notes());
+    notes.addAll(lookup.check(draft.spec()));
+    List<String> emails =
+        prompter.get(
+            "--email",
+            String.join(",", options.emails),
+            "Which e-mail addresses get alerts? [none]",
+            InitCommand::emails);
+    Map<String, String> known =
+        new HashMap<>(
+            Map.of(
+                "region",
+                options.region,
+                "compartment_id",
+                options.compartment,
+                "image",
+                options.image));
+    known.putAll(lookup.variables());
+
+    TerraformFiles terraform = new TerraformFiles(cloud, home);
+    new ProjectFiles(options.output)
+        .write(
+            Map.of(
+                ProjectFiles.SPEC,
+                draft.text(),
+                ProjectFiles.MAIN,
+                terraform.configuration(),
+                ProjectFiles.VARIABLES,
+                terraform.variables(draft.spec().cluster(), emails, known)));
+
+    if (draft.text().contains(IdLookup.PLACEHOLDER)) {
+      notes.add(
+          "Replace each FILL-IN in cluster.yaml. 'handoff validate cluster.yaml' lists them.");
+    }
+    notes.addAll(terraform.notes(known));
+    if (emails.isEmpty()) {
+      notes.add("Nobody gets alerts until you set 'emails' in terraform.tfvars.");
+    }
+    command
+        .commandLine()
+        .getOut()
+        .append(NextSteps.of(cloud, options.output, draft.spec(), notes))
+        .flush();
+    return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private String compartment(Prompter prompter) throws InvalidInput, IOException {
+    return prompter.get(
+        "--compartment",
+        options.compartment,
+        "What is the OCID of the compartment with the instances?",
+        text ->
+            Prompter.require(
+                text,
+                text.startsWith("ocid1.compartment."),
+                "an OCID that starts with 'ocid1.compartment.'"));
+  }
+
+  private static CloudName cloud(String text) throws InvalidInput {
+    Prompter.require(text, text.matches("(?i)aws|oci"), "aws or oci");
+    return CloudName.valueOf(text.toLowerCase(Locale.ROOT));
+  }
+
+  private static List<String> emails(String text) throws InvalidInput {
+    List<String> emails = text.equals("none") ? List.of() : Prompter.words(text);
+    for (String email : emails) {
+      Prompter.require(email, email.matches("[^@]+@[^@]+"), "an e-mail address");
+    }
+    return emails;
+  }
+}

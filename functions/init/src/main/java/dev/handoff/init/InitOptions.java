@@ -1,0 +1,115 @@
+package dev.handoff.init;
+
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.InvalidInput;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The answers that were given on the command line. An empty value means no answer. */
+final class InitOptions {
+
+  @Option(names = "--cloud", paramLabel = "aws|oci", description = "The cloud of the instances.")
+  String cloud = "";
+
+  @Option(
+      names = "--node",
+      split = ",",
+      paramLabel = "NAME[=INSTANCE]",
+      description =
+          "A node. Repeat this for each one. If its instance has another name, add that name"
+              + " or the instance ID.")
+  List<String> nodes = new ArrayList<>();
+
+  @Option(
+      names = "--address",
+      paramLabel = "KIND",
+      description =
+          "The kind of address: elastic-ip (AWS), public-ip (Oracle Cloud), private-ip or route.")
+  String address = "";
+
+  @Option(
+      names = "--ip",
+      paramLabel = "ADDRESS",
+      description =
+          "The address to protect: a public IP or its ID, a private IP, or the destination of"
+              + " a route. Default for a public IP: the only one that the nodes have.")
+  String ip = "";
+
+  @Option(
+      names = "--route-table",
+      split = ",",
+      paramLabel = "TABLE",
+      description = "The name or ID of a route table that gets the route. Can be repeated.")
+  List<String> routeTables = new ArrayList<>();
+
+  @Option(
+      names = "--service",
+      paramLabel = "UNIT",
+      description = "A systemd unit that runs with the address, or none. Can be repeated.")
+  List<String> services = new ArrayList<>();
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description = "The name of the cluster. Default: web, or the imported name.")
+  String cluster = "";
+
+  @Option(
+      names = "--email",
+      paramLabel = "ADDRESS",
+      description = "Send alerts to this address. Can be repeated.")
+  List<String> emails = new ArrayList<>();
+
+  @Option(
+      names = "--from-pacemaker",
+      paramLabel = "FILE",
+      description = "Take nodes, addresses and services from this file, as 'handoff import' does.")
+  @Nullable Path pacemaker;
+
+  @Option(
+      names = "--region",
+      paramLabel = "REGION",
+      description =
+          "The region of the instances. Default: the region of your environment or profile.")
+  String region = "";
+
+  @Option(
+      names = "--compartment",
+      paramLabel = "OCID",
+      description = "Oracle Cloud: the compartment of the instances and their network.")
+  String compartment = "";
+
+  @Option(
+      names = "--image",
+      paramLabel = "IMAGE",
+      description =
+          "Oracle Cloud: the image of the function in OCIR. Default: Terraform asks for it.")
+  String image = "";
+
+  @Option(
+      names = "--offline",
+      description = "Do not read the account. Write placeholders for unknown IDs.")
+  boolean offline;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "DIR",
+      description = "The directory for the files. Default: the current directory.")
+  Path output = Path.of("");
+
+  /** Rejects options that would have no effect, and a malformed region. */
+  void check(CloudName target) throws InvalidInput {
+    if (target == CloudName.aws && !(compartment + image).isEmpty()) {
+      throw new InvalidInput("--compartment and --image apply only to --cloud oci");
+    }
+    if (pacemaker != null && !(address.isEmpty() && services.isEmpty())) {
+      throw new InvalidInput(
+          "--from-pacemaker supplies addresses and services; remove --address and --service");
+    }
+    Prompter.require(
+        region, region.matches("([a-z]+(-[a-z0-9]+)+)?"), "a --region such as eu-central-1");
+  }
+}

@@ -1,0 +1,63 @@
+package dev.handoff.init;
+
+import dev.handoff.cli.CloudName;
+import dev.handoff.cli.InvalidInput;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Accepts IDs as they are given, and returns placeholders for the others. */
+record OfflineLookup(CloudName cloud) implements IdLookup {
+
+  @Override
+  public String instanceChoices() {
+    return "";
+  }
+
+  @Override
+  public NodeSpec node(String name, String instance) throws InvalidInput {
+    return new NodeSpec(
+        name, id("i", "instance", name, instance), id("eni", "vnic", name, ""), Map.of());
+  }
+
+  @Override
+  public String publicIp(String resource, String given) throws InvalidInput {
+    return id("eipalloc", "publicip", resource, given);
+  }
+
+  @Override
+  public List<String> routeTables(String resource, List<String> given) throws InvalidInput {
+    List<String> ids = new ArrayList<>();
+    for (String table : given.isEmpty() ? List.of("") : given) {
+      ids.add(id("rtb", "routetable", resource, table));
+    }
+    return ids;
+  }
+
+  @Override
+  public int prefix(String ip) throws InvalidInput {
+    throw new InvalidInput("with --offline, add the prefix length of the subnet: " + ip + "/24");
+  }
+
+  @Override
+  public List<String> check(ClusterSpec spec) {
+    return List.of();
+  }
+
+  @Override
+  public Map<String, String> variables() {
+    return Map.of();
+  }
+
+  private String id(String awsType, String ociType, String name, String given) throws InvalidInput {
+    String prefix = cloud == CloudName.aws ? awsType + "-" : "ocid1." + ociType + ".";
+    return given.isEmpty()
+        ? prefix + PLACEHOLDER + "-" + name
+        : Prompter.require(
+            given,
+            given.startsWith(prefix) && given.matches("[\\w.-]+"),
+            "an ID that starts with '" + prefix + "', because --offline cannot look up names");
+  }
+}

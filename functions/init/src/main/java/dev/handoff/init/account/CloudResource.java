@@ -1,0 +1,36 @@
+package dev.handoff.init.account;
+
+import dev.handoff.events.text.PlainText;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance, public IP or route table that the user can choose.
+ *
+ * @param names what else identifies it for a person: its name, IP address or host name
+ * @param attachedTo for a public IP, the ID of the interface that has it now; otherwise empty
+ */
+public record CloudResource(String id, List<String> names, String attachedTo) {
+
+  static CloudResource of(String id, String attachedTo, @Nullable String... names) {
+    return new CloudResource(
+        id,
+        Arrays.stream(names)
+            .map(name -> Objects.requireNonNullElse(name, ""))
+            .filter(name -> !name.isEmpty())
+            .toList(),
+        attachedTo);
+  }
+
+  /** Whether the text is exactly its ID or one of its names. */
+  public boolean matches(String text) {
+    return id.equals(text) || names.contains(text);
+  }
+
+  /** Returns one line for a terminal. Control characters in names are not passed on. */
+  public String describe() {
+    return PlainText.line(names.isEmpty() ? id : id + " (" + String.join(", ", names) + ")", 300);
+  }
+}

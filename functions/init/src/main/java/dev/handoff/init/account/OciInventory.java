@@ -1,0 +1,188 @@
+package dev.handoff.init.account;
+
+import com.oracle.bmc.ClientConfiguration;
+import com.oracle.bmc.auth.AuthenticationDetailsProvider;
+import com.oracle.bmc.common.RegionalClientBuilder;
+import com.oracle.bmc.core.ComputeClient;
+import com.oracle.bmc.core.VirtualNetworkClient;
+import com.oracle.bmc.core.model.Instance;
+import com.oracle.bmc.core.model.PublicIp;
+import com.oracle.bmc.core.model.Subnet;
+import com.oracle.bmc.core.model.Vnic;
+import com.oracle.bmc.core.model.VnicAttachment;
+import com.oracle.bmc.core.requests.GetPrivateIpRequest;
+import com.oracle.bmc.core.requests.GetSubnetRequest;
+import com.oracle.bmc.core.requests.GetVnicRequest;
+import com.oracle.bmc.core.requests.ListInstancesRequest;
+import com.oracle.bmc.core.requests.ListPublicIpsRequest;
+import com.oracle.bmc.core.requests.ListRouteTablesRequest;
+import com.oracle.bmc.core.requests.ListVnicAttachmentsRequest;
+import com.oracle.bmc.model.BmcException;
+import com.oracle.bmc.retrier.RetryConfiguration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Reads one compartment on Oracle Cloud with {@code List} and {@code Get} calls. */
+public final class OciInventory implements CloudAccount {
+
+  private static final Set<Instance.LifecycleState> GONE =
+      Set.of(Instance.LifecycleState.Terminating, Instance.LifecycleState.Terminated);
+
+  private final ComputeClient compute;
+  private final VirtualNetworkClient vcn;
+  private final String compartment;
+  private final Map<String, String> variables;
+
+  /**
+   * Prepares the calls.
+   *
+   * @param endpoint the base URL of another server than Oracle's, or empty
+   */
+  public OciInventory(
+      String region,
+      String endpoint,
+      String compartment,
+      AuthenticationDetailsProvider credentials) {
+    this.compute = configure(ComputeClient.builder(), region, endpoint).build(credentials);
+    this.vcn = configure(VirtualNetworkClient.builder(), region, endpoint).build(credentials);
+    this.compartment = compartment;
+    this.variables =
+        Map.of(
+            "region",
+            region,
+            "tenancy_id",
+            credentials.getTenantId(),
+            "compartment_id",
+            compartment);
+  }
+
+  private static <B extends RegionalClientBuilder<B, ?>> B configure(
+      B builder, String region, String endpoint) {
+    builder.configuration(
+        ClientConfiguration.builder()
+            .retryConfiguration(RetryConfiguration.NO_RETRY_CONFIGURATION)
+            .build());
+    return endpoint.isEmpty() ? builder.region(region) : builder.endpoint(endpoint);
+  }
+
+  @Override
+  public List<CloudResource> instances() throws IOException {
+    var request = ListInstancesRequest.builder().compartmentId(compartment).build();
+    return list(compute.getPaginators().listInstancesRecordIterator(request)).stream()
+        .filter(instance -> !GONE.contains(instance.getLifecycleState()))
+        .map(instance -> CloudResource.of(instance.getId(), "", instance.getDisplayName()))
+        .toList();
+  }
+
+  @Override
+  public PrimaryInterface primaryInterface(String instance) throws IOException {
+    var request =
+        ListVnicAttachmentsRequest.builder()
+            .compartmentId(compartment)
+            .instanceId(instance)
+            .build();
+    for (VnicAttachment attachment :
+        list(compute.getPaginators().listVnicAttachmentsRecordIterator(request))) {
+      if (attachment.getLifecycleState() == VnicAttachment.LifecycleState.Attached) {
+        var get = GetVnicRequest.builder().vnicId(attachment.getVnicId()).build();
+        Vnic vnic = call(() -> vcn.getVnic(get).getVnic());
+        if (Boolean.TRUE.equals(vnic.getIsPrimary())) {
+          return withSubnet(vnic);
+        }
+      }
+    }
+    throw new IOException(instance + " has no primary VNIC");
+  }
+
+  private PrimaryInterface withSubnet(Vnic vnic) throws IOException {
+    var request = GetSubnetRequest.builder().subnetId(vnic.getSubnetId()).build();
+    Subnet subnet = call(() -> vcn.getSubnet(request).getSubnet());
+    List<String> blocks =
+        Stream.concat(
+                Stream.ofNullable(subnet.getCidrBlock()),
+                Stream.ofNullable(subnet.getIpv4CidrBlocks()).flatMap(List::stream))
+            .distinct()
+            .toList();
+    return new PrimaryInterface(
+        vnic.getId(),
+        vnic.getPrivateIp(),
+        subnet.getId(),
+        blocks,
+        subnet.getVcnId(),
+        !Boolean.TRUE.equals(vnic.getSkipSourceDestCheck()));
+  }
+
+  @Override
+  public List<CloudResource> publicIps() throws IOException {
+    var request =
+        ListPublicIpsRequest.builder()
+            .compartmentId(compartment)
+            .scope(ListPublicIpsRequest.Scope.Region)
+            .lifetime(ListPublicIpsRequest.Lifetime.Reserved)
+            .build();
+    List<CloudResource> found = new ArrayList<>();
+    for (PublicIp ip : list(vcn.getPaginators().listPublicIpsRecordIterator(request))) {
+      found.add(
+          CloudResource.of(
+              ip.getId(), call(() -> holder(ip)), ip.getIpAddress(), ip.getDisplayName()));
+    }
+    return found;
+  }
+
+  /** Returns the VNIC that has the IP. For a gateway or a hidden private IP, returns its own ID. */
+  private String holder(PublicIp ip) {
+    String entity = Objects.requireNonNullElse(ip.getAssignedEntityId(), "");
+    if (ip.getAssignedEntityType() != PublicIp.AssignedEntityType.PrivateIp) {
+      return entity;
+    }
+    try {
+      var request = GetPrivateIpRequest.builder().privateIpId(entity).build();
+      return Objects.requireNonNullElse(
+          vcn.getPrivateIp(request).getPrivateIp().getVnicId(), entity);
+    } catch (BmcException e) {
+      if (e.getStatusCode() == 404) {
+        return entity;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public List<CloudResource> routeTables(String network) throws IOException {
+    var request =
+        ListRouteTablesRequest.builder().compartmentId(compartment).vcnId(network).build();
+    return list(vcn.getPaginators().listRouteTablesRecordIterator(request)).stream()
+        .map(table -> CloudResource.of(table.getId(), "", table.getDisplayName()))
+        .toList();
+  }
+
+  @Override
+  public Map<String, String> variables() {
+    return variables;
+  }
+
+  private static <T> List<T> list(Iterable<T> pages) throws IOException {
+    return call(() -> StreamSupport.stream(pages.spliterator(), false).toList());
+  }
+
+  private static <T> T call(Supplier<T> request) throws IOException {
+    try {
+      return request.get();
+    } catch (BmcException e) {
+      throw new IOException(String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    compute.close();
+    vcn.close();
+  }
+}

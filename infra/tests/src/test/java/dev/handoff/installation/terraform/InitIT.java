@@ -1,0 +1,139 @@
+package dev.handoff.installation.terraform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.aws.ec2.ExistingInstances;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.init.InitCommand;
+import dev.handoff.init.account.Ec2Inventory;
+import dev.handoff.installation.Infra;
+import dev.handoff.installation.Program;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import software.amazon.awssdk.regions.Region;
+
+/** Applies the output of {@code handoff init} with the real Terraform to instances on moto. */
+class InitIT {
+
+  @TempDir Path folder;
+
+  @Test
+  void terraformPreparesExistingInstances() throws Exception {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_CENTRAL_1)) {
+      URI server = account.endpoint;
+      iam(server, "CreateRole&RoleName=proxy-role&AssumeRolePolicyDocument=%7B%7D");
+      iam(server, "CreateInstanceProfile&InstanceProfileName=proxy");
+      iam(server, "AddRoleToInstanceProfile&InstanceProfileName=proxy&RoleName=proxy-role");
+      NodeSpec withRole = account.launch("old1", Map.of("IamInstanceProfile.Name", "proxy"));
+      NodeSpec without = account.launch("old2", Map.of());
+      String ip = account.elasticIp(withRole).text("allocationId");
+      Path project = init(server);
+      Terraform terraform = Terraform.of("shop", server, folder.resolve("infra"));
+
+      terraform.apply();
+
+      assertEquals(
+          Set.of(ip, "" + withRole.networkInterface(), "" + without.networkInterface()),
+          tagged(account));
+      assertTrue(
+          iam(server, "ListAttachedRolePolicies&RoleName=proxy-role")
+              .contains("handoff-shop-node"));
+      String todo = terraform.program("output", "todo").output(project);
+      assertTrue(
+          todo.contains("" + without.instance()) && !todo.contains("" + withRole.instance()), todo);
+      String spec = Files.readString(project.resolve("cluster.yaml")) + terraform.output("alerts");
+      assertEquals(
+          "arn:aws:sns:eu-central-1:123456789012:handoff-shop-alerts",
+          assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", spec)).spec().topic());
+      assertTrue(beaconFile(terraform.output("node_setup"), "old2").contains("\"node\": \"old2\""));
+      assertEquals("", terraform.program("fmt", "-check", "-diff").run(project).output());
+    }
+  }
+
+  private Path init(URI server) throws IOException {
+    Path project = folder.resolve("infra/terraform/shop");
+    Path home = folder.resolve("home");
+    Infra.copy(home.resolve("infra"));
+    Files.copy(
+        LocalFunction.artifact(),
+        Files.createDirectories(home.resolve("functions/aws/target"))
+            .resolve("handoff-aws-lambda.zip"));
+    InitCommand init =
+        new InitCommand(
+            (_, _, _) -> new Ec2Inventory(Region.EU_CENTRAL_1, server, DynamoDbLocalServer.TEST),
+            home,
+            Optional::empty);
+    int code =
+        new CommandLine(init)
+            .setOut(new PrintWriter(new StringWriter()))
+            .execute(
+                "--cloud=aws",
+                "--cluster=shop",
+                "--node=old1,old2",
+                "--address=elastic-ip",
+                "--service=haproxy",
+                "--output=" + project);
+    assertEquals(0, code);
+    // The oldest supported provider does not know java25.
+    Files.writeString(
+        project.resolve("override.tf"), "module \"handoff\" {\n  runtime = \"java21\"\n}\n");
+    // Terraform.of skips the test if init fails, but a broken configuration must fail it.
+    Program.require("terraform", "get").with(Map.of("CHECKPOINT_DISABLE", "1")).output(project);
+    return project;
+  }
+
+  /** Runs the script with a local folder for /etc/handoff, and without systemctl. */
+  private String beaconFile(String script, String node) throws IOException {
+    Files.writeString(
+        folder.resolve("setup"), script.replace("/etc/handoff", "etc").replace("systemctl", ":"));
+    Program.require("sh", "-c", "cat setup | sh -s " + node).output(folder);
+    return Files.readString(folder.resolve("etc/beacon.yaml"));
+  }
+
+  private static Set<String> tagged(ExistingInstances account) {
+    return account
+        .call("DescribeTags", Map.of("Filter.1.Name", "value", "Filter.1.Value.1", "handoff-shop"))
+        .items("tagSet")
+        .stream()
+        .map(tag -> tag.text("resourceId"))
+        .filter(id -> id.matches("(i|eni|eipalloc)-.*"))
+        .collect(Collectors.toSet());
+  }
+
+  /** Calls IAM. Moto takes the service from the credential scope and checks no signature. */
+  private static String iam(URI server, String action) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(server)
+            .header(
+                "Authorization",
+                "AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/iam/aws4_request")
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString("Version=2010-05-08&Action=" + action))
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+      assertEquals(200, response.statusCode(), response::body);
+      return response.body();
+    }
+  }
+}

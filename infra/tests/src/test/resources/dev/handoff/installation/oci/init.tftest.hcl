@@ -1,0 +1,32 @@
+# Applies the output of handoff init with a mock provider.
+
+mock_provider "oci" {
+  source = "../../infra/terraform/mocks/oci"
+}
+
+mock_provider "oci" {
+  alias  = "home"
+  source = "../../infra/terraform/mocks/oci"
+}
+
+variables {
+  tenancy_id = "ocid1.tenancy.oc1..t"
+  subnet_id  = "ocid1.subnet.oc1..s"
+}
+
+run "route" {
+  assert {
+    condition     = strcontains(join(" ", module.handoff.statements), "route-tables in compartment id ocid1.compartment.oc1..c")
+    error_message = "The controller cannot change the route tables of the nodes."
+  }
+
+  assert {
+    condition     = !strcontains(join(" ", module.handoff.statements), "public-ips")
+    error_message = "The controller has permissions that the spec does not need."
+  }
+
+  assert {
+    condition     = join(",", keys(module.node.beacons)) == "n,y"
+    error_message = "Terraform read the node names as booleans."
+  }
+}
