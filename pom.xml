@@ -50,7 +50,6 @@
     <error-prone.version>2.50.0</error-prone.version>
     <gson.version>2.15.0</gson.version>
     <grpc.version>1.82.2</grpc.version>
-    <h2.version>2.4.240</h2.version>
     <httpclient.version>4.5.14</httpclient.version>
     <httpcore.version>4.4.16</httpcore.version>
     <jackson.version>2.21.9</jackson.version>
@@ -216,12 +215,6 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <!-- The open embedded database of the lab's cloud: real transactions in one jar. -->
-        <groupId>com.h2database</groupId>
-        <artifactId>h2</artifactId>
-        <version>${h2.version}</version>
       </dependency>
       <dependency>
         <!-- Parses the command line. -->

@@ -32,10 +32,6 @@
       <artifactId>jline</artifactId>
       <version>${jline.version}</version>
     </dependency>
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>

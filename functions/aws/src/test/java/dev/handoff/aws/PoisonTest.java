@@ -8,12 +8,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
+import dev.handoff.controller.memory.FaultyJournal;
+import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
-import dev.handoff.controller.memory.MemoryJournal;
-import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -46,8 +46,8 @@ class PoisonTest {
 
   /** A function with a simulated cluster, small enough to create per input. */
   private static final class World {
-    final MemoryClusterStore store = new MemoryClusterStore();
-    final MemoryNodeChannel channel = new MemoryNodeChannel();
+    final FaultyClusterStore store = new FaultyClusterStore();
+    final FaultyNodeChannel channel = new FaultyNodeChannel();
     final List<String> lines = Collections.synchronizedList(new ArrayList<>());
     final EventLog log = new EventLog(lines::add, "request-1");
     final Responder responder =
@@ -56,8 +56,8 @@ class PoisonTest {
                 new Ports(
                     store,
                     channel,
-                    new MemoryAddresses(),
-                    new MemoryJournal(),
+                    new FaultyAddresses(),
+                    new FaultyJournal(),
                     new MemoryNotifier(),
                     new MemoryFence(),
                     new MemoryFleet(() -> 2),

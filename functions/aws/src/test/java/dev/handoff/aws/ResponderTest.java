@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
+import dev.handoff.controller.memory.FaultyJournal;
+import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
-import dev.handoff.controller.memory.MemoryJournal;
-import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore;
@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 
 class ResponderTest {
 
-  private final MemoryClusterStore store = new MemoryClusterStore();
-  private final MemoryNodeChannel channel = new MemoryNodeChannel();
+  private final FaultyClusterStore store = new FaultyClusterStore();
+  private final FaultyNodeChannel channel = new FaultyNodeChannel();
   private final VirtualTime time = new VirtualTime(Samples.NOON);
   private final MemoryNotifier notifier = new MemoryNotifier();
   private final Responder responder =
@@ -41,8 +41,8 @@ class ResponderTest {
               new Ports(
                   store,
                   channel,
-                  new MemoryAddresses(),
-                  new MemoryJournal(),
+                  new FaultyAddresses(),
+                  new FaultyJournal(),
                   notifier,
                   new MemoryFence(),
                   new MemoryFleet(() -> 2),

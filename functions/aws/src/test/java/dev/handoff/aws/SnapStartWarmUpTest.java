@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
+import dev.handoff.controller.memory.FaultyJournal;
+import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
-import dev.handoff.controller.memory.MemoryJournal;
-import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.Samples;
@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 
 class SnapStartWarmUpTest {
 
-  private final MemoryClusterStore store = new MemoryClusterStore();
-  private final MemoryAddresses addresses = new MemoryAddresses();
-  private final MemoryJournal journal = new MemoryJournal();
+  private final FaultyClusterStore store = new FaultyClusterStore();
+  private final FaultyAddresses addresses = new FaultyAddresses();
+  private final FaultyJournal journal = new FaultyJournal();
   private final MemoryNotifier notifier = new MemoryNotifier();
   private final List<String> lines = new ArrayList<>();
   private final SnapStartWarmUp rehearsal =
       new SnapStartWarmUp(
           new Ports(
               store,
-              new MemoryNodeChannel(),
+              new FaultyNodeChannel(),
               addresses,
               journal,
               notifier,

@@ -25,6 +25,11 @@ public record Ports(
     return new Ports(store, channel, addresses, other, notifier, fence, fleet, time);
   }
 
+  /** Returns a copy with another node channel. */
+  public Ports with(NodeChannel other) {
+    return new Ports(store, other, addresses, journal, notifier, fence, fleet, time);
+  }
+
   /** Returns a copy with another address port. */
   public Ports with(Addresses other) {
     return new Ports(store, channel, other, journal, notifier, fence, fleet, time);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import java.time.Instant;
@@ -28,7 +28,7 @@ class CloudCallTest {
     assertEquals(
         List.of(new ClusterEvent.DriftFound("web", "eipalloc-1", "node-b")),
         stage.happenings(ClusterEvent.DriftFound.class));
-    assertEquals(new MemoryAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
+    assertEquals(new FaultyAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
     assertInstanceOf(Phase.Settled.class, stage.phase());
   }
 
@@ -47,7 +47,7 @@ class CloudCallTest {
   @Test
   void recognisesAMoveWhoseReplyWasLost() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.LOSE_REPLY);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
 
     stage.node("node-a").leave();
     stage.evaluate();
@@ -60,7 +60,7 @@ class CloudCallTest {
   @Test
   void doesNotMoveAgainBeforeALostCallCanNoLongerLand() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.APPLY_LATE);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
     stage.node("node-a").leave();
     Instant first = stage.clock.now();
 
@@ -73,7 +73,7 @@ class CloudCallTest {
   @Test
   void unansweredCallMayStillLandAlthoughTheAddressHasMoved() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.LOSE_REPLY);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
     stage.node("node-a").leave();
 
     stage.evaluate();
@@ -133,7 +133,7 @@ class CloudCallTest {
   @Test
   void alertsOnceOnACloudRefusalAndKeepsRetrying() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
     stage.node("node-a").leave();
     stage.evaluate();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Operator.Reply;
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -83,7 +83,7 @@ class DestroyTest {
   @Test
   void doesNotReleaseBeforeAMoveCanNoLongerLandLate() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.APPLY_LATE);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
     stage.node("node-a").leave();
     Killing killing = new Killing(stage.ports, 9, Killing.Moment.AFTER);
     try {
@@ -169,7 +169,7 @@ class DestroyTest {
   @Test
   void alertsOnceOnARefusedReleaseAndKeepsRetrying() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
     done(stage, new DeletionPolicy.Release());
     stage.play(3);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
@@ -33,7 +33,7 @@ class EvaluationTest {
 
     assertTrue(stage.node("node-a").isActive("web"));
     assertEquals(1, stage.group().epoch());
-    assertEquals(List.of(new MemoryAddresses.Call("eip", "node-a")), stage.addresses.calls());
+    assertEquals(List.of(new FaultyAddresses.Call("eip", "node-a")), stage.addresses.calls());
   }
 
   @Test
@@ -225,7 +225,7 @@ class EvaluationTest {
   @Test
   void startsServicesWhileTheCloudCallRunsWhenTheyMayOverlap() {
     TestCluster stage = TestCluster.serving(Specs.twoNodes().overlapping().spec());
-    stage.addresses.failNext("eip", MemoryAddresses.Fault.REFUSE);
+    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE);
 
     stage.node("node-a").leave();
     stage.evaluate();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
@@ -119,7 +119,7 @@ class LastReportTest {
             Specs.twoNodes()
                 .resources(Specs.EIP, second, Specs.service("httpd", Service.Runs.ACTIVE))
                 .spec());
-    stage.addresses.failNext("second", MemoryAddresses.Fault.REFUSE, MemoryAddresses.Fault.REFUSE);
+    stage.addresses.failNext("second", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
     stage.node("node-a").leave();
     stage.evaluate();

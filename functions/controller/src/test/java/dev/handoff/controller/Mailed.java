@@ -1,6 +1,6 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.memory.MemoryAddresses.Fault;
+import dev.handoff.controller.memory.FaultyAddresses.Fault;
 import dev.handoff.controller.memory.MemoryNotifier.Message;
 import dev.handoff.events.Alert;
 import dev.handoff.events.DeletionPolicy;

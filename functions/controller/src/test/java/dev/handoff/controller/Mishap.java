@@ -1,7 +1,7 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.memory.MemoryAddresses.Fault;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses.Fault;
+import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
@@ -80,7 +80,7 @@ enum Mishap {
       }),
   STORE_LOSES_A_REPLY(
       "the reply of the next write to the database is lost",
-      stage -> stage.store.failNext(MemoryClusterStore.Fault.REPLY_LOST)),
+      stage -> stage.store.failNext(FaultyClusterStore.Fault.REPLY_LOST)),
   FUNCTION_IS_KILLED(
       "the next function is killed when it has written down what it is about to do",
       stage -> {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
@@ -53,7 +53,7 @@ class PartialGroupTest {
     assertEquals(List.of("httpd"), stage.group().inactive());
     assertEquals(List.of("httpd"), stage.orders("node-b").of("web").orElseThrow().stopped());
     assertFalse(stage.node("node-b").runs("web", "httpd"));
-    assertEquals(new MemoryAddresses.Call("eip", "node-b"), stage.addresses.calls().getLast());
+    assertEquals(new FaultyAddresses.Call("eip", "node-b"), stage.addresses.calls().getLast());
   }
 
   @Test
@@ -102,7 +102,7 @@ class PartialGroupTest {
     assertEquals("node-a", stage.owner());
     assertEquals(List.of("httpd"), stage.group().inactive());
     assertFalse(stage.node("node-a").runs("web", "httpd"));
-    assertEquals(new MemoryAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
+    assertEquals(new FaultyAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
   }
 
   @Test

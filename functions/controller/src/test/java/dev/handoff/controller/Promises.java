@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.Assignment;
@@ -38,9 +38,9 @@ final class Promises {
     epoch = group.epoch();
     String owner = String.valueOf(group.owner());
     assertEquals(owner, ownerOf.computeIfAbsent(epoch, e -> owner), "two owners of epoch " + epoch);
-    List<MemoryAddresses.Call> calls = stage.addresses.calls();
+    List<FaultyAddresses.Call> calls = stage.addresses.calls();
     List<String> announced = announced();
-    for (MemoryAddresses.Call call : calls.subList(callsSeen, calls.size())) {
+    for (FaultyAddresses.Call call : calls.subList(callsSeen, calls.size())) {
       assertTrue(announced.contains(call.node()), call + " has no cause in " + announced);
     }
     callsSeen = calls.size();

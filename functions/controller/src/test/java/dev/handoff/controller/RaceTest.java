@@ -3,7 +3,7 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
@@ -36,7 +36,7 @@ class RaceTest {
     }
 
     assertEquals(
-        List.of(new MemoryAddresses.Call("eip", "node-b")),
+        List.of(new FaultyAddresses.Call("eip", "node-b")),
         stage.addresses.calls().subList(before, stage.addresses.calls().size()));
     assertEquals(2, stage.group().epoch());
     stage.play(2);

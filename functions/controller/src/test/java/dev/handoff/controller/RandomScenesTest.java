@@ -1,7 +1,7 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Isolation;
@@ -88,8 +88,8 @@ class RandomScenesTest {
         case 5 -> node.startsFail(random.nextBoolean());
         case 6 -> node.ignoresOrders(random.nextBoolean());
         case 7 -> node.cannotStop("web");
-        case 8 -> stage.addresses.failNext("eip", pick(MemoryAddresses.Fault.values()));
-        case 9 -> stage.store.failNext(pick(MemoryClusterStore.Fault.values()));
+        case 8 -> stage.addresses.failNext("eip", pick(FaultyAddresses.Fault.values()));
+        case 9 -> stage.store.failNext(pick(FaultyClusterStore.Fault.values()));
         case 10 -> stage.notifier.failNext(pick(MemoryNotifier.Fault.values()));
         case 11 -> stage.operate(command(name));
         case 12 -> accuse(name, names);

@@ -1,7 +1,7 @@
 package dev.handoff.controller;
 
-import dev.handoff.controller.memory.MemoryAddresses.Fault;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses.Fault;
+import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
@@ -31,8 +31,8 @@ enum Trouble {
   CLOUD_IS_LATE(stage -> stage.addresses.failNext("eip", Fault.APPLY_LATE)),
   LATE_CALL_LANDS(stage -> stage.addresses.land()),
   STRANGER_TAKES_THE_ADDRESS(stage -> stage.addresses.lead(Specs.EIP, "i-stranger")),
-  STORE_LOSES_A_REPLY(stage -> stage.store.failNext(MemoryClusterStore.Fault.REPLY_LOST)),
-  STORE_LOSES_A_REQUEST(stage -> stage.store.failNext(MemoryClusterStore.Fault.REQUEST_LOST)),
+  STORE_LOSES_A_REPLY(stage -> stage.store.failNext(FaultyClusterStore.Fault.REPLY_LOST)),
+  STORE_LOSES_A_REQUEST(stage -> stage.store.failNext(FaultyClusterStore.Fault.REQUEST_LOST)),
   KILLED_BEFORE_IT_ACTS(stage -> kill(stage, "ClusterStore.commit", Killing.Moment.AFTER)),
   KILLED_WHILE_IT_MOVES(stage -> kill(stage, "Addresses.move", Killing.Moment.LATE)),
   KILLED_WHEN_IT_HAS_MOVED(stage -> kill(stage, "Addresses.move", Killing.Moment.AFTER)),

@@ -2,7 +2,7 @@ package dev.handoff.dispatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.memory.MemoryJournal;
+import dev.handoff.controller.memory.FaultyJournal;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalContract;
 import dev.handoff.controller.port.Samples;
@@ -15,7 +15,7 @@ class LoggedJournalTest extends JournalContract {
 
   private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
   private final Journal journal =
-      new LoggedJournal(new MemoryJournal(), new EventLog(lines::add, "request-1"));
+      new LoggedJournal(new FaultyJournal(), new EventLog(lines::add, "request-1"));
   private int names;
 
   @Override

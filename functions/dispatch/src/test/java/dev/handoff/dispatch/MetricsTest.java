@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.Trigger;
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
+import dev.handoff.controller.memory.FaultyJournal;
+import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
-import dev.handoff.controller.memory.MemoryJournal;
-import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.CloudUnavailable;
@@ -40,16 +40,16 @@ class MetricsTest {
   private static final Duration DETECT = Duration.ofMillis(2_010);
   private static final Duration MOVE = Duration.ofMillis(18);
 
-  private final MemoryClusterStore store = new MemoryClusterStore();
-  private final MemoryJournal journal = new MemoryJournal();
+  private final FaultyClusterStore store = new FaultyClusterStore();
+  private final FaultyJournal journal = new FaultyJournal();
   private final VirtualTime time = new VirtualTime(Samples.NOON);
   private final EventLog log = new EventLog(_ -> {}, "request-1");
   private final List<ClusterMetrics> told = new ArrayList<>();
   private final Ports ports =
       new Ports(
           store,
-          new MemoryNodeChannel(),
-          new MemoryAddresses(),
+          new FaultyNodeChannel(),
+          new FaultyAddresses(),
           journal,
           new MemoryNotifier(),
           new MemoryFence(),

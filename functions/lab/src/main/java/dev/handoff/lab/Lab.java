@@ -10,7 +10,6 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
@@ -86,21 +85,17 @@ public final class Lab implements AutoCloseable {
     directory = RunDirectory.create();
     cloud = factory.create(this::alerted, this::urgent, name -> machine(name).map(m -> m));
     spec = prepared(wanted);
-    network = new Network(cloud.addresses(), ports);
+    Ports plain = cloud.ports();
+    network = new Network(plain.addresses(), ports);
+    LabPlans plans = new LabPlans(ports, Beacons.demoServer(), directory::fault, gateways::port);
     controllerPorts =
-        new Ports(
-            cloud.store(),
-            new LabChannel(
-                cloud.channel(),
-                new LabPlans(ports, Beacons.demoServer(), directory::fault, gateways::port)),
-            network,
-            new ObservedJournal(cloud.journal(), listener::onEvent),
-            cloud.notifier(),
-            cloud.fence(),
-            cloud.fleet(),
-            new SystemTime());
+        plain
+            .with(network)
+            .with(new LabChannel(plain.channel(), plans))
+            .with(new ObservedJournal(plain.journal(), listener::onEvent));
     evaluations =
-        new Evaluations(new Evaluation(controllerPorts), cloud.store(), listener::onError);
+        new Evaluations(
+            new Evaluation(controllerPorts), controllerPorts.store(), listener::onError);
     operator = new Operator(controllerPorts);
     beacons = new Beacons(spec.cluster(), node -> cloud.transport(spec, node));
   }
@@ -235,7 +230,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns each node's newest beat, or empty if the cluster is missing or unreadable. */
   public Optional<BeatSnapshot> pulse() {
-    return cloud.store().read(spec.cluster()) instanceof Reading.Found found
+    return controllerPorts.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(
             BeatSnapshot.of(
                 found,
@@ -270,7 +265,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns the cluster record, or empty if it is missing or unreadable. */
   public Optional<ClusterRecord> record() {
-    return cloud.store().read(spec.cluster()) instanceof Reading.Found found
+    return controllerPorts.store().read(spec.cluster()) instanceof Reading.Found found
         ? Optional.of(found.record())
         : Optional.empty();
   }
@@ -280,7 +275,7 @@ public final class Lab implements AutoCloseable {
         spec.addresses().filter(candidate -> candidate.name().equals(address)).toList();
     return named.isEmpty()
         ? new Place.Unreadable("the spec has no address " + address)
-        : cloud.addresses().locate(spec, named).getFirst().place();
+        : network.locate(spec, named).getFirst().place();
   }
 
   /** Returns the outages seen by the address's client. */

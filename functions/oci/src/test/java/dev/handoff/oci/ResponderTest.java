@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.Trigger;
-import dev.handoff.controller.memory.MemoryAddresses;
-import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.FaultyAddresses;
+import dev.handoff.controller.memory.FaultyClusterStore;
+import dev.handoff.controller.memory.FaultyJournal;
+import dev.handoff.controller.memory.FaultyNodeChannel;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
-import dev.handoff.controller.memory.MemoryJournal;
-import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -35,14 +35,14 @@ class ResponderTest {
 
   private static final Event DOCTOR = new Event.Doctor();
 
-  private final MemoryClusterStore store = new MemoryClusterStore();
+  private final FaultyClusterStore store = new FaultyClusterStore();
   private final Dispatcher dispatcher =
       new Dispatcher(
           new Ports(
               store,
-              new MemoryNodeChannel(),
-              new MemoryAddresses(),
-              new MemoryJournal(),
+              new FaultyNodeChannel(),
+              new FaultyAddresses(),
+              new FaultyJournal(),
               new MemoryNotifier(),
               new MemoryFence(),
               new MemoryFleet(() -> 2),

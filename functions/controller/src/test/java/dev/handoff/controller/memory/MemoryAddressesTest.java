@@ -1,9 +1,9 @@
 package dev.handoff.controller.memory;
 
-import static dev.handoff.controller.memory.MemoryAddresses.Fault.APPLY_LATE;
-import static dev.handoff.controller.memory.MemoryAddresses.Fault.LOSE_REPLY;
-import static dev.handoff.controller.memory.MemoryAddresses.Fault.PARTIAL;
-import static dev.handoff.controller.memory.MemoryAddresses.Fault.REFUSE;
+import static dev.handoff.controller.memory.FaultyAddresses.Fault.APPLY_LATE;
+import static dev.handoff.controller.memory.FaultyAddresses.Fault.LOSE_REPLY;
+import static dev.handoff.controller.memory.FaultyAddresses.Fault.PARTIAL;
+import static dev.handoff.controller.memory.FaultyAddresses.Fault.REFUSE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -26,7 +26,7 @@ class MemoryAddressesTest extends AddressesContract {
           new Address.ElasticIp("no-eip", "eipalloc-0", null),
           new Address.Route("no-route", "10.9.9.9/32", List.of("rtb-0")));
 
-  private final MemoryAddresses cloud = new MemoryAddresses();
+  private final FaultyAddresses cloud = new FaultyAddresses();
   private final ClusterSpec spec =
       Samples.spec("web", Samples.spec("web", 2).nodes(), List.of(EIP, ROUTE, IP));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class MemoryClusterStoreTest extends ClusterStoreContract {
 
-  private final MemoryClusterStore store = new MemoryClusterStore();
+  private final FaultyClusterStore store = new FaultyClusterStore();
   private int names;
 
   @Override
@@ -30,7 +30,7 @@ class MemoryClusterStoreTest extends ClusterStoreContract {
 
   @Test
   void lostReplyCommitsAndLostRequestDoesNot() {
-    store.failNext(MemoryClusterStore.Fault.REPLY_LOST, MemoryClusterStore.Fault.REQUEST_LOST);
+    store.failNext(FaultyClusterStore.Fault.REPLY_LOST, FaultyClusterStore.Fault.REQUEST_LOST);
 
     assertInstanceOf(
         ClusterStore.Commit.Unknown.class, store.commit("web", 0, Samples.record("web", 2)));

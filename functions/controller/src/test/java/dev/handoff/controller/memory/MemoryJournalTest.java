@@ -5,7 +5,7 @@ import dev.handoff.controller.port.JournalContract;
 
 class MemoryJournalTest extends JournalContract {
 
-  private final MemoryJournal journal = new MemoryJournal();
+  private final FaultyJournal journal = new FaultyJournal();
   private int names;
 
   @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 class MemoryNodeChannelTest extends NodeChannelContract {
 
-  private final MemoryNodeChannel channel = new MemoryNodeChannel();
+  private final FaultyNodeChannel channel = new FaultyNodeChannel();
   private int names;
 
   @Override

@@ -2,6 +2,7 @@ package dev.handoff.lab.cloud;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonSyntaxException;
+import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
@@ -29,7 +30,7 @@ public final class BeatEndpoint {
 
   private record Identity(String cluster, String node) {
     String key() {
-      return EmbeddedNodeChannel.key(cluster, node);
+      return MemoryNodeChannel.key(cluster, node);
     }
   }
 
@@ -41,7 +42,7 @@ public final class BeatEndpoint {
   /** Longer than any beacon waits for an answer. */
   private static final Duration HANG_TIME = Duration.ofSeconds(30);
 
-  private final EmbeddedNodeChannel channel;
+  private final MemoryNodeChannel channel;
   private final Consumer<Beat> urgent;
   private final Map<String, Identity> identities = new ConcurrentHashMap<>();
   private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
@@ -51,7 +52,7 @@ public final class BeatEndpoint {
    *
    * @param urgent receives every urgent beat, after it was stored
    */
-  public BeatEndpoint(LocalHttpServer server, EmbeddedNodeChannel channel, Consumer<Beat> urgent) {
+  public BeatEndpoint(LocalHttpServer server, MemoryNodeChannel channel, Consumer<Beat> urgent) {
     this.channel = channel;
     this.urgent = urgent;
     server.handle("/beats", this::beat);
@@ -116,7 +117,7 @@ public final class BeatEndpoint {
     List<PeerBeat> found = new ArrayList<>();
     try {
       for (String key : new Gson().fromJson(request.body(), String[].class)) {
-        if (key.startsWith(EmbeddedNodeChannel.key(identity.cluster, ""))) {
+        if (key.startsWith(MemoryNodeChannel.key(identity.cluster, ""))) {
           for (String body : channel.beatOf(key).stream().toList()) {
             Beat beat = Json.read(body, Beat.class);
             found.add(new PeerBeat(key, beat.boot(), beat.sequence()));

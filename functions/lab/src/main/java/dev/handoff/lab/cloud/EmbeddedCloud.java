@@ -1,12 +1,13 @@
 package dev.handoff.lab.cloud;
 
-import dev.handoff.controller.port.Addresses;
-import dev.handoff.controller.port.ClusterStore;
-import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
-import dev.handoff.controller.port.Journal;
-import dev.handoff.controller.port.NodeChannel;
+import dev.handoff.controller.Ports;
+import dev.handoff.controller.memory.MemoryAddresses;
+import dev.handoff.controller.memory.MemoryClusterStore;
+import dev.handoff.controller.memory.MemoryFleet;
+import dev.handoff.controller.memory.MemoryJournal;
+import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.port.Notifier;
+import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
@@ -18,19 +19,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The lab's own cloud: everything in this process, over an embedded database. */
+/** The lab's own cloud: the in-memory ports that the tests also use. */
 public final class EmbeddedCloud implements LabCloud {
 
   /** Where alerts go when the spec names no topic: the lab shows them all the same. */
   private static final String TOPIC = "arn:aws:sns:lab:000000000000:lab";
 
-  private final Database database;
-  private final EmbeddedNodeChannel channel;
-  private final EmbeddedAddresses addresses;
-  private final EmbeddedNotifier notifier;
+  private final Ports ports;
   private final BeatEndpoint beats;
   private final LocalHttpServer server;
-  private final Fence fence;
 
   /**
    * Builds a cloud.
@@ -41,75 +38,47 @@ public final class EmbeddedCloud implements LabCloud {
    * @param machines what its fence can power off
    */
   public EmbeddedCloud(
-      Database database,
       LocalHttpServer server,
       Consumer<Alert> alerts,
       Consumer<Beat> urgent,
       Function<String, Optional<EmbeddedFence.Machine>> machines) {
-    this.database = database;
+
     this.server = server;
-    channel = new EmbeddedNodeChannel(database);
-    addresses = new EmbeddedAddresses(database);
-    notifier = new EmbeddedNotifier(database, alerts);
+    var store = new MemoryClusterStore();
+    var channel = new MemoryNodeChannel();
     beats = new BeatEndpoint(server, channel, urgent);
-    fence = new EmbeddedFence(machines);
+    Notifier notifier =
+        (_, alert) -> {
+          alerts.accept(alert);
+          return new Notifier.Delivery.Delivered();
+        };
+    ports =
+        new Ports(
+            store,
+            channel,
+            new MemoryAddresses(),
+            new MemoryJournal(),
+            notifier,
+            new EmbeddedFence(machines),
+            new MemoryFleet(() -> store.clusters().size()),
+            new SystemTime());
   }
 
   @Override
   public ClusterSpec prepare(ClusterSpec spec) {
-    addresses.allocate(spec);
-    String topic = spec.topic() == null ? TOPIC : spec.topic();
-    notifier.create(topic);
-    return spec.alerting(topic);
+    return spec.topic() == null ? spec.alerting(TOPIC) : spec;
   }
 
   @Override
-  public ClusterStore store() {
-    return new EmbeddedClusterStore(database);
-  }
-
-  @Override
-  public NodeChannel channel() {
-    return channel;
-  }
-
-  @Override
-  public Addresses addresses() {
-    return addresses;
-  }
-
-  @Override
-  public Journal journal() {
-    return new EmbeddedJournal(database);
-  }
-
-  @Override
-  public Notifier notifier() {
-    return notifier;
-  }
-
-  @Override
-  public Fence fence() {
-    return fence;
-  }
-
-  @Override
-  public Fleet fleet() {
-    return new EmbeddedFleet(database);
+  public Ports ports() {
+    return ports;
   }
 
   @Override
   public Map<String, String> transport(ClusterSpec spec, String node) {
     String token = beats.admit(spec.cluster(), node);
-    return Map.of(
-        "type",
-        "http",
-        "url",
-        server.url(),
-        "token",
-        token,
-        "key",
-        EmbeddedNodeChannel.key(spec.cluster(), node));
+    String key = MemoryNodeChannel.key(spec.cluster(), node);
+    return Map.of("type", "http", "url", server.url(), "token", token, "key", key);
   }
 
   @Override
@@ -123,7 +92,5 @@ public final class EmbeddedCloud implements LabCloud {
   }
 
   @Override
-  public void close() {
-    database.close();
-  }
+  public void close() {}
 }

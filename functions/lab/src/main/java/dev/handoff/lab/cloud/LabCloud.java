@@ -1,12 +1,6 @@
 package dev.handoff.lab.cloud;
 
-import dev.handoff.controller.port.Addresses;
-import dev.handoff.controller.port.ClusterStore;
-import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
-import dev.handoff.controller.port.Journal;
-import dev.handoff.controller.port.NodeChannel;
-import dev.handoff.controller.port.Notifier;
+import dev.handoff.controller.Ports;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.net.Link;
 import java.util.List;
@@ -22,19 +16,7 @@ public interface LabCloud extends AutoCloseable {
    */
   ClusterSpec prepare(ClusterSpec spec);
 
-  ClusterStore store();
-
-  NodeChannel channel();
-
-  Addresses addresses();
-
-  Journal journal();
-
-  Notifier notifier();
-
-  Fence fence();
-
-  Fleet fleet();
+  Ports ports();
 
   /** Returns the transport section of a node's beacon configuration. */
   Map<String, String> transport(ClusterSpec spec, String node);

@@ -7,7 +7,6 @@ import dev.handoff.lab.LabListener;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.lab.client.LabFile;
 import dev.handoff.lab.client.OperatorEndpoint;
-import dev.handoff.lab.cloud.Database;
 import dev.handoff.lab.cloud.EmbeddedCloud;
 import dev.handoff.status.dashboard.DashboardServer;
 import dev.handoff.status.http.LocalHttpServer;
@@ -51,8 +50,7 @@ public final class LabSession implements AutoCloseable {
             spec,
             settings.off(),
             aws == null
-                ? (alerts, urgent, machines) ->
-                    new EmbeddedCloud(Database.inMemory(), server, alerts, urgent, machines)
+                ? (alerts, urgent, machines) -> new EmbeddedCloud(server, alerts, urgent, machines)
                 : aws.factory(listener),
             settings.schedule(),
             listener);

@@ -3,6 +3,7 @@ package dev.handoff.lab.cloud;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -27,8 +28,7 @@ import org.junit.jupiter.api.Test;
 final class BeatEndpointTest {
 
   private final ClusterSpec spec = Samples.spec("web", 2);
-  private final Database database = Database.inMemory();
-  private final EmbeddedNodeChannel channel = new EmbeddedNodeChannel(database);
+  private final MemoryNodeChannel channel = new MemoryNodeChannel();
   private final List<Beat> urgent = new CopyOnWriteArrayList<>();
   private final LocalHttpServer server;
   private final String token;
@@ -42,7 +42,6 @@ final class BeatEndpointTest {
   @AfterEach
   void close() {
     server.close();
-    database.close();
   }
 
   @Test

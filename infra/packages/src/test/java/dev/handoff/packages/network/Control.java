@@ -11,7 +11,6 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
-import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.JournalEntry;
@@ -21,7 +20,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.lab.Evaluations;
-import dev.handoff.lab.cloud.Database;
 import dev.handoff.lab.cloud.EmbeddedCloud;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.status.http.LocalHttpServer;
@@ -41,7 +39,6 @@ final class Control implements AutoCloseable {
   private static final Duration SCHEDULE = Duration.ofSeconds(1);
   private static final int MANY = 10_000;
 
-  private final Database database = Database.inMemory();
   private final String yaml;
   private final LocalHttpServer server;
   private final EmbeddedCloud cloud;
@@ -64,18 +61,9 @@ final class Control implements AutoCloseable {
       throws IOException {
     this.yaml = yaml;
     server = LocalHttpServer.open(wires.store());
-    cloud = new EmbeddedCloud(database, server, alert -> {}, this::urgent, fenced);
-    ports =
-        new Ports(
-            cloud.store(),
-            cloud.channel(),
-            new Fabric(cloud.addresses(), wires, machines),
-            cloud.journal(),
-            cloud.notifier(),
-            cloud.fence(),
-            cloud.fleet(),
-            new SystemTime());
-    evaluations = new Evaluations(new Evaluation(ports), cloud.store(), troubles::add);
+    cloud = new EmbeddedCloud(server, alert -> {}, this::urgent, fenced);
+    ports = cloud.ports().with(new Fabric(cloud.ports().addresses(), wires, machines));
+    evaluations = new Evaluations(new Evaluation(ports), ports.store(), troubles::add);
   }
 
   private void urgent(Beat beat) {
@@ -111,7 +99,7 @@ final class Control implements AutoCloseable {
   }
 
   ClusterRecord record() {
-    if (cloud.store().read("netns") instanceof Reading.Found found) {
+    if (ports.store().read("netns") instanceof Reading.Found found) {
       return found.record();
     }
     throw new AssertionError("there is no record");
@@ -129,7 +117,7 @@ final class Control implements AutoCloseable {
   /** Returns the node that the address points to. */
   String addressAt() {
     ClusterSpec spec = record().spec();
-    return cloud.addresses().locate(spec, spec.addresses().toList()).getFirst().place()
+    return ports.addresses().locate(spec, spec.addresses().toList()).getFirst().place()
             instanceof Place.AtNode at
         ? at.node()
         : "nowhere";

@@ -12,12 +12,9 @@ import dev.handoff.aws.ec2.Ec2Fence;
 import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
-import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
-import dev.handoff.controller.port.Journal;
-import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
@@ -153,27 +150,21 @@ public final class AwsCloud implements LabCloud {
   }
 
   @Override
-  public ClusterStore store() {
-    return new DynamoDbClusterStore(dynamoDb, new Tables(TABLES));
+  public Ports ports() {
+    Tables tables = new Tables(TABLES);
+    ClusterStore store = new DynamoDbClusterStore(dynamoDb, tables);
+    return new Ports(
+        store,
+        new DynamoDbNodeChannel(dynamoDb, settings, time),
+        new Ec2Addresses(ec2, LIMITS, time),
+        new DynamoDbJournal(dynamoDb, tables),
+        notifier(),
+        fence(),
+        new DynamoDbFleet(dynamoDb, tables, store),
+        time);
   }
 
-  @Override
-  public NodeChannel channel() {
-    return new DynamoDbNodeChannel(dynamoDb, settings, time);
-  }
-
-  @Override
-  public Addresses addresses() {
-    return new Ec2Addresses(ec2, LIMITS, time);
-  }
-
-  @Override
-  public Journal journal() {
-    return new DynamoDbJournal(dynamoDb, new Tables(TABLES));
-  }
-
-  @Override
-  public Notifier notifier() {
+  private Notifier notifier() {
     SnsNotifier notifier = new SnsNotifier(sns);
     return (topic, alert) -> {
       Notifier.Delivery delivery = notifier.send(topic, alert);
@@ -185,8 +176,7 @@ public final class AwsCloud implements LabCloud {
   }
 
   /** Returns a fence that kills a node's processes once EC2 reports it off. */
-  @Override
-  public Fence fence() {
+  private Fence fence() {
     Ec2Fence fence = new Ec2Fence(ec2, LIMITS, time);
     return node -> {
       Fence.Fenced fenced = fence.powerOff(node);
@@ -195,11 +185,6 @@ public final class AwsCloud implements LabCloud {
       }
       return fenced;
     };
-  }
-
-  @Override
-  public Fleet fleet() {
-    return new DynamoDbFleet(dynamoDb, new Tables(TABLES), store());
   }
 
   @Override
@@ -221,7 +206,7 @@ public final class AwsCloud implements LabCloud {
         "secret-key",
         AwsApiServer.SECRET_KEY,
         "key",
-        channel().key(spec, known));
+        ports().channel().key(spec, known));
   }
 
   /** Returns the node's own link to DynamoDB, which can be cut. */

@@ -1,4 +1,4 @@
-/** Every port in memory, with faults that a test can script. */
+/** Thread-safe ports in memory. The lab runs on them, and tests extend them with faults. */
 @NullMarked
 package dev.handoff.controller.memory;
 

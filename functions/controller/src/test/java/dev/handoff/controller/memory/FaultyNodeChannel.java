@@ -1,6 +1,5 @@
 package dev.handoff.controller.memory;
 
-import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -8,87 +7,45 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Beats, orders and plans as JSON text by node; {@link #beat} is what a beacon would publish. */
-public final class MemoryNodeChannel implements NodeChannel {
+/** The in-memory channel, with faults that a test can script. */
+public final class FaultyNodeChannel extends MemoryNodeChannel {
 
-  private final Map<String, String> beats = new HashMap<>();
-  private final Map<String, String> orders = new HashMap<>();
-  private final Map<String, Long> revisions = new HashMap<>();
-  private final Map<String, String> plans = new HashMap<>();
   private final Set<String> throttled = new HashSet<>();
   private final Set<String> deaf = new HashSet<>();
   private @Nullable String outage;
 
   @Override
-  public synchronized Map<String, NodeReading> read(ClusterSpec spec) {
-    Map<String, NodeReading> readings = new LinkedHashMap<>();
-    spec.nodes().forEach(node -> readings.put(node.name(), read(spec, node)));
-    return readings;
-  }
-
-  private NodeReading read(ClusterSpec spec, NodeSpec node) {
+  NodeReading read(ClusterSpec spec, NodeSpec node) {
     if (outage != null) {
       return new NodeReading.Unreadable(outage);
     }
-    if (throttled.contains(node.name())) {
-      return new NodeReading.Unreadable("scripted: throttled");
-    }
-    String key = key(spec, node);
-    String beatText = beats.get(key);
-    if (beatText == null) {
-      return new NodeReading.NotHeard();
-    }
-    return NodeReading.of(spec, node, beatText, orders.get(key));
+    return throttled.contains(node.name())
+        ? new NodeReading.Unreadable("scripted: throttled")
+        : super.read(spec, node);
   }
 
   @Override
   public synchronized Sent send(ClusterSpec spec, NodeSpec node, Orders wanted) {
-    String key = key(spec, node);
-    if (refuses(node)) {
-      return new Sent.Failed("scripted: no way to " + key);
-    }
-    String text = Json.write(wanted);
-    if (revisions.getOrDefault(key, Long.MIN_VALUE) >= wanted.revision()) {
-      return text.equals(orders.get(key)) ? new Sent.Done() : new Sent.Superseded();
-    }
-    orders.put(key, text);
-    revisions.put(key, wanted.revision());
-    return new Sent.Done();
+    return refuses(node) ? failed(spec, node) : super.send(spec, node, wanted);
   }
 
   @Override
   public synchronized Sent publish(ClusterSpec spec, NodeSpec node, Plan plan) {
-    if (refuses(node)) {
-      return new Sent.Failed("scripted: no way to " + key(spec, node));
-    }
-    plans.put(key(spec, node), Json.write(plan));
-    return new Sent.Done();
-  }
-
-  @Override
-  public String key(ClusterSpec spec, NodeSpec node) {
-    return spec.cluster() + "/" + node.name();
+    return refuses(node) ? failed(spec, node) : super.publish(spec, node, plan);
   }
 
   @Override
   public synchronized Sent forget(ClusterSpec spec, NodeSpec node) {
-    String key = key(spec, node);
-    if (refuses(node)) {
-      return new Sent.Failed("scripted: no way to " + key);
-    }
-    beats.remove(key);
-    orders.remove(key);
-    revisions.remove(key);
-    plans.remove(key);
-    return new Sent.Done();
+    return refuses(node) ? failed(spec, node) : super.forget(spec, node);
+  }
+
+  private Sent failed(ClusterSpec spec, NodeSpec node) {
+    return new Sent.Failed("scripted: no way to " + key(spec, node));
   }
 
   private boolean refuses(NodeSpec node) {
@@ -97,12 +54,12 @@ public final class MemoryNodeChannel implements NodeChannel {
 
   /** Publishes a beat, as the beacon of the node that it names would. */
   public synchronized void beat(Beat beat) {
-    beats.put(beat.cluster() + "/" + beat.node(), Json.write(beat));
+    beat(key(beat.cluster(), beat.node()), Json.write(beat));
   }
 
   /** Puts any text in place of a node's beat. */
   public synchronized void poisonBeat(ClusterSpec spec, NodeSpec node, String text) {
-    beats.put(key(spec, node), text);
+    beat(key(spec, node), text);
   }
 
   /** Puts any text in place of a node's orders. */
@@ -140,7 +97,7 @@ public final class MemoryNodeChannel implements NodeChannel {
 
   /** The node's plan, as its beacon would fetch it. */
   public synchronized Optional<Plan> plan(ClusterSpec spec, NodeSpec node) {
-    return parsed(plans.get(key(spec, node)), Plan.class);
+    return parsed(planOf(key(spec, node)).orElse(null), Plan.class);
   }
 
   private static <T> Optional<T> parsed(@Nullable String text, Class<T> type) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 
-/** Losses by cluster, and a number of clusters that the test chooses. */
+/** Losses by cluster, and a number of clusters that the caller supplies. */
 public final class MemoryFleet implements Fleet {
 
   private final Map<String, Instant> losses = new TreeMap<>();

@@ -1,6 +1,5 @@
 package dev.handoff.controller.memory;
 
-import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.events.JournalEntry;
 import java.util.Comparator;
@@ -9,27 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** The history of clusters in memory. */
-public final class MemoryJournal implements Journal {
+public class MemoryJournal implements Journal {
 
   private static final Comparator<JournalEntry> ORDER =
       Comparator.comparingLong(JournalEntry::number)
           .thenComparingLong(entry -> entry.at().toEpochMilli());
 
   private final Map<String, SortedSet<JournalEntry>> entries = new HashMap<>();
-  private @Nullable String outage;
 
   @Override
   public synchronized List<JournalEntry> append(List<JournalEntry> more) {
-    requireUp();
     return more.stream().filter(e -> of(e.cluster()).add(e)).toList();
   }
 
   @Override
   public synchronized List<JournalEntry> newest(String cluster, int limit) {
-    requireUp();
     List<JournalEntry> all = all(cluster);
     return List.copyOf(all.subList(Math.max(0, all.size() - limit), all.size()));
   }
@@ -39,18 +34,7 @@ public final class MemoryJournal implements Journal {
     return List.copyOf(of(cluster));
   }
 
-  /** Makes all calls fail with this reason; null ends the outage. */
-  public synchronized void outage(@Nullable String reason) {
-    outage = reason;
-  }
-
   private SortedSet<JournalEntry> of(String cluster) {
     return entries.computeIfAbsent(cluster, name -> new TreeSet<>(ORDER));
-  }
-
-  private void requireUp() {
-    if (outage != null) {
-      throw new CloudUnavailable(outage, new IllegalStateException("scripted"));
-    }
   }
 }

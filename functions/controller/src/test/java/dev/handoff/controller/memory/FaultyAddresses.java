@@ -1,9 +1,7 @@
 package dev.handoff.controller.memory;
 
-import dev.handoff.controller.port.Addresses;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,17 +11,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fake cloud addresses. Each points to a named node or to a foreign target; a route has one target
- * per table. Tests can script the results of the next calls for an address.
+ * The in-memory addresses, with faults. Tests can script the results of the next calls for an
+ * address.
  */
-public final class MemoryAddresses implements Addresses {
+public final class FaultyAddresses extends MemoryAddresses {
 
-  private final Map<String, String> places = new HashMap<>();
   private final Map<String, Deque<Fault>> faults = new HashMap<>();
   private final Set<String> missing = new HashSet<>();
   private final Deque<Runnable> late = new ArrayDeque<>();
@@ -47,43 +42,23 @@ public final class MemoryAddresses implements Addresses {
   public record Call(String address, String node) {}
 
   @Override
-  public synchronized List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-    return addresses.stream().map(a -> new Located(a, place(spec, a))).toList();
-  }
-
-  private Place place(ClusterSpec spec, Address address) {
+  Place place(ClusterSpec spec, Address address) {
     if (outage != null) {
       return new Place.Unreadable(outage);
     }
     if (missing.contains(address.name())) {
       return new Place.Unreadable(address.displayName() + " not found or not permitted");
     }
-    Set<String> found = new TreeSet<>();
-    for (String slot : slots(address)) {
-      found.add(places.getOrDefault(slot, ""));
-    }
-    String first = found.iterator().next();
-    if (found.size() == 1 && first.isEmpty()) {
-      return new Place.Nowhere();
-    }
-    return found.size() == 1 && spec.node(first).isPresent()
-        ? new Place.AtNode(first)
-        : new Place.Elsewhere("at " + String.join(" and ", found));
+    return super.place(spec, address);
   }
 
   @Override
-  public synchronized List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    List<Moved> results = new ArrayList<>();
-    for (Address address : addresses) {
-      results.add(
-          current.getAsBoolean() ? move(address, target.name()) : new Moved.NotCurrent(address));
+  Moved change(ClusterSpec spec, Address address, @Nullable String node) {
+    if (node == null) {
+      releases.add(address.name());
+    } else {
+      calls.add(new Call(address.name(), node));
     }
-    return results;
-  }
-
-  private Moved move(Address address, String node) {
-    calls.add(new Call(address.name(), node));
     if (outage != null) {
       return new Moved.Unknown(address, outage);
     }
@@ -91,71 +66,19 @@ public final class MemoryAddresses implements Addresses {
       return new Moved.Refused(address, address.displayName() + " not found or not permitted");
     }
     Fault fault = faults.computeIfAbsent(address.name(), name -> new ArrayDeque<>()).poll();
-    List<String> slots = slots(address);
+
     switch (fault) {
-      case null -> lead(slots, node);
+      case null -> super.change(spec, address, node);
       case REFUSE -> {
         return new Moved.Refused(address, "scripted: refused");
       }
-      case LOSE_REPLY -> lead(slots, node);
-      case APPLY_LATE -> late.add(() -> lead(slots, node));
-      case PARTIAL -> lead(slots.subList(0, 1), node);
+      case LOSE_REPLY -> super.change(spec, address, node);
+      case APPLY_LATE -> late.add(() -> super.change(spec, address, node));
+      case PARTIAL -> set(spec, slots(address).getFirst(), node);
     }
     return fault == null
         ? new Moved.Accepted(address)
         : new Moved.Unknown(address, "scripted: no reply");
-  }
-
-  @Override
-  public synchronized List<Moved> release(
-      ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    List<Moved> results = new ArrayList<>();
-    for (Address address : addresses) {
-      results.add(current.getAsBoolean() ? release(spec, address) : new Moved.NotCurrent(address));
-    }
-    return results;
-  }
-
-  private Moved release(ClusterSpec spec, Address address) {
-    releases.add(address.name());
-    if (outage != null) {
-      return new Moved.Unknown(address, outage);
-    }
-    if (missing.contains(address.name())) {
-      return new Moved.Refused(address, address.displayName() + " not found or not permitted");
-    }
-    Fault fault = faults.computeIfAbsent(address.name(), name -> new ArrayDeque<>()).poll();
-    List<String> slots = slots(address);
-    switch (fault) {
-      case null -> takeOff(spec, slots);
-      case REFUSE -> {
-        return new Moved.Refused(address, "scripted: refused");
-      }
-      case LOSE_REPLY -> takeOff(spec, slots);
-      case APPLY_LATE -> late.add(() -> takeOff(spec, slots));
-      case PARTIAL -> takeOff(spec, slots.subList(0, 1));
-    }
-    return fault == null
-        ? new Moved.Accepted(address)
-        : new Moved.Unknown(address, "scripted: no reply");
-  }
-
-  private void takeOff(ClusterSpec spec, List<String> slots) {
-    for (String slot : slots) {
-      if (spec.node(places.getOrDefault(slot, "")).isPresent()) {
-        places.remove(slot);
-      }
-    }
-  }
-
-  private void lead(List<String> slots, String node) {
-    slots.forEach(slot -> places.put(slot, node));
-  }
-
-  private static List<String> slots(Address address) {
-    return address instanceof Address.Route route
-        ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
-        : List.of(address.displayName());
   }
 
   @Override
@@ -176,7 +99,7 @@ public final class MemoryAddresses implements Addresses {
 
   /** Points an address to a node or a foreign target, as a user of the cloud's console could. */
   public synchronized void lead(Address address, String where) {
-    lead(slots(address), where);
+    slots(address).forEach(slot -> places.put(slot, where));
   }
 
   /** Takes an address away from wherever it is. */

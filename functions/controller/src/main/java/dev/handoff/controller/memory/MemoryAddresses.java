@@ -1,0 +1,82 @@
+package dev.handoff.controller.memory;
+
+import dev.handoff.controller.port.Addresses;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Simulated cloud addresses. Each points to a node; a route has one target per table. */
+public class MemoryAddresses implements Addresses {
+
+  /** The target of each slot. A slot is an address, or a route in one table. */
+  final Map<String, String> places = new HashMap<>();
+
+  @Override
+  public synchronized List<Located> locate(ClusterSpec spec, List<Address> addresses) {
+    return addresses.stream().map(a -> new Located(a, place(spec, a))).toList();
+  }
+
+  Place place(ClusterSpec spec, Address address) {
+    Set<String> found = new TreeSet<>();
+    for (String slot : slots(address)) {
+      found.add(places.getOrDefault(slot, ""));
+    }
+    String first = found.iterator().next();
+    if (found.size() == 1 && first.isEmpty()) {
+      return new Place.Nowhere();
+    }
+    return found.size() == 1 && spec.node(first).isPresent()
+        ? new Place.AtNode(first)
+        : new Place.Elsewhere("at " + String.join(" and ", found));
+  }
+
+  @Override
+  public synchronized List<Moved> move(
+      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
+    return addresses.stream()
+        .map(a -> current.getAsBoolean() ? change(spec, a, target.name()) : new Moved.NotCurrent(a))
+        .toList();
+  }
+
+  @Override
+  public synchronized List<Moved> release(
+      ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
+    return addresses.stream()
+        .map(a -> current.getAsBoolean() ? change(spec, a, null) : new Moved.NotCurrent(a))
+        .toList();
+  }
+
+  /** Points an address to a node. Null releases it, unless it points outside the cluster. */
+  Moved change(ClusterSpec spec, Address address, @Nullable String node) {
+    slots(address).forEach(slot -> set(spec, slot, node));
+    return new Moved.Accepted(address);
+  }
+
+  void set(ClusterSpec spec, String slot, @Nullable String node) {
+    if (node != null) {
+      places.put(slot, node);
+    } else if (spec.node(places.getOrDefault(slot, "")).isPresent()) {
+      places.remove(slot);
+    }
+  }
+
+  static List<String> slots(Address address) {
+    return address instanceof Address.Route route
+        ? route.tables().stream().map(table -> table + " " + route.destination()).toList()
+        : List.of(address.displayName());
+  }
+
+  /** A call takes effect before it returns. */
+  @Override
+  public Duration lateBound() {
+    return Duration.ofMillis(1);
+  }
+}

@@ -1,0 +1,69 @@
+package dev.handoff.controller.memory;
+
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Stores records as JSON text, so that every use also tests the codec. */
+public class MemoryClusterStore implements ClusterStore {
+
+  private final Map<String, Item> items = new TreeMap<>();
+
+  /** Increases independently of the items, so that no version repeats. */
+  private long version;
+
+  private record Item(long version, String text) {}
+
+  @Override
+  public synchronized Reading read(String cluster) {
+
+    Item item = items.get(cluster);
+    if (item == null) {
+      return new Reading.Absent();
+    }
+    try {
+      ClusterRecord record = Json.read(item.text, ClusterRecord.class);
+      String named = record.spec().cluster();
+      return named.equals(cluster)
+          ? new Reading.Found(item.version, record)
+          : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
+    } catch (MalformedEvent e) {
+      return new Reading.Unreadable("record of cluster " + cluster + ": " + e.getMessage());
+    }
+  }
+
+  @Override
+  public synchronized Commit commit(String cluster, long expected, ClusterRecord next) {
+    return versionOf(cluster) == expected
+        ? new Commit.Committed(put(cluster, Json.write(next)))
+        : new Commit.Conflict();
+  }
+
+  @Override
+  public synchronized Commit remove(String cluster, long expected) {
+    return versionOf(cluster) == expected && items.remove(cluster) != null
+        ? new Commit.Committed(expected)
+        : new Commit.Conflict();
+  }
+
+  @Override
+  public synchronized List<String> clusters() {
+
+    return List.copyOf(items.keySet());
+  }
+
+  /** Stores a text unconditionally, and returns its version. */
+  synchronized long put(String cluster, String text) {
+    items.put(cluster, new Item(++version, text));
+    return version;
+  }
+
+  private long versionOf(String cluster) {
+    Item item = items.get(cluster);
+    return item == null ? 0 : item.version;
+  }
+}

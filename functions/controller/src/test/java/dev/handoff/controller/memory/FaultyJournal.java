@@ -1,0 +1,35 @@
+package dev.handoff.controller.memory;
+
+import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.events.JournalEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The in-memory journal, with an outage that a test can switch on. */
+public final class FaultyJournal extends MemoryJournal {
+
+  private @Nullable String outage;
+
+  @Override
+  public synchronized List<JournalEntry> append(List<JournalEntry> more) {
+    requireUp();
+    return super.append(more);
+  }
+
+  @Override
+  public synchronized List<JournalEntry> newest(String cluster, int limit) {
+    requireUp();
+    return super.newest(cluster, limit);
+  }
+
+  /** Makes all calls fail with this reason; null ends the outage. */
+  public synchronized void outage(@Nullable String reason) {
+    outage = reason;
+  }
+
+  private void requireUp() {
+    if (outage != null) {
+      throw new CloudUnavailable(outage, new IllegalStateException("scripted"));
+    }
+  }
+}
