@@ -15,14 +15,20 @@ public sealed interface ClusterEvent {
    * A spec was stored.
    *
    * @param by the caller, if known
+   * @param created true if this created the cluster; otherwise null
    */
-  record SpecApplied(List<String> changes, @Nullable String by) implements ClusterEvent {
+  record SpecApplied(List<String> changes, @Nullable String by, @Nullable Boolean created)
+      implements ClusterEvent {
     public SpecApplied {
       changes = List.copyOf(changes);
     }
 
     public SpecApplied(List<String> changes) {
-      this(changes, null);
+      this(changes, null, null);
+    }
+
+    public static SpecApplied creation(@Nullable String by) {
+      return new SpecApplied(List.of("cluster created"), by, true);
     }
   }
 

@@ -38,7 +38,7 @@ final class ReplayCommandTest {
   private static final String JOURNAL =
       """
       {"at":"2026-03-02T08:00:00.000Z","event":"spec-applied","number":1,"cluster":"shop",\
-      "changes":["cluster created"]}
+      "changes":["cluster created"],"created":true}
       {"at":"2026-03-02T08:00:04.000Z","event":"node-returned","number":2,"cluster":"shop",\
       "node":"node-a"}
       {"at":"2026-03-02T08:00:04.000Z","event":"node-returned","number":3,"cluster":"shop",\

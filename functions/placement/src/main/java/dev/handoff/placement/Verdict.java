@@ -8,43 +8,53 @@ public sealed interface Verdict {
   /** Describes the verdict. */
   String describe();
 
-  /** It was chosen for its score. */
-  record HighestScore() implements Verdict {
+  /** The node was chosen. */
+  sealed interface Chosen extends Verdict {
+    String why();
+
     @Override
-    public String describe() {
-      return "chosen: highest score";
+    default String describe() {
+      return "chosen: " + why();
+    }
+  }
+
+  /** It was chosen for its score. */
+  record HighestScore() implements Chosen {
+    @Override
+    public String why() {
+      return "highest score";
     }
   }
 
   /** It was chosen among equals because the resource already runs there. */
-  record StaysPut() implements Verdict {
+  record StaysPut() implements Chosen {
     @Override
-    public String describe() {
-      return "chosen: equal score, and it already runs there";
+    public String why() {
+      return "equal score, and it already runs there";
     }
   }
 
   /** It was chosen among equals because it had got fewer resources so far. */
-  record LeastLoaded() implements Verdict {
+  record LeastLoaded() implements Chosen {
     @Override
-    public String describe() {
-      return "chosen: equal score, and has the fewest resources";
+    public String why() {
+      return "equal score, and has the fewest resources";
     }
   }
 
   /** It was chosen among equals by its name. */
-  record FirstByName() implements Verdict {
+  record FirstByName() implements Chosen {
     @Override
-    public String describe() {
-      return "chosen: equal score, and first by name";
+    public String why() {
+      return "equal score, and first by name";
     }
   }
 
   /** Nothing else could take the resource. */
-  record OnlyOneLeft() implements Verdict {
+  record OnlyOneLeft() implements Chosen {
     @Override
-    public String describe() {
-      return "chosen: no other node is eligible";
+    public String why() {
+      return "no other node is eligible";
     }
   }
 

@@ -7,7 +7,6 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.text.Kebab;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +48,7 @@ public record BeatSnapshot(
    */
   public record NodePulse(
       String node,
-      String presence,
+      NodeState presence,
       @Nullable String boot,
       long sequence,
       Duration uptime,
@@ -79,7 +78,7 @@ public record BeatSnapshot(
   }
 
   private static NodePulse of(NodeSpec node, ClusterRecord record, @Nullable NodeReading reading) {
-    String presence = Kebab.of(record.node(node.name()).presence());
+    NodeState presence = NodeState.of(record.node(node.name()).presence());
     return reading instanceof NodeReading.Heard(Beat beat, _)
         ? new NodePulse(
             node.name(), presence, beat.boot(), beat.sequence(), beat.uptime(), beat.urgent())

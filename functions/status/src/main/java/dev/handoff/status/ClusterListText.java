@@ -2,7 +2,6 @@ package dev.handoff.status;
 
 import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.cli.text.Row;
-import dev.handoff.cli.text.Row.Mark;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.Health.Level;
 import dev.handoff.status.Health.Problem;
@@ -40,7 +39,7 @@ public final class ClusterListText {
     for (Line line : sorted) {
       String name = line.view().cluster();
       String padded = name + " ".repeat(width - name.length());
-      rows.add(new Row(mark(line.health().level()), 0, width, padded + words(line)));
+      rows.add(new Row(StatusText.mark(line.health().level()), 0, width, padded + words(line)));
     }
     return rows.stream().flatMap(row -> row.lines(columns, colors).stream()).toList();
   }
@@ -66,14 +65,5 @@ public final class ClusterListText {
 
   private static String where(GroupView group) {
     return group.name() + " on " + (group.owner() == null ? "no node" : group.owner());
-  }
-
-  private static Mark mark(Level level) {
-    return switch (level) {
-      case OK -> Mark.WELL;
-      case DEGRADED, UNKNOWN -> Mark.LOOK;
-      case MOVING -> Mark.MOVING;
-      case DOWN -> Mark.BROKEN;
-    };
   }
 }

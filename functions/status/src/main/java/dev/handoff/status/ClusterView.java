@@ -3,12 +3,13 @@ package dev.handoff.status;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
+import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold why the whole cluster is on hold; null if it is not
  * @param closing the deletion policy; null unless the cluster is being destroyed
  * @param constraints the spec's constraints, one per line
- * @param biases manual moves and bans, and failed starts
+ * @param manualPreferences manual moves and bans, and failed starts
  * @param incidents open incidents
  * @param warnings conditions that need an operator, except those that other members show
  * @param maintenanceUntil when maintenance expires; null if never, or if it is off
@@ -38,7 +39,7 @@ public record ClusterView(
     List<GroupView> groups,
     List<AddressView> addresses,
     List<String> constraints,
-    List<ManualPreference> biases,
+    List<ManualPreference> manualPreferences,
     List<IncidentView> incidents,
     List<Warning> warnings,
     @Nullable Instant maintenanceUntil) {
@@ -48,7 +49,7 @@ public record ClusterView(
     groups = List.copyOf(groups);
     addresses = List.copyOf(addresses);
     constraints = List.copyOf(constraints);
-    biases = List.copyOf(biases);
+    manualPreferences = List.copyOf(manualPreferences);
     incidents = List.copyOf(incidents);
     warnings = List.copyOf(warnings);
   }
@@ -56,18 +57,17 @@ public record ClusterView(
   /**
    * A node.
    *
-   * @param presence unseen, present, silent or left; overdue: its beat is too old or cannot be
-   *     read, and the controller has not declared it silent
    * @param attributes what location rules can ask for: of the spec, and of probes
    * @param lastHeard when an overdue node sent its last beat; otherwise null
    */
   public record NodeView(
       String name,
-      String presence,
+      NodeState presence,
       boolean standby,
       Map<String, String> attributes,
       @Nullable Instant lastHeard) {
-    public NodeView(String name, String presence, boolean standby, Map<String, String> attributes) {
+    public NodeView(
+        String name, NodeState presence, boolean standby, Map<String, String> attributes) {
       this(name, presence, standby, attributes, null);
     }
 
@@ -79,20 +79,19 @@ public record ClusterView(
   /**
    * A group.
    *
-   * @param state active, partial, stopped, moving or held
    * @param owner null if there is none
    * @param detail what it waits for, or why it is stopped or held; may be null
    * @param reasons why each node may not run the stopped group, or why a newly added service has
    *     not started
    * @param members names of its addresses and services, in start order
    * @param managed whether the controller moves it
-   * @param reserve the other nodes that can take over the whole group now
-   * @param barred the other nodes that cannot, and why
+   * @param standbyCandidates the other nodes that can take over the whole group now
+   * @param ineligible the other nodes that cannot, and why
    * @param service whether it is served
    */
   public record GroupView(
       String name,
-      String state,
+      GroupState state,
       @Nullable String owner,
       long epoch,
       @Nullable String detail,
@@ -100,15 +99,15 @@ public record ClusterView(
       List<String> members,
       List<ServiceView> services,
       boolean managed,
-      List<String> reserve,
-      List<BarView> barred,
+      List<String> standbyCandidates,
+      List<IneligibleNode> ineligible,
       ServiceStatus service) {
     public GroupView {
       reasons = List.copyOf(reasons);
       members = List.copyOf(members);
       services = List.copyOf(services);
-      reserve = List.copyOf(reserve);
-      barred = List.copyOf(barred);
+      standbyCandidates = List.copyOf(standbyCandidates);
+      ineligible = List.copyOf(ineligible);
     }
 
     /** Returns the group without the texts that count seconds. */
@@ -118,13 +117,13 @@ public record ClusterView(
           state,
           owner,
           epoch,
-          state.equals("held") ? null : detail,
+          state == GroupState.HELD ? null : detail,
           reasons,
           members,
           services,
           managed,
-          reserve,
-          barred,
+          standbyCandidates,
+          ineligible,
           new ServiceStatus(service.state(), service.node(), null, null, service.outage()));
     }
   }
@@ -135,8 +134,8 @@ public record ClusterView(
    * @param why the reason
    * @param remedies commands that fix it, if any
    */
-  public record BarView(String node, String why, List<String> remedies) {
-    public BarView {
+  public record IneligibleNode(String node, String why, List<String> remedies) {
+    public IneligibleNode {
       remedies = List.copyOf(remedies);
     }
   }
@@ -164,9 +163,9 @@ public record ClusterView(
       String name,
       String kind,
       String node,
-      String state,
+      State state,
       int failCount,
-      String threshold,
+      Score threshold,
       @Nullable Instant lastFailure,
       @Nullable String lastDetail,
       @Nullable Instant expires,
@@ -178,20 +177,25 @@ public record ClusterView(
    * @param kind for example {@code elastic-ip eipalloc-1}
    * @param node the node it points to; null if none of this cluster
    * @param place its location, for display
+   * @param known false if the location could not be read
    * @param url where the lab serves it; null outside the lab
    */
   public record AddressView(
-      String name, String kind, @Nullable String node, String place, @Nullable String url) {}
+      String name,
+      String kind,
+      @Nullable String node,
+      String place,
+      boolean known,
+      @Nullable String url) {}
 
   /**
    * A manual move or ban, or a failed start on a node.
    *
-   * @param kind prefer, move, away, ban or start-failed
    * @param until when it expires; null if never
    * @param lift the command that removes it
    */
   public record ManualPreference(
-      String group, String node, String kind, @Nullable Instant until, String lift) {}
+      String group, String node, Kind kind, @Nullable Instant until, String lift) {}
 
   /**
    * Builds the view.
@@ -223,7 +227,7 @@ public record ClusterView(
         groups.stream().map(GroupView::timeless).toList(),
         addresses,
         constraints,
-        biases,
+        manualPreferences,
         incidents,
         warnings,
         maintenanceUntil);
@@ -232,19 +236,6 @@ public record ClusterView(
   /** Returns whether each group is served, by name. */
   public Map<String, ServiceStatus> service() {
     return groups.stream().collect(Collectors.toMap(GroupView::name, GroupView::service));
-  }
-
-  /** Returns active, partial, stopped, moving or held. */
-  public static String state(Assignment assignment) {
-    if (assignment.hold() != null) {
-      return "held";
-    }
-    return switch (assignment.phase()) {
-      case Phase.Stopped _ -> "stopped";
-      case Phase.PartiallyActive _ -> "partial";
-      case Phase.Settled _ -> "active";
-      case Phase.Releasing _, Phase.Moving _, Phase.Starting _ -> "moving";
-    };
   }
 
   /** Describes an address location. */

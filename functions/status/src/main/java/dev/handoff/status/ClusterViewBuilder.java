@@ -8,6 +8,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
+import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
@@ -24,9 +25,9 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterView.AddressView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.IncidentView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.ManualPreference;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
@@ -93,13 +94,12 @@ final class ClusterViewBuilder {
                 new ManualPreference(
                     constraint.group(),
                     constraint.node(),
-                    Kebab.of(constraint.kind()),
+                    constraint.kind(),
                     constraint.until(),
                     constraint.lift()))
             .toList(),
         record.incidents().stream()
-            .filter(incident -> incident.isOpen() && !incident.about().startsWith("wish "))
-            .filter(incident -> !incident.about().startsWith("warning "))
+            .filter(incident -> incident.isOpen() && !Incidents.isReminder(incident))
             .map(i -> new IncidentView(i.about(), i.id(), i.since(), i.times()))
             .toList(),
         preview.warnings().stream().filter(ClusterViewBuilder::isListed).toList(),
@@ -129,12 +129,12 @@ final class ClusterViewBuilder {
     if (serving.isOverdue(node.name())) {
       return new NodeView(
           node.name(),
-          "overdue",
+          NodeState.OVERDUE,
           known.standby(),
           attributes,
           beat(node.name()).map(Beat::sent).orElse(null));
     }
-    return new NodeView(node.name(), Kebab.of(known.presence()), known.standby(), attributes);
+    return new NodeView(node.name(), NodeState.of(known.presence()), known.standby(), attributes);
   }
 
   private boolean isPresent(String node) {
@@ -157,7 +157,7 @@ final class ClusterViewBuilder {
     }
     return new GroupView(
         group.name(),
-        ClusterView.state(assignment),
+        GroupState.of(assignment),
         assignment.owner(),
         assignment.epoch(),
         detail(group, assignment),
@@ -183,11 +183,11 @@ final class ClusterViewBuilder {
     return !serving.isOverdue(node) && preview.couldTake(group, node);
   }
 
-  private BarView bar(String group, String node) {
+  private IneligibleNode bar(String group, String node) {
     if (serving.isOverdue(node)) {
-      return new BarView(node, "no recent beat", List.of());
+      return new IneligibleNode(node, "no recent beat", List.of());
     }
-    return new BarView(
+    return new IneligibleNode(
         node, String.join("; ", preview.obstacles(group, node)), preview.remedies(group, node));
   }
 
@@ -262,9 +262,9 @@ final class ClusterViewBuilder {
         service.name(),
         SpecSummary.kind(service),
         node.name(),
-        report == null || !heard ? "unknown" : Kebab.of(report.state()),
+        report == null || !heard ? ResourceReport.State.UNKNOWN : report.state(),
         failures.count(),
-        meta.migrationThreshold().toString(),
+        meta.migrationThreshold(),
         failures.last(),
         failures.count() == 0 ? null : failures.detail(),
         failures.count() == 0 ? null : failures.expiry(meta.failureTimeout()),
@@ -288,6 +288,7 @@ final class ClusterViewBuilder {
         Kebab.of(address.getClass()) + " " + address.displayName(),
         node,
         ClusterView.describe(located.place()),
+        !(located.place() instanceof Place.Unreadable),
         urls.get(address.name()));
   }
 }

@@ -53,7 +53,7 @@ public record Health(Level level, List<Problem> troubles) {
         .forEach(warning -> troubles.add(new Problem(Level.DEGRADED, warning.describe())));
     for (GroupView group : view.groups()) {
       of(group).ifPresent(troubles::add);
-      if (group.state().equals("held")) {
+      if (group.state() == GroupState.HELD) {
         troubles.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
       }
     }
@@ -74,7 +74,7 @@ public record Health(Level level, List<Problem> troubles) {
     if (level.compareTo(Level.MOVING) > 0) {
       return Optional.of(new Problem(level, service.sentence(name)));
     }
-    if (group.state().equals("moving")) {
+    if (group.state() == GroupState.MOVING) {
       return Optional.of(new Problem(Level.MOVING, name + " moves" + why));
     }
     if (level == Level.MOVING) {
@@ -104,14 +104,15 @@ public record Health(Level level, List<Problem> troubles) {
           new Problem(
               Level.DEGRADED, group.service().sentence(group.name()) + ", which does not own it"));
     }
-    if (group.state().equals("partial")) {
+    if (group.state() == GroupState.PARTIAL) {
       return Optional.empty(); // The spec stops the rest.
     }
     if (!group.reasons().isEmpty()) {
       String waits = group.reasons().getFirst();
       return Optional.of(new Problem(Level.DEGRADED, group.name() + ": " + waits));
     }
-    boolean alone = group.reserve().isEmpty() && group.managed() && !group.barred().isEmpty();
+    boolean alone =
+        group.standbyCandidates().isEmpty() && group.managed() && !group.ineligible().isEmpty();
     return alone
         ? Optional.of(
             new Problem(
@@ -121,18 +122,18 @@ public record Health(Level level, List<Problem> troubles) {
 
   private static Optional<Problem> of(NodeView node) {
     return switch (node.presence()) {
-      case "present" ->
+      case PRESENT ->
           node.standby()
               ? Optional.of(
                   new Problem(
                       Level.DEGRADED,
                       node.name() + " is on standby until 'handoff online " + node.name() + "'"))
               : Optional.empty();
-      case "overdue" ->
-          Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent beat"));
-      case "silent" -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
-      case "left" -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
-      default -> Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a beat"));
+      case OVERDUE -> Optional.of(new Problem(Level.DEGRADED, node.name() + " has no recent beat"));
+      case SILENT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is UNREACHABLE"));
+      case LEFT -> Optional.of(new Problem(Level.DEGRADED, node.name() + " is shut down"));
+      case UNSEEN ->
+          Optional.of(new Problem(Level.DEGRADED, node.name() + " has never sent a beat"));
     };
   }
 }

@@ -1,6 +1,8 @@
 package dev.handoff.status;
 
 import dev.handoff.cli.text.Row.Mark;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterView.AddressView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.ServiceView;
@@ -15,7 +17,8 @@ import java.util.stream.Collectors;
 /** Describes the addresses and services of groups. */
 final class MemberText {
 
-  private static final Set<String> ACTIVE_STATES = Set.of("running", "starting", "stopping");
+  private static final Set<State> ACTIVE_STATES =
+      Set.of(State.RUNNING, State.STARTING, State.STOPPING);
 
   private final ClusterView view;
 
@@ -42,24 +45,24 @@ final class MemberText {
     if (owner == null) {
       return Mark.NONE;
     }
-    boolean active = group.state().equals("active");
+    boolean active = group.state() == GroupState.ACTIVE;
     Optional<AddressView> address = address(name);
     if (address.isPresent()) {
       boolean there = owner.equals(address.get().node());
-      boolean asked = !address.get().place().startsWith("not known");
+      boolean asked = address.get().known();
       return there ? Mark.WELL : active ? (asked ? Mark.BROKEN : Mark.LOOK) : Mark.MOVING;
     }
-    String state =
+    State state =
         services(group, name).stream()
             .filter(s -> s.node().equals(owner))
             .map(ServiceView::state)
             .findFirst()
-            .orElse("stopped");
+            .orElse(State.STOPPED);
     return switch (state) {
-      case "running" -> Mark.WELL;
-      case "failed" -> Mark.BROKEN;
-      case "starting", "stopping" -> Mark.MOVING;
-      default -> active ? Mark.LOOK : Mark.NONE;
+      case RUNNING -> Mark.WELL;
+      case FAILED -> Mark.BROKEN;
+      case STARTING, STOPPING -> Mark.MOVING;
+      case STOPPED, UNKNOWN -> active ? Mark.LOOK : Mark.NONE;
     };
   }
 
@@ -75,8 +78,8 @@ final class MemberText {
   private static String onMachine(GroupView group, String address) {
     return group.services().stream()
         .filter(s -> s.name().equals(address) && s.node().equals(group.owner()))
-        .filter(s -> !s.state().equals("running"))
-        .map(s -> "  on the interface: " + s.state())
+        .filter(s -> s.state() != State.RUNNING)
+        .map(s -> "  on the interface: " + Kebab.of(s.state()))
         .findFirst()
         .orElse("");
   }
@@ -86,7 +89,8 @@ final class MemberText {
     Map<String, List<String>> nodes = new TreeMap<>();
     all.stream()
         .filter(s -> ACTIVE_STATES.contains(s.state()) || isUnknown(s))
-        .forEach(s -> nodes.computeIfAbsent(s.state(), key -> new ArrayList<>()).add(s.node()));
+        .forEach(s ->
+            nodes.computeIfAbsent(Kebab.of(s.state()), key -> new ArrayList<>()).add(s.node()));
     String there =
         nodes.entrySet().stream()
             .map(state -> state.getKey() + " on " + String.join(", ", state.getValue()))
@@ -94,7 +98,7 @@ final class MemberText {
     return !there.isEmpty()
         ? there
         : all.stream()
-            .filter(s -> s.node().equals(group.owner()) && s.state().equals("failed"))
+            .filter(s -> s.node().equals(group.owner()) && s.state() == State.FAILED)
             .map(s -> "FAILED on " + s.node())
             .findFirst()
             .orElse("stopped");
@@ -102,10 +106,10 @@ final class MemberText {
 
   /** Ignores offline nodes, whose services are expected to be unknown. */
   boolean isUnknown(ServiceView service) {
-    return service.state().equals("unknown")
+    return service.state() == State.UNKNOWN
         && view.nodes().stream()
             .anyMatch(n ->
                 n.name().equals(service.node())
-                    && Set.of("present", "overdue").contains(n.presence()));
+                    && Set.of(NodeState.PRESENT, NodeState.OVERDUE).contains(n.presence()));
   }
 }

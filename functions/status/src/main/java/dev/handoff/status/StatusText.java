@@ -7,12 +7,15 @@ import static dev.handoff.cli.text.RelativeTime.since;
 import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.cli.text.Row;
 import dev.handoff.cli.text.Row.Mark;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.status.ClusterView.BarView;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.Meta;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.IncidentView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.ManualPreference;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
@@ -82,7 +85,7 @@ public final class StatusText {
     section("Failed actions", services().flatMap(service -> failed(service).stream()));
     section("Warnings", services().filter(StatusText::hasWarning).map(this::warning));
     section("Constraints", view.constraints().stream().map(line -> row(Mark.NONE, 0, line)));
-    section("Manual moves and bans", view.biases().stream().map(this::manualConstraint));
+    section("Manual moves and bans", view.manualPreferences().stream().map(this::manualConstraint));
     return rows;
   }
 
@@ -95,7 +98,8 @@ public final class StatusText {
     if (!stopped.isEmpty()) {
       return ", stopped by the spec: " + String.join(", ", stopped);
     }
-    boolean reserves = view.groups().stream().noneMatch(group -> group.reserve().isEmpty());
+    boolean reserves =
+        view.groups().stream().noneMatch(group -> group.standbyCandidates().isEmpty());
     return ", everything is served" + (reserves ? " and can fail over" : "");
   }
 
@@ -107,7 +111,7 @@ public final class StatusText {
     }
   }
 
-  private static Mark mark(Health.Level level) {
+  static Mark mark(Health.Level level) {
     return switch (level) {
       case OK -> Mark.WELL;
       case DEGRADED, UNKNOWN -> Mark.LOOK;
@@ -127,16 +131,16 @@ public final class StatusText {
   private Row node(NodeView node) {
     String presence =
         switch (node.presence()) {
-          case "present" -> "online";
-          case "overdue" -> "NO RECENT BEAT";
-          case "silent" -> "UNREACHABLE";
-          case "left" -> "offline: it was shut down";
-          default -> "never seen";
+          case PRESENT -> "online";
+          case OVERDUE -> "NO RECENT BEAT";
+          case SILENT -> "UNREACHABLE";
+          case LEFT -> "offline: it was shut down";
+          case UNSEEN -> "never seen";
         };
     Mark mark =
         switch (node.presence()) {
-          case "present" -> node.standby() ? Mark.LOOK : Mark.WELL;
-          case "silent" -> Mark.BROKEN;
+          case PRESENT -> node.standby() ? Mark.LOOK : Mark.WELL;
+          case SILENT -> Mark.BROKEN;
           default -> Mark.LOOK;
         };
     return named(mark, node.name(), node.standby() ? presence + ", standby" : presence);
@@ -147,11 +151,14 @@ public final class StatusText {
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.service();
     Mark mark = service.outage() == Outage.INTENDED ? Mark.NONE : mark(Health.level(service));
-    String state = group.state().equals("active") && !service.isServed() ? "placed" : group.state();
+    String state =
+        group.state() == GroupState.ACTIVE && !service.isServed()
+            ? "placed"
+            : group.state().toString();
     List<Row> all = new ArrayList<>();
     String managed = group.managed() ? "" : " (not managed)";
     all.add(named(mark, group.name(), state + where + managed + why));
-    if (!service.isServed() || !state.equals("active")) {
+    if (!service.isServed() || group.state() != GroupState.ACTIVE) {
       Instant start = service.isServed() ? null : service.since();
       all.add(
           named(
@@ -169,28 +176,28 @@ public final class StatusText {
 
   /** Lists the nodes that can take over, and why the others cannot. */
   private List<Row> reserve(GroupView group) {
-    int others = group.reserve().size() + group.barred().size();
-    if (group.owner() == null || !group.managed() || group.state().equals("partial")) {
+    int others = group.standbyCandidates().size() + group.ineligible().size();
+    if (group.owner() == null || !group.managed() || group.state() == GroupState.PARTIAL) {
       return List.of();
     }
     List<Row> all = new ArrayList<>();
     String nodes = others == 1 ? " other node can take over" : " other nodes can take over";
-    if (group.reserve().isEmpty()) {
+    if (group.standbyCandidates().isEmpty()) {
       String none =
           others == 0
               ? "none: there is no other node"
               : "no other node can take over (" + others + " checked)";
       all.add(named(others == 0 ? Mark.NONE : Mark.LOOK, "  takeover", none));
     } else {
-      String names = String.join(", ", group.reserve());
-      String counted = group.reserve().size() + " of " + others + nodes + ": " + names;
+      String names = String.join(", ", group.standbyCandidates());
+      String counted = group.standbyCandidates().size() + " of " + others + nodes + ": " + names;
       all.add(named(Mark.WELL, "  takeover", counted));
     }
-    group.barred().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + barred(bar))));
+    group.ineligible().forEach(bar -> all.add(row(Mark.NONE, 4, "- " + ineligible(bar))));
     return all;
   }
 
-  private static String barred(BarView bar) {
+  private static String ineligible(IneligibleNode bar) {
     String end =
         bar.remedies().isEmpty() ? "" : " (fix: " + String.join(", ", bar.remedies()) + ")";
     return bar.node() + ": " + bar.why() + end;
@@ -225,22 +232,16 @@ public final class StatusText {
     Instant expires = service.expires();
     String end = expires == null ? "" : ", expires in " + left(view.at(), expires);
     return named(
-        reachedThreshold(service) ? Mark.BROKEN : Mark.LOOK,
+        fatal || Meta.isAtThreshold(service.failCount(), service.threshold().value())
+            ? Mark.BROKEN
+            : Mark.LOOK,
         service.node(),
         "%s: %s of %s%s%s".formatted(service.name(), count, service.threshold(), last, end));
   }
 
-  private static boolean reachedThreshold(ServiceView service) {
-    if (service.failCount() >= ResourceReport.FATAL) {
-      return true;
-    }
-    return service.threshold().matches("[1-9][0-9]{0,6}")
-        && service.failCount() >= Integer.parseInt(service.threshold());
-  }
-
   /** Returns the current failure, or else the last counted one. */
   private Optional<Row> failed(ServiceView service) {
-    boolean now = service.state().equals("failed") || members.isUnknown(service);
+    boolean now = service.state() == State.FAILED || members.isUnknown(service);
     String detail = now ? service.detail() : service.failCount() > 0 ? service.lastDetail() : null;
     return Optional.ofNullable(detail)
         .map(text ->
@@ -251,7 +252,7 @@ public final class StatusText {
   private static boolean hasWarning(ServiceView service) {
     return service.detail() != null
         && service.failCount() == 0
-        && List.of("running", "stopped").contains(service.state());
+        && List.of(State.RUNNING, State.STOPPED).contains(service.state());
   }
 
   private Row warning(ServiceView service) {
@@ -262,15 +263,15 @@ public final class StatusText {
   private Row manualConstraint(ManualPreference preference) {
     String description =
         switch (preference.kind()) {
-          case "prefer" -> "prefers " + preference.node() + " since a move";
-          case "move" -> "asked to move to " + preference.node();
-          case "away" -> "asked to leave " + preference.node();
-          case "ban" -> "BANNED from " + preference.node();
-          default -> "did not start on " + preference.node();
+          case PREFER -> "prefers " + preference.node() + " since a move";
+          case MOVE -> "asked to move to " + preference.node();
+          case AWAY -> "asked to leave " + preference.node();
+          case BAN -> "BANNED from " + preference.node();
+          case START_FAILED -> "did not start on " + preference.node();
         };
     Instant until = preference.until();
     String end = until == null ? "no end" : left(view.at(), until) + " left";
-    boolean against = preference.kind().equals("ban") || preference.kind().equals("start-failed");
+    boolean against = preference.kind() == Kind.BAN || preference.kind() == Kind.START_FAILED;
     return named(
         against ? Mark.LOOK : Mark.NONE,
         preference.group(),

@@ -50,7 +50,7 @@ class ClusterViewBuilderTest {
   void waitsForANodeThatHasNotReported() {
     GroupView front = front(Presence.PRESENT, beat());
 
-    assertEquals("active", front.state());
+    assertEquals(GroupState.ACTIVE, front.state());
     assertEquals(
         List.of("worker waits: node-b has not reported yet whether it runs there"),
         front.reasons());

@@ -24,7 +24,7 @@ final class HistoryTextTest {
 
   private static final Instant NOW = Views.NOW;
   private static final JournalEntry APPLIED =
-      entry(1, 90_000, new ClusterEvent.SpecApplied(List.of("cluster created")));
+      entry(1, 90_000, ClusterEvent.SpecApplied.creation(null));
   private static final JournalEntry FAILED =
       entry(2, 300, new ClusterEvent.ResourceFailed("httpd", "srv-lb01", 2, 2, "killed"));
   private static final JournalEntry BEGUN =

@@ -109,7 +109,7 @@ final class ScreensTest {
               view.groups(),
               view.addresses(),
               view.constraints(),
-              view.biases(),
+              view.manualPreferences(),
               view.incidents(),
               List.of(),
               null);

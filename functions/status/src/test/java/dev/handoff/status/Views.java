@@ -1,12 +1,15 @@
 package dev.handoff.status;
 
 import dev.handoff.controller.explain.Answer;
+import dev.handoff.controller.record.OperatorConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.spec.Score;
 import dev.handoff.status.ClusterView.AddressView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.IncidentView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.ManualPreference;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
@@ -22,10 +25,18 @@ public enum Views {
     public ClusterView view() {
       return cluster(
           null,
-          List.of(node("srv-lb01", "present", false), node("srv-lb02", "present", false)),
+          List.of(
+              node("srv-lb01", NodeState.PRESENT, false),
+              node("srv-lb02", NodeState.PRESENT, false)),
           List.of(
               forgiven(
-                  front("active", "srv-lb01", null, List.of("srv-lb02"), List.of(), "running"))),
+                  front(
+                      GroupState.ACTIVE,
+                      "srv-lb01",
+                      null,
+                      List.of("srv-lb02"),
+                      List.of(),
+                      State.RUNNING))),
           "srv-lb01",
           List.of(),
           List.of());
@@ -36,27 +47,29 @@ public enum Views {
     public ClusterView view() {
       return cluster(
           null,
-          List.of(node("srv-lb01", "present", false), node("srv-lb02", "present", false)),
+          List.of(
+              node("srv-lb01", NodeState.PRESENT, false),
+              node("srv-lb02", NodeState.PRESENT, false)),
           List.of(
               front(
-                  "active",
+                  GroupState.ACTIVE,
                   "srv-lb02",
                   null,
                   List.of(),
                   List.of(
-                      new BarView(
+                      new IneligibleNode(
                           "srv-lb01",
                           "httpd failed 2 of 2; ban cli-ban-front-on-srv-lb01 until"
                               + " 2026-01-01T04:00:00Z",
                           List.of(
                               "handoff cleanup front srv-lb01", "handoff clear front srv-lb01"))),
-                  "running")),
+                  State.RUNNING)),
           "srv-lb02",
           List.of(
               new ManualPreference(
                   "front",
                   "srv-lb01",
-                  "ban",
+                  Kind.BAN,
                   NOW.plusSeconds(3_540),
                   "handoff clear front srv-lb01")),
           List.of());
@@ -67,15 +80,17 @@ public enum Views {
     public ClusterView view() {
       return cluster(
           null,
-          List.of(node("srv-lb01", "silent", false), node("srv-lb02", "present", false)),
+          List.of(
+              node("srv-lb01", NodeState.SILENT, false),
+              node("srv-lb02", NodeState.PRESENT, false)),
           List.of(
               front(
-                  "moving",
+                  GroupState.MOVING,
                   "srv-lb02",
                   "starting services: srv-lb01 is unreachable",
                   List.of(),
-                  List.of(new BarView("srv-lb01", "silent", List.of())),
-                  "starting")),
+                  List.of(new IneligibleNode("srv-lb01", "silent", List.of())),
+                  State.STARTING)),
           "srv-lb02",
           List.of(),
           List.of(
@@ -88,11 +103,12 @@ public enum Views {
     public ClusterView view() {
       return cluster(
           null,
-          List.of(node("srv-lb01", "present", false), node("srv-lb02", "left", false)),
+          List.of(
+              node("srv-lb01", NodeState.PRESENT, false), node("srv-lb02", NodeState.LEFT, false)),
           List.of(
               new GroupView(
                   "front",
-                  "stopped",
+                  GroupState.STOPPED,
                   null,
                   9,
                   "no node may run it",
@@ -100,15 +116,15 @@ public enum Views {
                       "srv-lb01: httpd failed 2 of 2 (ended by: handoff cleanup front srv-lb01)",
                       "srv-lb02: shut down"),
                   List.of("eip", "httpd"),
-                  services("stopped"),
+                  services(State.STOPPED),
                   true,
                   List.of(),
                   List.of(
-                      new BarView(
+                      new IneligibleNode(
                           "srv-lb01",
                           "httpd failed 2 of 2",
                           List.of("handoff cleanup front srv-lb01")),
-                      new BarView("srv-lb02", "shut down", List.of())),
+                      new IneligibleNode("srv-lb02", "shut down", List.of())),
                   ServiceStatus.notServed(null, "eip points to no node"))),
           null,
           List.of(),
@@ -120,12 +136,21 @@ public enum Views {
     public ClusterView view() {
       return cluster(
           "every node is unreachable, so nothing is moved until one reports again",
-          List.of(node("srv-lb01", "present", true), node("srv-lb02", "present", false)),
-          List.of(front("active", "srv-lb01", null, List.of("srv-lb02"), List.of(), "unknown")),
+          List.of(
+              node("srv-lb01", NodeState.PRESENT, true),
+              node("srv-lb02", NodeState.PRESENT, false)),
+          List.of(
+              front(
+                  GroupState.ACTIVE,
+                  "srv-lb01",
+                  null,
+                  List.of("srv-lb02"),
+                  List.of(),
+                  State.UNKNOWN)),
           "srv-lb01",
           List.of(
               new ManualPreference(
-                  "front", "srv-lb01", "prefer", null, "handoff clear front srv-lb01")),
+                  "front", "srv-lb01", Kind.PREFER, null, "handoff clear front srv-lb01")),
           List.of(new IncidentView("cluster", "web-40-mjve7xtk", NOW.minusSeconds(7_300), 1)));
     }
   };
@@ -141,7 +166,7 @@ public enum Views {
       List<NodeView> nodes,
       List<GroupView> groups,
       @Nullable String address,
-      List<ManualPreference> biases,
+      List<ManualPreference> manualPreferences,
       List<IncidentView> incidents) {
     return new ClusterView(
         "web",
@@ -157,27 +182,28 @@ public enum Views {
                 "elastic-ip eipalloc-0a1b2c3d4e5f60718",
                 address,
                 address == null ? "nowhere" : "at " + address,
+                true,
                 null)),
         List.of(
             "front on srv-lb01: +50",
             "front where not defined default_ping_set or default_ping_set < 1000: -INFINITY"),
-        biases,
+        manualPreferences,
         incidents,
         List.of(),
         null);
   }
 
-  private static NodeView node(String name, String presence, boolean standby) {
+  private static NodeView node(String name, NodeState presence, boolean standby) {
     return new NodeView(name, presence, standby, Map.of("default_ping_set", "1000"));
   }
 
   private static GroupView front(
-      String state,
+      GroupState state,
       String owner,
       @Nullable String detail,
       List<String> reserve,
-      List<BarView> barred,
-      String service) {
+      List<IneligibleNode> ineligible,
+      State service) {
     return new GroupView(
         "front",
         state,
@@ -189,10 +215,10 @@ public enum Views {
         services(service).stream().map(s -> s.node().equals(owner) ? s : stopped(s)).toList(),
         true,
         reserve,
-        barred,
+        ineligible,
         switch (service) {
-          case "running" -> ServiceStatus.served(owner);
-          case "starting" ->
+          case RUNNING -> ServiceStatus.served(owner);
+          case STARTING ->
               ServiceStatus.unknown(owner, "httpd is starting on " + owner).as(Outage.TRANSIENT);
           default ->
               ServiceStatus.unknown(
@@ -211,8 +237,8 @@ public enum Views {
         group.members(),
         group.services().stream().map(Views::forgiven).toList(),
         group.managed(),
-        group.reserve(),
-        group.barred(),
+        group.standbyCandidates(),
+        group.ineligible(),
         group.service());
   }
 
@@ -223,7 +249,7 @@ public enum Views {
         service.node(),
         service.state(),
         0,
-        "2",
+        new Score(2),
         null,
         null,
         null,
@@ -235,7 +261,7 @@ public enum Views {
         service.name(),
         service.kind(),
         service.node(),
-        "stopped",
+        State.STOPPED,
         service.failCount(),
         service.threshold(),
         service.lastFailure(),
@@ -244,7 +270,7 @@ public enum Views {
         null);
   }
 
-  private static List<ServiceView> services(String state) {
+  private static List<ServiceView> services(State state) {
     return List.of(
         new ServiceView(
             "httpd",
@@ -252,13 +278,13 @@ public enum Views {
             "srv-lb01",
             state,
             2,
-            "2",
+            new Score(2),
             NOW.minusSeconds(500),
             "http://127.0.0.1/server-status answered 503 Service Unavailable within 3 s",
             NOW.plusSeconds(100),
             null),
         new ServiceView(
-            "httpd", "systemd httpd", "srv-lb02", state, 0, "2", null, null, null, null));
+            "httpd", "systemd httpd", "srv-lb02", state, 0, new Score(2), null, null, null, null));
   }
 
   /** Returns the controller's placement explanation. */

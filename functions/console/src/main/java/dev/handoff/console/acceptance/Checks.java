@@ -149,11 +149,13 @@ final class Checks {
     }
   }
 
-  /** Finds a subject such as {@code front moved node-a -> node-b}. */
+  /** Finds the subject of an alert about the group on its new node. */
   private Poller.PollResult<String> alertAbout(Failover failover) throws ClusterClientException {
-    List<String> arrived = testbed.alerts().orElse(List.of());
+    var arrived = testbed.alerts().orElse(List.of());
     return arrived.stream()
-        .filter(subject -> subject.contains("-> " + failover.to()))
+        .filter(alert -> "owner-changed".equals(alert.attributes().get("event")))
+        .filter(alert -> failover.to().equals(alert.attributes().get("node")))
+        .map(Testbed.ReceivedAlert::subject)
         .findFirst()
         .map(Poller.PollResult::found)
         .orElseGet(() -> Poller.PollResult.missing("arrived: " + arrived));

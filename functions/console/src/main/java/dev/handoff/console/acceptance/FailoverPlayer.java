@@ -10,6 +10,7 @@ import dev.handoff.events.spec.Lifetime;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
 import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.GroupState;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,11 +54,11 @@ final class FailoverPlayer {
   private Poller.PollResult<GroupView> healthy() throws ClusterClientException {
     ClusterView view = testbed.controller().status();
     GroupView group = view.groups().getFirst();
-    if (!group.state().equals("active") || group.owner() == null) {
+    if (group.state() != GroupState.ACTIVE || group.owner() == null) {
       return Poller.PollResult.missing(group.name() + " is " + group.state());
     }
-    if (group.reserve().isEmpty()) {
-      return Poller.PollResult.missing("no other node could take over " + group.barred());
+    if (group.standbyCandidates().isEmpty()) {
+      return Poller.PollResult.missing("no other node could take over " + group.ineligible());
     }
     for (AddressView address : view.addresses()) {
       if (!group.owner().equals(address.node())) {
@@ -108,7 +109,8 @@ final class FailoverPlayer {
     Instant now = time.now();
     testbed
         .controller()
-        .operate(new OperatorCommand.Move(group.name(), group.reserve().getFirst(), MOVE));
+        .operate(
+            new OperatorCommand.Move(group.name(), group.standbyCandidates().getFirst(), MOVE));
     return now;
   }
 

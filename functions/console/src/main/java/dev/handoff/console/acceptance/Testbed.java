@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 /** The running cluster of an acceptance run, with fault injection. */
 public interface Testbed extends AutoCloseable {
 
+  /** A message of the alert topic. Its attributes are empty if the controller did not send it. */
+  record ReceivedAlert(String subject, Map<String, String> attributes) {}
+
   /** Returns the controller's client. */
   ClusterClient controller();
 
@@ -37,7 +40,7 @@ public interface Testbed extends AutoCloseable {
    * Returns the subjects of alerts received since the last call, or empty if a run cannot receive
    * alerts on this cloud.
    */
-  Optional<List<String>> alerts() throws ClusterClientException;
+  Optional<List<ReceivedAlert>> alerts() throws ClusterClientException;
 
   /** Runs the cloud-specific checks. Requires a working cluster. */
   void checkCloud(Consumer<CheckResult> results) throws ClusterClientException;

@@ -7,7 +7,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
-import java.util.ArrayList;
+import dev.handoff.events.spec.SortedCopy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param items the resources that EC2 returned, by id
  * @param unread one error for each kind that could not be read
  */
-record Network(Map<String, Item> items, List<String> unread) {
+record Network(Map<String, Item> items, Map<String, String> unread) {
 
   /** The maximum number of values per filter. */
   private static final int VALUES_PER_FILTER = 200;
 
   Network {
     items = Map.copyOf(items);
-    unread = List.copyOf(unread);
+    unread = SortedCopy.of(unread);
   }
 
   /**
@@ -48,13 +48,13 @@ record Network(Map<String, Item> items, List<String> unread) {
 
   /** Returns whether a kind could be read. */
   boolean wasRead(String kind) {
-    return unread.stream().noneMatch(line -> line.startsWith("Describe" + kind));
+    return !unread.containsKey(kind);
   }
 
   /** Queries EC2, with one call per resource kind in the spec. */
   static Network read(Ec2Query ec2, ClusterSpec spec) {
     Map<String, Item> items = new HashMap<>();
-    List<String> unread = new ArrayList<>();
+    Map<String, String> unread = new HashMap<>();
     List<Address> addresses = spec.addresses().toList();
     if (!addresses.isEmpty()) {
       Stream<@Nullable String> interfaces = spec.nodes().stream().map(NodeSpec::networkInterface);
@@ -102,7 +102,7 @@ record Network(Map<String, Item> items, List<String> unread) {
       String filter,
       Stream<@Nullable String> wanted,
       Map<String, Item> items,
-      List<String> unread) {
+      Map<String, String> unread) {
     List<String> ids = wanted.flatMap(Stream::ofNullable).distinct().toList();
     for (int from = 0; from < ids.size(); from += VALUES_PER_FILTER) {
       int to = Math.min(from + VALUES_PER_FILTER, ids.size());
@@ -124,7 +124,7 @@ record Network(Map<String, Item> items, List<String> unread) {
       Kind kind,
       Map<String, String> parameters,
       Map<String, Item> items,
-      List<String> unread) {
+      Map<String, String> unread) {
     String action = "Describe" + kind.name;
     switch (ec2.call(action, parameters)) {
       case Reply.Success success ->
@@ -134,8 +134,8 @@ record Network(Map<String, Item> items, List<String> unread) {
                       ? item.items("instancesSet").stream()
                       : Stream.of(item))
               .forEach(item -> items.put(item.text(kind.id), item(kind.name, item)));
-      case Reply.Failure failure -> unread.add(failure.describe(action));
-      case Reply.Silence silence -> unread.add(silence.detail());
+      case Reply.Failure failure -> unread.put(kind.name, failure.describe(action));
+      case Reply.Silence silence -> unread.put(kind.name, silence.detail());
     }
   }
 

@@ -44,6 +44,7 @@ final class NetworkChecks {
   private void check() {
     network
         .unread()
+        .values()
         .forEach(why ->
             checks.add(
                 Check.warn(

@@ -10,9 +10,11 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.GroupState;
+import dev.handoff.status.NodeState;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.net.URI;
@@ -87,19 +89,22 @@ public final class Drill {
             reasons.add(
                 "it was manually moved to %s ('%s' undoes that)"
                     .formatted(manualMove.node(), manualMove.lift())));
-    String to = node == null && !group.reserve().isEmpty() ? group.reserve().getFirst() : node;
+    String to =
+        node == null && !group.standbyCandidates().isEmpty()
+            ? group.standbyCandidates().getFirst()
+            : node;
     if (to == null) {
       reasons.add("no other node could take " + group.name() + ineligibleReasons(group));
     } else if (to.equals(group.owner())) {
       reasons.add(group.name() + " is on " + to + " already");
-    } else if (!group.reserve().contains(to)) {
+    } else if (!group.standbyCandidates().contains(to)) {
       reasons.add(to + " could not take " + group.name() + ineligibleReasons(group, to));
     }
     if (!reasons.isEmpty()) {
       throw new ClusterClientException(
           "no drill, and nothing was changed: " + String.join("; ", reasons), true);
     }
-    int online = (int) view.nodes().stream().filter(n -> n.presence().equals("present")).count();
+    int online = (int) view.nodes().stream().filter(n -> n.presence() == NodeState.PRESENT).count();
     return new Exercise(
         group.name(),
         Objects.requireNonNull(group.owner()),
@@ -142,27 +147,28 @@ public final class Drill {
     if (view.hold() != null) {
       problems.add("the cluster is on hold: " + view.hold());
     }
-    if (!group.state().equals("active") || group.owner() == null) {
+    if (group.state() != GroupState.ACTIVE || group.owner() == null) {
       problems.add(group.name() + " is " + group.state() + ", not active");
     } else if (!group.service().isServed()) {
       problems.add(group.service().sentence(group.name()));
     }
     view.nodes().stream()
-        .filter(node -> node.presence().equals("silent"))
+        .filter(node -> node.presence() == NodeState.SILENT)
         .map(NodeView::name)
         .forEach(node -> problems.add(node + " is unreachable"));
     return problems;
   }
 
   private static String ineligibleReasons(GroupView group) {
-    List<String> why = group.barred().stream().map(bar -> bar.node() + ": " + bar.why()).toList();
+    List<String> why =
+        group.ineligible().stream().map(bar -> bar.node() + ": " + bar.why()).toList();
     return why.isEmpty() ? "" : " (" + String.join("; ", why) + ")";
   }
 
   private static String ineligibleReasons(GroupView group, String node) {
-    return group.barred().stream()
+    return group.ineligible().stream()
         .filter(bar -> bar.node().equals(node))
-        .map(BarView::why)
+        .map(IneligibleNode::why)
         .findFirst()
         .map(why -> ": " + why)
         .orElse(": there is no such node");

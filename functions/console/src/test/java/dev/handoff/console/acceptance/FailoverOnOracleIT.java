@@ -106,7 +106,7 @@ final class FailoverOnOracleIT {
     }
 
     @Override
-    public Optional<List<String>> alerts() {
+    public Optional<List<ReceivedAlert>> alerts() {
       return Optional.empty();
     }
 

@@ -58,7 +58,7 @@ final class NetworkChecksTest {
 
   private List<Check> checks(Address... addresses) {
     ClusterSpec spec = Samples.spec("web", NODES, List.of(addresses));
-    return NetworkChecks.of(spec, new Network(items, List.of()), "prod");
+    return NetworkChecks.of(spec, new Network(items, Map.of()), "prod");
   }
 
   private static Address eip() {
@@ -163,7 +163,11 @@ final class NetworkChecksTest {
     Network hidden =
         new Network(
             Map.of(),
-            List.of("DescribeNetworkInterfaces: forbidden", "DescribeAddresses: forbidden"));
+            Map.of(
+                "NetworkInterfaces",
+                "DescribeNetworkInterfaces: forbidden",
+                "Addresses",
+                "DescribeAddresses: forbidden"));
 
     List<Check> checks = NetworkChecks.of(spec, hidden, "prod");
 

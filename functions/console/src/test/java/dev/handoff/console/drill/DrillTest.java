@@ -18,9 +18,11 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.GroupState;
+import dev.handoff.status.NodeState;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.dashboard.SampleViews;
@@ -121,7 +123,7 @@ class DrillTest {
 
   @Test
   void refusesWhileANodeIsUnreachable() {
-    cluster.second = "silent";
+    cluster.second = NodeState.SILENT;
 
     refused("b is unreachable");
   }
@@ -129,14 +131,15 @@ class DrillTest {
   @Test
   void refusesWithoutEligibleNode() {
     cluster.reserve = List.of();
-    cluster.barred = List.of(new BarView("b", "banned there", List.of("handoff clear web b")));
+    cluster.ineligible =
+        List.of(new IneligibleNode("b", "banned there", List.of("handoff clear web b")));
 
     refused("no other node could take web (b: banned there)");
   }
 
   @Test
   void refusesIfGroupIsNotServed() {
-    cluster.state = "moving";
+    cluster.state = GroupState.MOVING;
 
     refused("web is moving, not active");
   }
@@ -200,14 +203,14 @@ class DrillTest {
   private static final class Cluster implements ClusterClient {
     final List<OperatorCommand> commands = new ArrayList<>();
     final List<JournalEntry> journal = new ArrayList<>();
-    String second = "present";
-    String state = "active";
+    NodeState second = NodeState.PRESENT;
+    GroupState state = GroupState.ACTIVE;
     String owner = "a";
     long epoch = 3;
     boolean obeys = true;
     boolean starts = true;
     List<String> reserve = List.of("b");
-    List<BarView> barred = List.of();
+    List<IneligibleNode> ineligible = List.of();
     List<OperatorConstraint> constraints = List.of();
 
     @Override
@@ -255,7 +258,7 @@ class DrillTest {
               web.services(),
               true,
               reserve,
-              barred,
+              ineligible,
               web.service());
       return new ClusterView(
           calm.cluster(),
@@ -264,7 +267,7 @@ class DrillTest {
           null,
           null,
           List.of(
-              new NodeView("a", "present", false, Map.of()),
+              new NodeView("a", NodeState.PRESENT, false, Map.of()),
               new NodeView("b", second, false, Map.of())),
           List.of(group),
           calm.addresses(),

@@ -44,7 +44,7 @@ final class Week {
   /** Returns two kills, a cleanup, a move back, a short disconnect and an overnight power loss. */
   static List<JournalEntry> entries() {
     Week week = new Week();
-    week.tell("PT0S", new ClusterEvent.SpecApplied(List.of("cluster created")));
+    week.tell("PT0S", ClusterEvent.SpecApplied.creation(null));
     week.tell("PT4S", new ClusterEvent.NodeReturned("node-a"));
     week.tell("PT5S", new ClusterEvent.NodeReturned("node-b"));
     week.moves("PT6S", null, "node-a", new Cause.FirstStart());

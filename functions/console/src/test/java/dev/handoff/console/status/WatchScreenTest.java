@@ -136,7 +136,7 @@ final class WatchScreenTest {
   void thePanelOfTheLabShowsEachLineOnceAndIsErasedAtTheEnd() throws IOException {
     try (TerminalScreen screen = new TerminalScreen(terminal(132, 24), new AnsiColors(false))) {
       for (Views view : Views.values()) {
-        List<String> panel = PanelText.lines(view.view());
+        List<String> panel = PanelText.lines(view.view(), new AnsiColors(false));
         screen.showPanel(panel);
         assertEquals(panel, shown(132, 24).stream().filter(line -> !line.matches("-*")).toList());
       }

@@ -44,7 +44,10 @@ final class IneligibilityReasons {
 
   /** Returns why each node may not run the whole group, one line each; or the general reason. */
   static List<String> lines(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Explanation explanation) {
+      ClusterRecord record,
+      Map<String, LivenessVerdict> verdicts,
+      Explanation explanation,
+      @Nullable String exceptNode) {
     MemberExplanation whole = explanation.whole();
     boolean nodesDecide =
         switch (whole.outcome()) {
@@ -62,6 +65,7 @@ final class IneligibilityReasons {
     }
     Stream<String> nodes =
         whole.nodes().stream()
+            .filter(score -> !score.node().equals(exceptNode))
             .map(score ->
                 score.node() + ": " + describe(of(record, explanation, score.node(), verdicts)));
     return Stream.concat(

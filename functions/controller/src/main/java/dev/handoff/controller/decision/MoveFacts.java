@@ -6,6 +6,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.events.text.PlainText;
 import dev.handoff.placement.AttributeCondition;
 import dev.handoff.placement.Explanation;
@@ -70,12 +71,7 @@ record MoveFacts(
             ? describeTerm(decisive, to)
             : value(probe, from) + (forced ? "" : ", " + value(probe, to));
     String change =
-        forced && probe != null
-            ? ""
-            : change(group, to)
-                .filter(what -> !fact.contains(what))
-                .map(what -> what + "; ")
-                .orElse("");
+        forced && probe != null ? "" : change(group, to, probe).map(what -> what + "; ").orElse("");
     return new Cause.BetterNode(
         to, PlainText.line(change + fact, MAX_LENGTH), forced ? probe : null);
   }
@@ -119,7 +115,7 @@ record MoveFacts(
   }
 
   /** Returns what has just changed. The outbox still has the events of this evaluation. */
-  private Optional<String> change(String group, String to) {
+  private Optional<String> change(String group, String to, @Nullable String namedProbe) {
     Optional<String> expired =
         before.constraints().stream()
             .filter(c -> c.group().equals(group) && c.isOver(now))
@@ -135,7 +131,12 @@ record MoveFacts(
     return expired
         .or(() ->
             record.outbox().reversed().stream()
-                .flatMap(entry -> Stream.ofNullable(describe(entry.happening(), group, to)))
+                .map(JournalEntry::happening)
+                .takeWhile(event ->
+                    !(event instanceof ClusterEvent.ProbeChanged changed
+                        && changed.node().equals(to)
+                        && changed.probe().equals(namedProbe)))
+                .flatMap(event -> Stream.ofNullable(describe(event, group, to)))
                 .findFirst())
         .or(() -> forgiven ? Optional.of("the failures on " + to + " expired") : Optional.empty());
   }

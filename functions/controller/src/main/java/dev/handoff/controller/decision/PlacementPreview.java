@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows where the groups of a cluster belong, and why: the placement that a decision would compute
@@ -104,8 +105,8 @@ public final class PlacementPreview {
   }
 
   /** Returns why each node cannot run a group, one line each, with the command that fixes it. */
-  public List<String> reasons(String group) {
-    return IneligibilityReasons.lines(record, verdicts, explain(group));
+  public List<String> reasons(String group, @Nullable String exceptNode) {
+    return IneligibilityReasons.lines(record, verdicts, explain(group), exceptNode);
   }
 
   private List<IneligibilityReasons.Obstacle> found(String group, String node) {

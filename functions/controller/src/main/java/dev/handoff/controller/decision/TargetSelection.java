@@ -34,7 +34,8 @@ final class TargetSelection {
           placed.complete()
               ? List.of()
               : Placement.explain(problem, group.name())
-                  .map(explanation -> IneligibilityReasons.lines(record, verdicts, explanation))
+                  .map(explanation ->
+                      IneligibilityReasons.lines(record, verdicts, explanation, null))
                   .orElseThrow();
       choices.put(
           group.name(),

@@ -16,6 +16,7 @@ import dev.handoff.events.text.TimeText;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Explanation.NodeScore;
 import dev.handoff.placement.Term;
+import dev.handoff.placement.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,8 +128,12 @@ public final class Explain {
           .formatted(name, here, explanation.whole().outcome().describe());
     }
     NodeScore score = score(belongs);
+    Verdict verdict = score.verdict();
     String because =
-        score.verdict().describe().replace("chosen: ", "") + " (" + score.describe() + ")";
+        (verdict instanceof Verdict.Chosen chosen ? chosen.why() : verdict.describe())
+            + " ("
+            + score.describe()
+            + ")";
     return belongs.equals(owner)
         ? name + " is on " + owner + ", where it belongs: " + because + "."
         : "%s %s, and belongs on %s: %s."

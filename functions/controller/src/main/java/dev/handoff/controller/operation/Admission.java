@@ -73,7 +73,7 @@ public final class Admission {
       Optional<String> obstacle = PlacementPreview.obstacle(evidence);
       if (obstacle.isEmpty()) {
         PlacementPreview preview = PlacementPreview.of(evidence);
-        spec.groups().stream().map(GroupSpec::name).forEach(preview::reasons);
+        spec.groups().stream().map(GroupSpec::name).forEach(group -> preview.reasons(group, null));
       }
       return obstacle;
     } catch (RuntimeException | StackOverflowError e) {

@@ -103,16 +103,12 @@ final class MoveAndBan {
         && !after.node(group).filter(n -> !n.equals(owner)).isPresent()) {
       return new Refused(
           "no other node can run %s now: %s"
-              .formatted(group, String.join(", ", others(after.reasons(group), owner))));
+              .formatted(group, String.join(", ", after.reasons(group, owner))));
     }
     return request.granted(
         next,
         "%s leaves %s, and prefers the node that it goes to, %s"
             .formatted(group, owner, ends(requested, "handoff clear " + group)));
-  }
-
-  private static List<String> others(List<String> reasons, String owner) {
-    return reasons.stream().filter(reason -> !reason.startsWith(owner + ": ")).toList();
   }
 
   /** Refuses the move if the group cannot go to the node now. */

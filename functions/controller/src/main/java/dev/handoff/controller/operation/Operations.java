@@ -61,7 +61,7 @@ public final class Operations {
     ClusterRecord empty =
         new ClusterRecord(
             spec, Map.of(), Map.of(), List.of(), false, null, now, nextEntry, List.of());
-    return empty.withEvent(now, new ClusterEvent.SpecApplied(List.of("cluster created"), by));
+    return empty.withEvent(now, ClusterEvent.SpecApplied.creation(by));
   }
 
   private Ruling rule() {
@@ -131,7 +131,7 @@ public final class Operations {
       changes.addAll(SpecChanges.between(record.spec(), spec));
     }
     return new Granted(
-        next.withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by())),
+        next.withEvent(request.now(), new ClusterEvent.SpecApplied(changes, request.by(), null)),
         "applied: " + String.join(", ", changes));
   }
 

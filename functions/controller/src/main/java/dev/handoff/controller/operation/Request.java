@@ -106,8 +106,8 @@ final class Request {
             node.equals(owner)
                 ? group + " stays on " + node
                 : group + (owner == null ? " starts on " : " goes to ") + node)
-        .orElseGet(
-            () -> "no node may run " + group + " now: " + String.join(", ", after.reasons(group)));
+        .orElseGet(() ->
+            "no node may run " + group + " now: " + String.join(", ", after.reasons(group, null)));
   }
 
   /** Resets the move limit of a group: after a manual action, past moves are not flapping. */

@@ -33,7 +33,15 @@ public final class Incidents {
   /** The subject of an incident about the whole cluster. */
   public static final String CLUSTER = "cluster";
 
+  private static final String CONSTRAINT = "constraint";
+  private static final String WARNING = "warning";
+
   private Incidents() {}
+
+  /** Whether an incident only tracks a warning or an expiry notice, and no failure or move. */
+  public static boolean isReminder(Incident incident) {
+    return List.of(CONSTRAINT, WARNING).contains(incident.about().split(" ", -1)[0]);
+  }
 
   /** An entry with its incident, and the updated list of incidents. */
   record Assigned(JournalEntry entry, List<Incident> incidents) {}
@@ -63,7 +71,7 @@ public final class Incidents {
 
   /** Returns the key of a constraint's expiry warning. An extended constraint has a new key. */
   public static String ofConstraint(String group, String node, @Nullable Instant until) {
-    return "wish " + group + " on " + node + " until " + until;
+    return CONSTRAINT + " " + group + " on " + node + " until " + until;
   }
 
   /** Whether the record has an incident with this key, open or ended. */
@@ -139,8 +147,8 @@ public final class Incidents {
       case ClusterEvent.ResourceRecovered h -> part(ofResource(h.resource(), h.node()), Role.ENDS);
       case ClusterEvent.ConstraintExpiring h ->
           part(ofConstraint(h.group(), h.node(), h.until()), Role.BEGINS);
-      case ClusterEvent.WarningRaised h -> part("warning " + h.warning().key(), Role.BEGINS);
-      case ClusterEvent.WarningCleared h -> part("warning " + h.warning().key(), Role.ENDS);
+      case ClusterEvent.WarningRaised h -> part(WARNING + " " + h.warning().key(), Role.BEGINS);
+      case ClusterEvent.WarningCleared h -> part(WARNING + " " + h.warning().key(), Role.ENDS);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
@@ -241,7 +249,7 @@ public final class Incidents {
       case "group" -> spec.group(tokens[1]).isPresent();
       case "node" -> spec.node(tokens[1]).isPresent();
       case "resource" -> spec.groupOf(tokens[1]).isPresent() && spec.node(tokens[3]).isPresent();
-      case "wish" ->
+      case CONSTRAINT ->
           record.constraints().stream()
               .anyMatch(constraint ->
                   about.equals(

@@ -11,7 +11,7 @@ import java.time.Instant;
  */
 public record LastBeat(String boot, long sequence, Instant since) {
 
-  private static final String MALFORMED = "nonsense ";
+  private static final String MALFORMED = "malformed ";
 
   /** Creates the entry for a malformed beat. */
   public static LastBeat ofMalformed(String text, Instant since) {

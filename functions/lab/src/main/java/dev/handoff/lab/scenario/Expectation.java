@@ -3,6 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public sealed interface Expectation {
    * @param node null: wherever
    * @param state null: active, if a node is named
    */
-  record GroupIs(String group, @Nullable String node, State state, Duration within)
+  record GroupIs(String group, @Nullable String node, GroupState state, Duration within)
       implements Expectation {}
 
   /** A group is active on any other node than this one. */
@@ -56,16 +57,6 @@ public sealed interface Expectation {
 
   /** A group stays active on a node for the period, with no handover. */
   record Still(Duration period, String group, String node) implements Expectation {}
-
-  /** Group states that a scenario can expect. */
-  enum State {
-    ACTIVE,
-    /** A part of it runs. */
-    PARTIAL,
-    STOPPED,
-    MOVING,
-    HELD
-  }
 
   /** Describes the expectation. */
   default String describe() {

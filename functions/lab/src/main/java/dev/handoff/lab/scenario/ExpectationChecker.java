@@ -6,11 +6,12 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
-import dev.handoff.lab.scenario.Expectation.State;
 import dev.handoff.status.ClusterView;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +99,7 @@ final class ExpectationChecker {
   private StepResult still(Expectation.Still expected) {
     Expectation.GroupIs same =
         new Expectation.GroupIs(
-            expected.group(), expected.node(), State.ACTIVE, Duration.ofMillis(1));
+            expected.group(), expected.node(), GroupState.ACTIVE, Duration.ofMillis(1));
     long end = time.nanos() + expected.period().toNanos();
     long epoch = epoch(expected.group());
     while (end - time.nanos() > 0) {
@@ -122,7 +123,7 @@ final class ExpectationChecker {
             .orElse(expected.from());
     return owner.equals(expected.from())
         ? StepResult.notMet("no other node has " + expected.group())
-        : group(new Expectation.GroupIs(expected.group(), owner, State.ACTIVE, Duration.ZERO));
+        : group(new Expectation.GroupIs(expected.group(), owner, GroupState.ACTIVE, Duration.ZERO));
   }
 
   private long epoch(String group) {
@@ -136,19 +137,17 @@ final class ExpectationChecker {
     }
     Assignment assignment = record.group(expected.group());
     boolean held = assignment.hold() != null || record.hold() != null;
-    String state = held ? "held" : ClusterView.state(assignment);
+    GroupState state = held ? GroupState.HELD : GroupState.of(assignment);
+    // A held group also matches its underlying state.
     boolean isState =
-        state.equals(Kebab.of(expected.state()))
-            // A held group also matches its underlying state.
-            || (held
-                && ClusterView.state(assignment.held(null)).equals(Kebab.of(expected.state())));
+        state == expected.state() || GroupState.of(assignment.held(null)) == expected.state();
     boolean isThere = expected.node() == null || expected.node().equals(assignment.owner());
     String message =
         expected.group()
             + " is "
             + state
             + (assignment.owner() == null ? "" : " on " + assignment.owner());
-    return isState && isThere ? StepResult.met(message) : StepResult.notMet(message);
+    return new StepResult(isState && isThere, message);
   }
 
   private StepResult failCount(Expectation.FailCountIs expected) {
@@ -159,22 +158,25 @@ final class ExpectationChecker {
             .orElse(0);
     String message =
         "fail-count of " + expected.resource() + " on " + expected.node() + " is " + count;
-    return count == expected.count() ? StepResult.met(message) : StepResult.notMet(message);
+    return new StepResult(count == expected.count(), message);
   }
 
   private StepResult service(Expectation.ServiceIs expected) {
-    String state =
+    ResourceReport.State state =
         target.view().stream()
             .flatMap(view -> view.groups().stream())
             .flatMap(group -> group.services().stream())
             .filter(s -> s.name().equals(expected.resource()) && s.node().equals(expected.node()))
             .map(ClusterView.ServiceView::state)
             .findFirst()
-            .orElse("not known");
-    String message = expected.resource() + " is " + state + " on " + expected.node();
-    return state.equals(Kebab.of(expected.state()))
-        ? StepResult.met(message)
-        : StepResult.notMet(message);
+            .orElse(null);
+    String message =
+        expected.resource()
+            + " is "
+            + (state == null ? "not known" : Kebab.of(state))
+            + " on "
+            + expected.node();
+    return new StepResult(state == expected.state(), message);
   }
 
   private StepResult attribute(Expectation.AttributeIs expected) {
@@ -191,7 +193,7 @@ final class ExpectationChecker {
             + " of "
             + expected.node()
             + (value == null ? " is not defined" : " is " + value);
-    return expected.value().equals(value) ? StepResult.met(message) : StepResult.notMet(message);
+    return new StepResult(expected.value().equals(value), message);
   }
 
   private StepResult neverTwo(Expectation.NeverTwo expected) {
@@ -203,9 +205,7 @@ final class ExpectationChecker {
             + " at once, in "
             + count.looks()
             + " samples";
-    return count.most() <= 1 && count.looks() > 0
-        ? StepResult.met(message)
-        : StepResult.notMet(message);
+    return new StepResult(count.most() <= 1 && count.looks() > 0, message);
   }
 
   private StepResult nowhere(Expectation.Nowhere expected) {
@@ -213,13 +213,11 @@ final class ExpectationChecker {
     if (addresses.contains(name)) {
       Place place = target.place(name);
       String message = "the cloud has " + name + " " + ClusterView.describe(place);
-      return place instanceof Place.Nowhere ? StepResult.met(message) : StepResult.notMet(message);
+      return new StepResult(place instanceof Place.Nowhere, message);
     }
     InstanceCount count = target.instanceCount(name);
     String message = name + " runs on " + count.now() + (count.now() == 1 ? " node" : " nodes");
-    return count.now() == 0 && count.looks() > 0
-        ? StepResult.met(message)
-        : StepResult.notMet(message);
+    return new StepResult(count.now() == 0 && count.looks() > 0, message);
   }
 
   private StepResult gone() {
@@ -231,9 +229,7 @@ final class ExpectationChecker {
   private StepResult address(Expectation.AddressAt expected) {
     Place place = target.place(expected.address());
     String message = "the cloud has " + expected.address() + " " + ClusterView.describe(place);
-    return place.equals(new Place.AtNode(expected.node()))
-        ? StepResult.met(message)
-        : StepResult.notMet(message);
+    return new StepResult(place.equals(new Place.AtNode(expected.node())), message);
   }
 
   private StepResult alert(Expectation.AlertSent expected) {

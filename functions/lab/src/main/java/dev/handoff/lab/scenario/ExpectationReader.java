@@ -4,6 +4,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.yaml.Fields;
 import dev.handoff.events.yaml.Forms;
 import dev.handoff.events.yaml.Problems;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ final class ExpectationReader {
       return new Expectation.GroupIs(
           names.group(fields),
           names.optionalNode(fields),
-          fields.choice("state", Expectation.State.ACTIVE),
+          fields.choice("state", GroupState.ACTIVE),
           within(fields));
     }
     problems.add(

@@ -3,6 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,12 +30,12 @@ public final class FailoverScenario {
                 .thenComparing(g -> g.addresses().isEmpty()));
     String name = group.name();
     new ExpectationChecker(target, time, 0, Set.of())
-        .await(new Expectation.GroupIs(name, null, Expectation.State.ACTIVE, TIMEOUT));
+        .await(new Expectation.GroupIs(name, null, GroupState.ACTIVE, TIMEOUT));
     new IdleWaiter(target, time, spec.beat().interval()).await();
     String owner = target.record().map(record -> record.group(name).owner()).orElse(null);
     ScenarioStep active =
         new ScenarioStep.Expect(
-            new Expectation.GroupIs(name, owner, Expectation.State.ACTIVE, Duration.ZERO));
+            new Expectation.GroupIs(name, owner, GroupState.ACTIVE, Duration.ZERO));
     List<ScenarioStep> steps =
         owner == null
             ? List.of(new ScenarioStep.Explain(name), active)

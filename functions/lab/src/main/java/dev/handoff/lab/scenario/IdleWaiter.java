@@ -1,9 +1,11 @@
 package dev.handoff.lab.scenario;
 
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.ServiceView;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +18,7 @@ final class IdleWaiter {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final Set<String> TRANSITIONAL = Set.of("starting", "stopping");
+  private static final Set<State> TRANSITIONAL = Set.of(State.STARTING, State.STOPPING);
 
   private final ScenarioTarget target;
   private final Time time;
@@ -66,14 +68,14 @@ final class IdleWaiter {
     return view.stream()
         .flatMap(v -> v.groups().stream())
         .noneMatch(group ->
-            group.state().equals("moving")
+            group.state() == GroupState.MOVING
                 || group.services().stream().anyMatch(service -> isInTransition(group, service)));
   }
 
   /** Ignores a failed service on a standby node, which is retried indefinitely. */
   private static boolean isInTransition(GroupView group, ServiceView service) {
     boolean isRetrying =
-        service.state().equals("starting")
+        service.state() == State.STARTING
             && service.failCount() > 0
             && !service.node().equals(group.owner());
     return TRANSITIONAL.contains(service.state()) && !isRetrying;

@@ -1,6 +1,10 @@
 package dev.handoff.lab.screen;
 
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
@@ -17,7 +21,7 @@ public final class PanelText {
 
   private PanelText() {}
 
-  public static List<String> lines(ClusterView view) {
+  public static List<String> lines(ClusterView view, AnsiColors colors) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "cluster "
@@ -28,16 +32,17 @@ public final class PanelText {
                 ? "  maintenance "
                     + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")
                 : "")
-            + (view.hold() == null ? "" : "  ON HOLD: " + view.hold()));
+            + (view.hold() == null ? "" : colors.red("  ON HOLD: ") + view.hold()));
     for (NodeView node : view.nodes()) {
-      lines.add("  node %-14s %s".formatted(node.name(), describe(node) + services(view, node)));
+      lines.add(
+          "  node %-14s %s".formatted(node.name(), describe(node, colors) + services(view, node)));
     }
     for (GroupView group : view.groups()) {
       lines.add(
           "  group %-13s %s"
               .formatted(
                   group.name(),
-                  group.service().describe()
+                  describe(group.service(), colors)
                       + (group.detail() == null ? "" : "; " + group.detail())));
     }
     for (AddressView address : view.addresses()) {
@@ -47,14 +52,24 @@ public final class PanelText {
     return lines;
   }
 
-  private static String describe(NodeView node) {
+  private static String describe(ServiceStatus service, AnsiColors colors) {
+    String text = service.describe();
+    return switch (service.state()) {
+      case SERVED -> colors.green(text);
+      case UNKNOWN -> colors.yellow(text);
+      case NOT_SERVED ->
+          service.outage() == ServiceStatus.Outage.INTENDED ? text : colors.red(text);
+    };
+  }
+
+  private static String describe(NodeView node, AnsiColors colors) {
     String presence =
         switch (node.presence()) {
-          case "present" -> "up";
-          case "overdue" -> "no recent beat";
-          case "silent" -> "UNREACHABLE";
-          case "left" -> "shut down";
-          default -> "never seen";
+          case PRESENT -> "up";
+          case OVERDUE -> "no recent beat";
+          case SILENT -> colors.red("UNREACHABLE");
+          case LEFT -> "shut down";
+          case UNSEEN -> "never seen";
         };
     return node.standby() ? presence + ", standby" : presence;
   }
@@ -63,8 +78,8 @@ public final class PanelText {
     return view.groups().stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> service.node().equals(node.name()))
-        .filter(service -> !service.state().equals("stopped") || service.failCount() > 0)
-        .map(service -> "; " + service.name() + " " + service.state() + failures(service))
+        .filter(service -> service.state() != State.STOPPED || service.failCount() > 0)
+        .map(service -> "; " + service.name() + " " + Kebab.of(service.state()) + failures(service))
         .collect(Collectors.joining());
   }
 

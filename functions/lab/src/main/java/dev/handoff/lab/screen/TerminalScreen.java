@@ -100,7 +100,8 @@ public final class TerminalScreen implements AutoCloseable {
 
   private void refreshPanel(Lab lab) {
     while (!closed) {
-      showPanel(lab.view().map(PanelText::lines).orElse(List.of("no cluster")));
+      showPanel(
+          lab.view().map(view -> PanelText.lines(view, colors)).orElse(List.of("no cluster")));
       LockSupport.parkNanos(REFRESH_NANOS);
     }
   }
@@ -111,23 +112,19 @@ public final class TerminalScreen implements AutoCloseable {
     reader.showPanel(
         Stream.concat(Stream.of("-".repeat(width - 1)), lines.stream())
             .limit(Math.max(3, terminal.getSize().getRows() / 2))
-            .map(line ->
-                line.length() < width
-                    ? line
-                    : LineWrapper.lines("", "", line, width - 3).getFirst() + " …")
-            .map(line -> AttributedString.fromAnsi(colorize(line)))
+            .map(line -> shortened(AttributedString.fromAnsi(line), width))
             .toList());
   }
 
-  private String colorize(String line) {
-    if (!colors.isOn()) {
+  private static AttributedString shortened(AttributedString line, int width) {
+    if (line.length() < width) {
       return line;
     }
-    return line.replace("UNREACHABLE", colors.red("UNREACHABLE"))
-        .replace("ON HOLD", colors.red("ON HOLD"))
-        .replace("NOT SERVED", colors.red("NOT SERVED"))
-        .replace("NOT KNOWN", colors.yellow("NOT KNOWN"))
-        .replace(" served by", " " + colors.green("served") + " by");
+    int end = LineWrapper.lines("", "", line.toString(), width - 3).getFirst().length();
+    return new AttributedStringBuilder()
+        .append(line.subSequence(0, end))
+        .append(" …")
+        .toAttributedString();
   }
 
   private static Completer completer(List<String> names) {

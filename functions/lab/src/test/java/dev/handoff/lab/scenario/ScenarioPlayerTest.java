@@ -8,7 +8,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.Hold;
-import dev.handoff.lab.scenario.Expectation.State;
+import dev.handoff.status.GroupState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ final class ScenarioPlayerTest {
   void waitsForWhatIsExpected() {
     stage.at(Duration.ofSeconds(3), () -> stage.settled(1, "n1"));
 
-    assertTrue(play(group("n1", State.ACTIVE, 5)));
+    assertTrue(play(group("n1", GroupState.ACTIVE, 5)));
     assertEquals(List.of("1 yes: front is active on n1"), told.steps);
     assertEquals(Duration.ofSeconds(3), Duration.ofNanos(stage.time.nanos()));
   }
@@ -36,7 +36,7 @@ final class ScenarioPlayerTest {
   void stopsAtTheFirstFailedExpectation() {
     stage.settled(1, "n2");
 
-    assertFalse(play(group("n1", State.ACTIVE, 5), new ScenarioStep.Kill("n1", "httpd")));
+    assertFalse(play(group("n1", GroupState.ACTIVE, 5), new ScenarioStep.Kill("n1", "httpd")));
     assertEquals(List.of("1 no: front is active on n2"), told.steps);
     assertEquals(List.of(), stage.deeds);
     assertEquals(Duration.ofSeconds(5), Duration.ofNanos(stage.time.nanos()));
@@ -45,28 +45,28 @@ final class ScenarioPlayerTest {
   @Test
   void distinguishesGroupStates() {
     stage.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
-    assertTrue(play(group("n1", State.HELD, 1)));
-    assertFalse(play(group("n1", State.STOPPED, 1)));
+    assertTrue(play(group("n1", GroupState.HELD, 1)));
+    assertFalse(play(group("n1", GroupState.STOPPED, 1)));
 
     stage.owned(1, null, new Phase.Stopped(List.of("why")), null);
-    assertTrue(play(group(null, State.STOPPED, 1)));
-    assertFalse(play(group(null, State.ACTIVE, 1)));
+    assertTrue(play(group(null, GroupState.STOPPED, 1)));
+    assertFalse(play(group(null, GroupState.ACTIVE, 1)));
 
     stage.owned(1, "n1", new Phase.PartiallyActive(List.of("why")), null);
-    assertTrue(play(group("n1", State.PARTIAL, 1)));
-    assertFalse(play(group("n1", State.STOPPED, 1)));
+    assertTrue(play(group("n1", GroupState.PARTIAL, 1)));
+    assertFalse(play(group("n1", GroupState.STOPPED, 1)));
 
     Phase.Handover handover =
         new Phase.Handover(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
     stage.owned(1, "n1", new Phase.Moving(handover, null, false), null);
-    assertTrue(play(group("n1", State.MOVING, 1)));
+    assertTrue(play(group("n1", GroupState.MOVING, 1)));
   }
 
   @Test
   void unreadableClusterFailsTheExpectation() {
     stage.unreadable();
 
-    assertFalse(play(group("n1", State.ACTIVE, 1)));
+    assertFalse(play(group("n1", GroupState.ACTIVE, 1)));
   }
 
   @Test
@@ -209,7 +209,7 @@ final class ScenarioPlayerTest {
     return new ScenarioPlayer(stage, told, stage.time).run(scenario);
   }
 
-  private static Expectation group(@Nullable String node, State state, int seconds) {
+  private static Expectation group(@Nullable String node, GroupState state, int seconds) {
     return new Expectation.GroupIs("front", node, state, Duration.ofSeconds(seconds));
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.cli.Variables;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.net.Link;
-import dev.handoff.lab.scenario.Expectation.State;
+import dev.handoff.status.GroupState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,13 +73,14 @@ final class ScenarioReaderTest {
         Arguments.of("wait: 3s", new ScenarioStep.Wait(Duration.ofSeconds(3))),
         Arguments.of(
             "expect: {group: front, node: a, state: active, within: 20s}",
-            expect(new Expectation.GroupIs("front", "a", State.ACTIVE, Duration.ofSeconds(20)))),
+            expect(
+                new Expectation.GroupIs("front", "a", GroupState.ACTIVE, Duration.ofSeconds(20)))),
         Arguments.of(
             "expect: {group: front, state: stopped}",
-            expect(new Expectation.GroupIs("front", null, State.STOPPED, patience))),
+            expect(new Expectation.GroupIs("front", null, GroupState.STOPPED, patience))),
         Arguments.of(
             "expect: {group: front, node: b}",
-            expect(new Expectation.GroupIs("front", "b", State.ACTIVE, patience))),
+            expect(new Expectation.GroupIs("front", "b", GroupState.ACTIVE, patience))),
         Arguments.of(
             "expect: {resource: httpd, node: a, fail-count: 1, within: 5s}",
             expect(new Expectation.FailCountIs("httpd", "a", 1, Duration.ofSeconds(5)))),

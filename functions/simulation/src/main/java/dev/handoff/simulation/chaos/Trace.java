@@ -87,7 +87,7 @@ public final class Trace {
     for (int i = 0; i < lines.size(); i++) {
       History.Line line = lines.get(i);
       boolean ours = line.cluster().equals(violation.cluster());
-      if (i >= close ? ours || isHeadline(line) : isHeadline(line)) {
+      if (line.headline() || (ours && i >= close)) {
         if (leftOut > 0) {
           output.add("              (%,d lines left out)".formatted(leftOut));
         }
@@ -98,13 +98,6 @@ public final class Trace {
       }
     }
     return output;
-  }
-
-  private static boolean isHeadline(History.Line line) {
-    return line.words().startsWith("FAULT")
-        || line.words().startsWith("HEALED")
-        || line.words().startsWith("person")
-        || line.words().startsWith("BROKEN");
   }
 
   private static String cut(String text) {

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 /** All facts of a simulation, passed to the checkers as they happen. */
 public final class History {
 
-  /** A line of the timeline. */
-  public record Line(long at, String cluster, String words) {}
+  /** A line of the timeline. A shortened timeline keeps the headlines. */
+  public record Line(long at, String cluster, String words, boolean headline) {}
 
   private final EventQueue queue;
   private final boolean recording;
@@ -51,7 +51,11 @@ public final class History {
     if (line != null) {
       queue.note(line.hashCode());
       if (recording) {
-        lines.add(new Line(queue.now(), fact.cluster(), line));
+        boolean headline =
+            fact instanceof Fact.FaultBegan
+                || fact instanceof Fact.Healed
+                || fact instanceof Fact.Commanded;
+        lines.add(new Line(queue.now(), fact.cluster(), line, headline));
       }
     }
     tally.see(fact);
@@ -107,7 +111,8 @@ public final class History {
           new Line(
               violation.at(),
               violation.cluster(),
-              "BROKEN " + violation.promise() + ": " + violation.words()));
+              "BROKEN " + violation.promise() + ": " + violation.words(),
+              true));
     }
   }
 

@@ -189,8 +189,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
           };
       case Cause.NodeStandby c -> isCommand(occurrence, new OperatorCommand.Standby(c.node()));
       case Cause.Operator c ->
-          occurrence instanceof Occurrence.Commanded o
-              && o.command().describe().equals(c.command());
+          occurrence instanceof Occurrence.Commanded o && c.isResultOf(o.command());
       case Cause.Drift _ -> occurrence instanceof Occurrence.AddressStrays;
       case Cause.FirstStart _,
           Cause.BetterNode _,

@@ -57,7 +57,7 @@ final class PastReader {
     }
     boolean created =
         entries.getFirst().happening() instanceof ClusterEvent.SpecApplied applied
-            && applied.changes().contains("cluster created");
+            && Boolean.TRUE.equals(applied.created());
     gaps.numbers(entries);
     for (int i = 0; i < entries.size(); i++) {
       take(i, entries.get(i), created);

@@ -120,7 +120,7 @@ class PastTest {
             .created()
             .tell(
                 FIRST, new ClusterEvent.ClusterDestroyed(new DeletionPolicy.Keep(), Map.of(), null))
-            .tell(SECOND, new ClusterEvent.SpecApplied(List.of("cluster created")))
+            .tell(SECOND, ClusterEvent.SpecApplied.creation(null))
             .past();
 
     assertEquals(1, past.entries().size());

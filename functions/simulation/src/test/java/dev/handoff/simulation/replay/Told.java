@@ -69,7 +69,7 @@ final class Told {
 
   /** The cluster is created, its nodes come, and the group starts on the first of them. */
   Told created() {
-    tell(Duration.ZERO, new ClusterEvent.SpecApplied(List.of("cluster created")));
+    tell(Duration.ZERO, ClusterEvent.SpecApplied.creation(null));
     tell(Duration.ofSeconds(4), new ClusterEvent.NodeReturned("node-a"));
     tell(Duration.ofSeconds(5), new ClusterEvent.NodeReturned("node-b"));
     return changed(Duration.ofSeconds(6), null, "node-a", new Cause.FirstStart());

@@ -1,6 +1,7 @@
 package dev.handoff.status.dashboard;
 
 import dev.handoff.status.BeatSnapshot.NodePulse;
+import dev.handoff.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record BeatTrace(
     String node,
-    String presence,
+    NodeState presence,
     NodePulse latest,
     Instant quietSince,
     List<Tick> ticks,

@@ -5,6 +5,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.BeatSnapshot.NodePulse;
 import dev.handoff.status.ClusterView;
+import dev.handoff.status.GroupState;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
@@ -119,7 +120,7 @@ final class ClusterPoller {
     read = pulse;
     readAt = time.nanos();
 
-    moving = view.groups().stream().anyMatch(group -> group.state().equals("moving"));
+    moving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
     return DashboardState.of(client.where(), view, pulse.beat(), journal);
   }
 

@@ -2,13 +2,14 @@ package dev.handoff.status.dashboard;
 
 import dev.handoff.events.ResourceReport;
 import dev.handoff.status.ClusterView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
 import dev.handoff.status.Health;
 import dev.handoff.status.Health.Level;
 import dev.handoff.status.Health.Problem;
+import dev.handoff.status.NodeState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,9 +69,9 @@ record Headline(Level level, String title, List<String> notes) {
         .toList();
   }
 
-  private static Stream<BarView> fixable(GroupView group) {
-    return group.reserve().isEmpty()
-        ? group.barred().stream().filter(bar -> !bar.remedies().isEmpty())
+  private static Stream<IneligibleNode> fixable(GroupView group) {
+    return group.standbyCandidates().isEmpty()
+        ? group.ineligible().stream().filter(bar -> !bar.remedies().isEmpty())
         : Stream.empty();
   }
 
@@ -107,7 +108,7 @@ record Headline(Level level, String title, List<String> notes) {
     int least =
         view.groups().stream()
             .filter(group -> group.owner() != null && group.managed())
-            .mapToInt(group -> group.reserve().size())
+            .mapToInt(group -> group.standbyCandidates().size())
             .min()
             .orElse(0);
     String more =
@@ -120,6 +121,6 @@ record Headline(Level level, String title, List<String> notes) {
   }
 
   private static boolean isOnline(NodeView node) {
-    return node.presence().equals("present") && !node.standby();
+    return node.presence() == NodeState.PRESENT && !node.standby();
   }
 }

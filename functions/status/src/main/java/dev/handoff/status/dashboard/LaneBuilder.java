@@ -3,8 +3,10 @@ package dev.handoff.status.dashboard;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.status.dashboard.Timeline.Lane;
+import dev.handoff.status.dashboard.Timeline.LaneKind;
 import dev.handoff.status.dashboard.Timeline.Mark;
 import dev.handoff.status.dashboard.Timeline.Span;
+import dev.handoff.status.dashboard.Timeline.SpanKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds one timeline lane. */
 final class LaneBuilder {
 
-  private final String kind;
+  private final LaneKind kind;
   private final String name;
   private final List<Span> spans = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
@@ -21,16 +23,16 @@ final class LaneBuilder {
   /** The span that a hold interrupted. */
   private @Nullable Span interrupted;
 
-  LaneBuilder(String kind, String name) {
+  LaneBuilder(LaneKind kind, String name) {
     this.kind = kind;
     this.name = name;
   }
 
   /** Ends the current span and starts a new one. */
   void startSpan(
-      Instant at, String what, @Nullable String node, String text, @Nullable Long epoch) {
+      Instant at, SpanKind what, @Nullable String node, String text, @Nullable Long epoch) {
     interrupted =
-        (what.equals("held") || what.equals("unknown")) && !spans.isEmpty()
+        (what == SpanKind.HELD || what == SpanKind.UNKNOWN) && !spans.isEmpty()
             ? spans.getLast()
             : null;
     spans.add(new Span(close(at), null, what, node, text, epoch));
@@ -67,14 +69,14 @@ final class LaneBuilder {
   }
 
   /** Sets the state before the given time, if the lane is empty. */
-  void before(Instant at, String what, @Nullable String node, String text) {
+  void before(Instant at, SpanKind what, @Nullable String node, String text) {
     if (spans.isEmpty()) {
       spans.add(new Span(Instant.MIN, at, what, node, text, null));
     }
   }
 
   /** Sets the state for the whole period, if the lane is empty. */
-  void fillIfEmpty(Instant from, String what, @Nullable String node, String text) {
+  void fillIfEmpty(Instant from, SpanKind what, @Nullable String node, String text) {
     if (spans.isEmpty()) {
       spans.add(new Span(from, null, what, node, text, null));
     }

@@ -6,10 +6,13 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.NodeView;
+import dev.handoff.status.GroupState;
 import dev.handoff.status.JournalMessages;
+import dev.handoff.status.NodeState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,14 +35,33 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
     lanes = List.copyOf(lanes);
   }
 
+  enum LaneKind {
+    GROUP,
+    NODE,
+    CLUSTER
+  }
+
+  enum SpanKind {
+    ON,
+    MOVING,
+    STOPPED,
+    PARTIAL,
+    DOWN,
+    UNKNOWN,
+    HELD,
+    PRESENT,
+    SILENT,
+    LEFT,
+    MAINTENANCE
+  }
+
   /**
    * The history of a group, node or cluster.
    *
-   * @param kind group, node or cluster
    * @param spans oldest first, without overlap; a gap means unknown
    * @param marks oldest first
    */
-  record Lane(String kind, String name, List<Span> spans, List<Mark> marks) {
+  record Lane(LaneKind kind, String name, List<Span> spans, List<Mark> marks) {
     Lane {
       spans = List.copyOf(spans);
       marks = List.copyOf(marks);
@@ -59,7 +81,7 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
   record Span(
       Instant from,
       @Nullable Instant to,
-      String what,
+      SpanKind what,
       @Nullable String node,
       String text,
       @Nullable Long epoch) {}
@@ -94,23 +116,23 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
 
     LaneAssembler(ClusterView view) {
       this.view = view;
-      cluster = new LaneBuilder("cluster", "cluster");
-      view.groups().forEach(g -> groups.put(g.name(), new LaneBuilder("group", g.name())));
-      view.nodes().forEach(n -> nodes.put(n.name(), new LaneBuilder("node", n.name())));
+      cluster = new LaneBuilder(LaneKind.CLUSTER, "cluster");
+      view.groups().forEach(g -> groups.put(g.name(), new LaneBuilder(LaneKind.GROUP, g.name())));
+      view.nodes().forEach(n -> nodes.put(n.name(), new LaneBuilder(LaneKind.NODE, n.name())));
     }
 
     List<Lane> lanes(Instant from) {
       List<Lane> lanes = new ArrayList<>();
       for (GroupView group : view.groups()) {
-        LaneBuilder draft = draft(groups, "group", group.name());
-        if (group.owner() != null && group.state().equals("active")) {
-          draft.fillIfEmpty(from, "on", group.owner(), "on " + group.owner());
+        LaneBuilder draft = draft(groups, LaneKind.GROUP, group.name());
+        if (group.owner() != null && group.state() == GroupState.ACTIVE) {
+          draft.fillIfEmpty(from, SpanKind.ON, group.owner(), "on " + group.owner());
         }
         ServiceStatus service = group.service();
         if (service.outage() == Outage.LASTING) {
           draft.startSpan(
               Objects.requireNonNullElse(service.since(), view.at()),
-              service.isDown() ? "down" : "unknown",
+              service.isDown() ? SpanKind.DOWN : SpanKind.UNKNOWN,
               null,
               service.sentence(group.name()),
               null);
@@ -118,13 +140,18 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         lanes.add(draft.since(from));
       }
       for (NodeView node : view.nodes()) {
-        LaneBuilder draft = draft(nodes, "node", node.name());
-        if (!node.presence().equals("unseen")) {
-          String presence = node.presence().equals("overdue") ? "present" : node.presence();
-          draft.fillIfEmpty(from, presence, null, presence);
+        LaneBuilder draft = draft(nodes, LaneKind.NODE, node.name());
+        if (node.presence() != NodeState.UNSEEN) {
+          SpanKind kind =
+              switch (node.presence()) {
+                case SILENT -> SpanKind.SILENT;
+                case LEFT -> SpanKind.LEFT;
+                default -> SpanKind.PRESENT;
+              };
+          draft.fillIfEmpty(from, kind, null, Kebab.of(kind));
         }
         if (node.lastHeard() != null) {
-          draft.startSpan(node.lastHeard(), "silent", null, "no recent beat", null);
+          draft.startSpan(node.lastHeard(), SpanKind.SILENT, null, "no recent beat", null);
         }
         lanes.add(draft.since(from));
       }
@@ -142,18 +169,22 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.HandoverBegun h -> {
           LaneBuilder lane = group(h.group());
           if (h.from() != null) {
-            lane.before(at, "on", h.from(), "on " + h.from());
+            lane.before(at, SpanKind.ON, h.from(), "on " + h.from());
           }
-          lane.startSpan(at, "moving", h.to(), text, h.epoch());
+          lane.startSpan(at, SpanKind.MOVING, h.to(), text, h.epoch());
         }
         case ClusterEvent.OwnerChanged h ->
-            group(h.group()).startSpan(at, "on", h.to(), "on " + h.to(), h.epoch());
+            group(h.group()).startSpan(at, SpanKind.ON, h.to(), "on " + h.to(), h.epoch());
         case ClusterEvent.GroupStopped h ->
-            group(h.group()).startSpan(at, "stopped", null, text, h.epoch());
+            group(h.group()).startSpan(at, SpanKind.STOPPED, null, text, h.epoch());
         case ClusterEvent.GroupPartiallyActive h ->
             group(h.group())
                 .startSpan(
-                    at, h.cause().isWantedStop() ? "partial" : "down", h.node(), text, h.epoch());
+                    at,
+                    h.cause().isWantedStop() ? SpanKind.PARTIAL : SpanKind.DOWN,
+                    h.node(),
+                    text,
+                    h.epoch());
         case ClusterEvent.StartFailed h -> group(h.group()).mark(entry, text);
         case ClusterEvent.AddressMoveRefused h -> group(h.group()).mark(entry, text);
         case ClusterEvent.DriftFound h -> group(h.group()).mark(entry, text);
@@ -165,24 +196,24 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.WarningCleared h -> lane(h.warning().group()).mark(entry, text);
         case ClusterEvent.ConstraintExpiring h -> group(h.group()).mark(entry, text);
         case ClusterEvent.NodeReturned h ->
-            node(h.node()).startSpan(at, "present", null, "present", null);
+            node(h.node()).startSpan(at, SpanKind.PRESENT, null, "present", null);
         case ClusterEvent.NodeSilent h -> {
           Instant since = at.minus(h.silentFor());
           LaneBuilder lane = node(h.node());
-          lane.before(since, "present", null, "present");
-          lane.startSpan(since, "silent", null, text, null);
+          lane.before(since, SpanKind.PRESENT, null, "present");
+          lane.startSpan(since, SpanKind.SILENT, null, text, null);
         }
         case ClusterEvent.ProbeChanged h -> node(h.node()).mark(entry, text);
         case ClusterEvent.NodeLeft h -> {
-          node(h.node()).before(at, "present", null, "present");
-          node(h.node()).startSpan(at, "left", null, text, null);
+          node(h.node()).before(at, SpanKind.PRESENT, null, "present");
+          node(h.node()).startSpan(at, SpanKind.LEFT, null, text, null);
         }
         case ClusterEvent.Held h -> held(entry, h, text);
         case ClusterEvent.HoldEnded h -> holdEnded(entry, h, text);
         case ClusterEvent.OperatorActed h -> {
           if (h.command() instanceof OperatorCommand.Maintenance maintenance) {
             if (maintenance.on()) {
-              cluster.startSpan(at, "maintenance", null, "maintenance is on", null);
+              cluster.startSpan(at, SpanKind.MAINTENANCE, null, "maintenance is on", null);
             } else {
               cluster.resume(at);
             }
@@ -200,9 +231,11 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
         lane(held.group()).mark(entry, text);
         return;
       }
-      lane(held.group()).startSpan(entry.at(), "held", null, text, null);
+      lane(held.group()).startSpan(entry.at(), SpanKind.HELD, null, text, null);
       if (held.hold() instanceof Hold.AllSilent) {
-        groups.values().forEach(lane -> lane.startSpan(entry.at(), "unknown", null, text, null));
+        groups
+            .values()
+            .forEach(lane -> lane.startSpan(entry.at(), SpanKind.UNKNOWN, null, text, null));
       }
     }
 
@@ -222,14 +255,14 @@ record Timeline(Instant from, Instant to, List<Lane> lanes) {
     }
 
     private LaneBuilder group(String name) {
-      return draft(groups, "group", name);
+      return draft(groups, LaneKind.GROUP, name);
     }
 
     private LaneBuilder node(String name) {
-      return draft(nodes, "node", name);
+      return draft(nodes, LaneKind.NODE, name);
     }
 
-    private static LaneBuilder draft(Map<String, LaneBuilder> drafts, String kind, String name) {
+    private static LaneBuilder draft(Map<String, LaneBuilder> drafts, LaneKind kind, String name) {
       return drafts.computeIfAbsent(name, key -> new LaneBuilder(kind, name));
     }
 

@@ -18,6 +18,7 @@ let scene = null;
 let chosen = null;
 let range = null;
 let cameFrom = null;
+let announced = null;
 
 connect({
   scene: (next) => {
@@ -50,8 +51,11 @@ function showAll() {
 
 function showHeadline() {
   const {level, title, notes} = scene.headline;
-  const timeless = (words) => words.replace(/for \d+ \w+/, ""); // A growing age is not announced again.
-  if (timeless(byId("title").textContent) !== timeless(title)) {
+  // Only a change of state is announced, not a growing age in the title.
+  const state = JSON.stringify([level, (scene.view.groups ?? []).map(
+    (g) => [g.name, g.state, g.service.state, g.service.node, g.service.outage])]);
+  if (state !== announced) {
+    announced = state;
     text(byId("announcer"), title);
   }
   set(byId("headline"), {class: `headline ${level}`});

@@ -42,7 +42,7 @@ export function node(name, scene, now) {
   }
   const services = (scene.view.groups ?? []).flatMap((g) =>
     (g.services ?? []).filter((s) => s.node === name).map((s) => ({...s, group: g.name})));
-  const constraints = (scene.view.biases ?? []).filter((b) => b.node === name)
+  const constraints = (scene.view.manualPreferences ?? []).filter((b) => b.node === name)
     .map((b) => `${b.kind} of ${b.group}${b.until ? `, until ${clock(at(b.until))}` : ""}; undo: ${b.lift}`);
   return {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}`,

@@ -56,7 +56,7 @@ export function layout(view, width) {
     const home = placed.nodes.find((n) => n.node.name === address.node);
     placed.addresses.push({
       address, x, y: top, width: pill,
-      state: address.place.startsWith("not known") ? "unknown" : !home ? "nowhere" : group && (group.owner !== address.node || group.service.state !== "served") ? "astray" : "home",
+      state: !address.known ? "unknown" : !home ? "nowhere" : group && (group.owner !== address.node || group.service.state !== "served") ? "astray" : "home",
       wire: home ? curve(x + pill / 2, top + PILL, home, placed.addresses.length, addresses.length) : null,
     });
   });
@@ -162,9 +162,9 @@ function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {
 function standing(node, view) {
   if (node.presence !== "present") return "cannot take over";
   if (node.standby) return "kept empty: standby";
-  const barred = (view.groups ?? []).flatMap((g) => (g.barred ?? [])
+  const ineligible = (view.groups ?? []).flatMap((g) => (g.ineligible ?? [])
     .filter((bar) => bar.node === node.name).map((bar) => `not ${g.name}: ${bar.why}`));
-  return barred.length ? barred.join(", ") : "ready to take over";
+  return ineligible.length ? ineligible.join(", ") : "ready to take over";
 }
 
 function createGroup({group}, choose) {

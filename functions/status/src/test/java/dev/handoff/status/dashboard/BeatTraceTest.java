@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.status.BeatSnapshot.NodePulse;
+import dev.handoff.status.NodeState;
 import dev.handoff.status.dashboard.BeatTrace.Kind;
 import dev.handoff.status.dashboard.BeatTrace.Tick;
 import java.time.Duration;
@@ -82,7 +83,8 @@ final class BeatTraceTest {
 
   @Test
   void anUrgentBeatIsSeen() {
-    NodePulse urgent = new NodePulse("a", "present", "boot", 11, Duration.ofMillis(1_300), true);
+    NodePulse urgent =
+        new NodePulse("a", NodeState.PRESENT, "boot", 11, Duration.ofMillis(1_300), true);
 
     BeatTrace strip =
         BeatTrace.first(beat("boot", 10, 1_000), NOON).next(urgent, NOON, NOON.plusMillis(400));
@@ -111,6 +113,7 @@ final class BeatTraceTest {
   }
 
   private static NodePulse beat(@Nullable String boot, long sequence, long uptimeMillis) {
-    return new NodePulse("a", "present", boot, sequence, Duration.ofMillis(uptimeMillis), false);
+    return new NodePulse(
+        "a", NodeState.PRESENT, boot, sequence, Duration.ofMillis(uptimeMillis), false);
   }
 }

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.status.GroupState;
+import dev.handoff.status.NodeState;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,8 +62,10 @@ final class ClusterPollerTest {
   void everyPollReadsEverythingDuringAMove() {
     contact.view =
         SampleViews.view(
-            SampleViews.group("moving", "b", "starting services", 0),
-            List.of(SampleViews.node("a", "present"), SampleViews.node("b", "present")));
+            SampleViews.group(GroupState.MOVING, "b", "starting services", 0),
+            List.of(
+                SampleViews.node("a", NodeState.PRESENT),
+                SampleViews.node("b", NodeState.PRESENT)));
     for (int i = 0; i < 4; i++) {
       poller.poll();
       clock.passes(Duration.ofMillis(250));

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.status.GroupState;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -215,7 +216,8 @@ final class DashboardServerTest {
       assertTrue(first.get("paceMillis").getAsLong() > 0);
 
       contact.view =
-          SampleViews.view(SampleViews.group("active", "b", null, 2), contact.view.nodes());
+          SampleViews.view(
+              SampleViews.group(GroupState.ACTIVE, "b", null, 2), contact.view.nodes());
       contact.revision = "2";
 
       assertEquals("web is served by b.", title(events.next("scene")));

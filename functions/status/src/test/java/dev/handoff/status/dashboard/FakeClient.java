@@ -9,6 +9,7 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.BeatSnapshot.NodePulse;
 import dev.handoff.status.ClusterView;
+import dev.handoff.status.NodeState;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
@@ -56,8 +57,8 @@ final class FakeClient implements ClusterClient {
         newestEntry,
         new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
         List.of(
-            new NodePulse("a", "present", "boot-a", sequence, uptime, false),
-            new NodePulse("b", "present", "boot-b", sequence, uptime, false)));
+            new NodePulse("a", NodeState.PRESENT, "boot-a", sequence, uptime, false),
+            new NodePulse("b", NodeState.PRESENT, "boot-b", sequence, uptime, false)));
   }
 
   @Override

@@ -6,7 +6,9 @@ import static dev.handoff.status.dashboard.SampleViews.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.status.GroupState;
 import dev.handoff.status.Health.Level;
+import dev.handoff.status.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +28,8 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group("active", "a", null, 1),
-                List.of(node("a", "present"), node("b", "present"))));
+                group(GroupState.ACTIVE, "a", null, 1),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
 
     assertEquals(Level.OK, headline.level());
     assertEquals(
@@ -40,8 +42,8 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group("active", "b", null, 2),
-                List.of(node("a", "present"), node("b", "present"))));
+                group(GroupState.ACTIVE, "b", null, 2),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT))));
 
     assertEquals(Level.DEGRADED, headline.level());
     assertEquals("web is served by b.", headline.title());
@@ -58,7 +60,8 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group("active", "a", null, 0), List.of(node("a", "present"), node("b", "silent"))));
+                group(GroupState.ACTIVE, "a", null, 0),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
 
     assertEquals(Level.DEGRADED, headline.level());
     assertEquals("b is UNREACHABLE.", headline.notes().getFirst());
@@ -70,8 +73,8 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group("moving", "b", "moving addresses: a is silent", 0),
-                List.of(node("a", "silent"), node("b", "present"))));
+                group(GroupState.MOVING, "b", "moving addresses: a is silent", 0),
+                List.of(node("a", NodeState.SILENT), node("b", NodeState.PRESENT))));
 
     assertEquals(Level.MOVING, headline.level());
     assertEquals("web moves: moving addresses: a is silent.", headline.title());
@@ -83,8 +86,8 @@ final class HeadlineTest {
     Headline headline =
         Headline.of(
             view(
-                group("stopped", null, "no node may run it", 2),
-                List.of(node("a", "present"), node("b", "silent"))));
+                group(GroupState.STOPPED, null, "no node may run it", 2),
+                List.of(node("a", NodeState.PRESENT), node("b", NodeState.SILENT))));
 
     assertEquals(Level.DOWN, headline.level());
     assertEquals("web is not served: no node may run it.", headline.title());

@@ -4,16 +4,20 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Score;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
-import dev.handoff.status.ClusterView.BarView;
 import dev.handoff.status.ClusterView.GroupView;
+import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.ManualPreference;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
+import dev.handoff.status.GroupState;
+import dev.handoff.status.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,10 +52,13 @@ public final class SampleViews {
 
   /** Returns a healthy cluster. */
   public static ClusterView healthy() {
-    return view(group("active", "a", null, 0), List.of(node("a", "present"), node("b", "present")));
+    return view(
+        group(GroupState.ACTIVE, "a", null, 0),
+        List.of(node("a", NodeState.PRESENT), node("b", NodeState.PRESENT)));
   }
 
-  static ClusterView view(GroupView group, List<NodeView> nodes, ManualPreference... biases) {
+  static ClusterView view(
+      GroupView group, List<NodeView> nodes, ManualPreference... manualPreferences) {
     String at = group.owner() == null ? "nowhere" : "at " + group.owner();
     return new ClusterView(
         "shop",
@@ -61,21 +68,21 @@ public final class SampleViews {
         null,
         nodes,
         List.of(group),
-        List.of(new AddressView("ip", "elastic-ip eipalloc-1", group.owner(), at, null)),
+        List.of(new AddressView("ip", "elastic-ip eipalloc-1", group.owner(), at, true, null)),
         List.of(),
-        List.of(biases),
+        List.of(manualPreferences),
         List.of(),
         List.of(),
         null);
   }
 
-  static NodeView node(String name, String presence) {
+  static NodeView node(String name, NodeState presence) {
     return new NodeView(name, presence, false, Map.of());
   }
 
   /** Returns the group, running on its owner, with the given fail-count on node a. */
   static GroupView group(
-      String state, @Nullable String owner, @Nullable String detail, int failures) {
+      GroupState state, @Nullable String owner, @Nullable String detail, int failures) {
     return new GroupView(
         "web",
         state,
@@ -89,16 +96,17 @@ public final class SampleViews {
         failures >= 2 || owner == null ? List.of() : List.of(owner.equals("a") ? "b" : "a"),
         failures < 2
             ? List.of()
-            : List.of(new BarView("a", "httpd failed 2 of 2", List.of("handoff cleanup httpd a"))),
+            : List.of(
+                new IneligibleNode("a", "httpd failed 2 of 2", List.of("handoff cleanup httpd a"))),
         owner == null
             ? ServiceStatus.notServed(null, "no node may run it")
             : ServiceStatus.served(owner));
   }
 
   private static ServiceView service(String node, @Nullable String owner, int failures) {
-    String state = node.equals(owner) ? "running" : "stopped";
+    State state = node.equals(owner) ? State.RUNNING : State.STOPPED;
     return new ServiceView(
-        "httpd", "systemd httpd", node, state, failures, "2", null, null, null, null);
+        "httpd", "systemd httpd", node, state, failures, new Score(2), null, null, null, null);
   }
 
   /** Numbers entries as they come. */

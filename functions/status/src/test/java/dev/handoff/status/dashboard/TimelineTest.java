@@ -14,6 +14,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.status.dashboard.Timeline.Lane;
 import dev.handoff.status.dashboard.Timeline.Span;
 import java.time.Duration;
@@ -47,7 +48,7 @@ final class TimelineTest {
 
     assertEquals(
         List.of("on a", "moving b", "on b"),
-        web.spans().stream().map(span -> span.what() + " " + span.node()).toList());
+        web.spans().stream().map(span -> Kebab.of(span.what()) + " " + span.node()).toList());
     assertEquals(YESTERDAY, web.spans().getFirst().from());
     assertEquals(NOON.minusSeconds(60), web.spans().get(1).from());
     assertEquals(NOON.minusSeconds(59), web.spans().get(1).to());
@@ -60,7 +61,7 @@ final class TimelineTest {
     Lane web = lanes(journal(60, begun(null, "a", 1), 59, changed(null, "a", 1))).getFirst();
 
     assertEquals(NOON.minusSeconds(60), web.spans().getFirst().from());
-    assertEquals("moving", web.spans().getFirst().what());
+    assertEquals(Timeline.SpanKind.MOVING, web.spans().getFirst().what());
   }
 
   @Test
@@ -121,7 +122,7 @@ final class TimelineTest {
                 30, new ClusterEvent.OperatorActed(new OperatorCommand.Maintenance(false), "ann")));
 
     Lane cluster = lanes.getLast();
-    assertEquals("cluster", cluster.kind());
+    assertEquals(Timeline.LaneKind.CLUSTER, cluster.kind());
     assertEquals(List.of("maintenance"), whats(cluster));
     assertEquals(NOON.minusSeconds(30), cluster.spans().getFirst().to());
     assertEquals(2, cluster.marks().size());
@@ -175,7 +176,7 @@ final class TimelineTest {
   }
 
   private static List<String> whats(Lane lane) {
-    return lane.spans().stream().map(Span::what).toList();
+    return lane.spans().stream().map(Span::what).map(Kebab::of).toList();
   }
 
   private static List<Lane> lanes(List<JournalEntry> entries) {

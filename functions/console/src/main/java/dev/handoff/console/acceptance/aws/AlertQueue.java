@@ -3,10 +3,13 @@ package dev.handoff.console.acceptance.aws;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.console.acceptance.Testbed.ReceivedAlert;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.status.client.ClusterClientException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A queue subscribed to the alert topic in place of an operator. */
 final class AlertQueue {
@@ -24,26 +27,34 @@ final class AlertQueue {
     this.url = url;
   }
 
-  /** Returns the subjects received since the last call. */
-  List<String> take() throws ClusterClientException {
+  /** Returns the alerts received since the last call. */
+  List<ReceivedAlert> take() throws ClusterClientException {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("QueueUrl", url);
     parameters.addProperty("MaxNumberOfMessages", BATCH_SIZE);
     parameters.addProperty("VisibilityTimeout", VISIBILITY_TIMEOUT_SECONDS);
     parameters.addProperty("WaitTimeSeconds", 1);
-    List<String> subjects = new ArrayList<>();
+    List<ReceivedAlert> alerts = new ArrayList<>();
     JsonObject answer = api.call(Service.SQS, "ReceiveMessage", parameters);
     if (answer.has("Messages")) {
       for (JsonElement each : answer.getAsJsonArray("Messages")) {
-        subjects.add(subject(each.getAsJsonObject().get("Body").getAsString()));
+        alerts.add(parse(each.getAsJsonObject().get("Body").getAsString()));
       }
     }
-    return subjects;
+    return alerts;
   }
 
-  /** Extracts the subject from the SNS envelope. */
-  private static String subject(String body) {
-    JsonElement subject = JsonParser.parseString(body).getAsJsonObject().get("Subject");
-    return subject == null || subject.isJsonNull() ? "" : subject.getAsString();
+  /** Reads the SNS envelope. */
+  private static ReceivedAlert parse(String body) {
+    JsonObject envelope = JsonParser.parseString(body).getAsJsonObject();
+    Map<String, String> attributes = new HashMap<>();
+    if (envelope.get("MessageAttributes") instanceof JsonObject all) {
+      for (String name : all.keySet()) {
+        attributes.put(name, all.getAsJsonObject(name).get("Value").getAsString());
+      }
+    }
+    JsonElement subject = envelope.get("Subject");
+    return new ReceivedAlert(
+        subject == null || subject.isJsonNull() ? "" : subject.getAsString(), attributes);
   }
 }

@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.regions.Region;
@@ -73,6 +75,13 @@ final class AwsApi implements AutoCloseable {
    */
   JsonObject call(Service service, String operation, JsonObject parameters)
       throws ClusterClientException {
+    return callUnless(null, service, operation, parameters).orElseThrow();
+  }
+
+  /** Like {@link #call}, but returns empty if the service responds with the given error code. */
+  Optional<JsonObject> callUnless(
+      @Nullable String errorCode, Service service, String operation, JsonObject parameters)
+      throws ClusterClientException {
     Map<String, String> headers =
         Map.of(
             "Content-Type", "application/x-amz-json-" + service.version,
@@ -84,12 +93,14 @@ final class AwsApi implements AutoCloseable {
       answer = send(service.id, SdkHttpMethod.POST, "/", headers, body);
     }
     if (!answer.isSuccess()) {
+      if (errorCode != null && answer.body().contains(errorCode)) {
+        return Optional.empty();
+      }
       throw new ClusterClientException(operation + " was refused: " + answer.body(), false);
     }
     try {
-      return answer.body().isBlank()
-          ? new JsonObject()
-          : JsonParser.parseString(answer.body()).getAsJsonObject();
+      return Optional.of(
+          JsonParser.parseString(answer.body().isBlank() ? "{}" : answer.body()).getAsJsonObject());
     } catch (JsonParseException | IllegalStateException e) {
       throw new ClusterClientException(operation + ": the response is not a JSON object", false);
     }

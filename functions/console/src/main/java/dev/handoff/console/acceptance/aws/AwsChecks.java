@@ -140,7 +140,8 @@ final class AwsChecks {
             "Tag.1.Value", installation.deployment().tables());
     GroupView group = testbed.controller().status().groups().getFirst();
     long last = testbed.controller().history(1).getLast().number();
-    String target = group.reserve().isEmpty() ? null : group.reserve().getFirst();
+    String target =
+        group.standbyCandidates().isEmpty() ? null : group.standbyCandidates().getFirst();
     api.ec2("DeleteTags", tag);
     try {
       testbed.controller().operate(new OperatorCommand.Move(group.name(), target, MOVE));
@@ -204,6 +205,7 @@ final class AwsChecks {
               ALARM_TIMEOUT,
               () ->
                   testbed.alerts().orElseThrow().stream()
+                      .map(Testbed.ReceivedAlert::subject)
                       .filter(subject -> subject.contains("controller-silent"))
                       .findFirst()
                       .map(PollResult::found)

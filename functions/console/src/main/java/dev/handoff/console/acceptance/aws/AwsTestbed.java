@@ -171,7 +171,7 @@ final class AwsTestbed implements Testbed {
   }
 
   @Override
-  public Optional<List<String>> alerts() throws ClusterClientException {
+  public Optional<List<ReceivedAlert>> alerts() throws ClusterClientException {
     return Optional.of(alerts.take());
   }
 

@@ -168,7 +168,7 @@ final class LocalTestbed implements Testbed {
   }
 
   @Override
-  public Optional<List<String>> alerts() throws ClusterClientException {
+  public Optional<List<ReceivedAlert>> alerts() throws ClusterClientException {
     return Optional.of(alerts.take());
   }
 

@@ -6,6 +6,7 @@ import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.controller.port.Time;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -74,17 +75,12 @@ final class NodeCommands {
     parameters.add("Parameters", commands);
     parameters.addProperty("TimeoutSeconds", TIMEOUT.toSeconds());
     while (true) {
-      try {
-        return api.call(Service.SSM, "SendCommand", parameters)
-            .getAsJsonObject("Command")
-            .get("CommandId")
-            .getAsString();
-      } catch (ClusterClientException e) {
-        if (!String.valueOf(e.getMessage()).contains("InvalidInstanceId") || time.nanos() > end) {
-          throw e;
-        }
-        time.pause(Duration.ofSeconds(3));
+      String retried = time.nanos() > end ? null : "InvalidInstanceId";
+      Optional<JsonObject> sent = api.callUnless(retried, Service.SSM, "SendCommand", parameters);
+      if (sent.isPresent()) {
+        return text(sent.get().getAsJsonObject("Command"), "CommandId");
       }
+      time.pause(Duration.ofSeconds(3));
     }
   }
 
@@ -93,14 +89,8 @@ final class NodeCommands {
     JsonObject parameters = new JsonObject();
     parameters.addProperty("CommandId", command);
     parameters.addProperty("InstanceId", instance);
-    try {
-      return api.call(Service.SSM, "GetCommandInvocation", parameters);
-    } catch (ClusterClientException e) {
-      if (String.valueOf(e.getMessage()).contains("InvocationDoesNotExist")) {
-        return new JsonObject();
-      }
-      throw e;
-    }
+    return api.callUnless("InvocationDoesNotExist", Service.SSM, "GetCommandInvocation", parameters)
+        .orElseGet(JsonObject::new);
   }
 
   private static JsonArray list(String element) {

@@ -168,7 +168,7 @@ final class OciTestbed implements Testbed {
 
   /** Returns empty: Notifications delivers to users, functions and webhooks, not queues. */
   @Override
-  public Optional<List<String>> alerts() {
+  public Optional<List<ReceivedAlert>> alerts() {
     return Optional.empty();
   }
 

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.MotoServer;
+import dev.handoff.console.acceptance.Testbed;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
@@ -61,11 +62,14 @@ final class NodeCommandsTest {
               .getAsString();
       JsonObject message = new JsonObject();
       message.addProperty("QueueUrl", url);
-      message.addProperty("MessageBody", "{\"Subject\": \"front moved\", \"Message\": \"…\"}");
+      message.addProperty(
+          "MessageBody",
+          "{\"Subject\": \"front moved\", \"MessageAttributes\": {\"node\": {\"Value\": \"b\"}}}");
       api.call(Service.SQS, "SendMessage", message);
       AlertQueue alerts = new AlertQueue(api, url);
 
-      assertEquals(List.of("front moved"), alerts.take());
+      assertEquals(
+          List.of(new Testbed.ReceivedAlert("front moved", Map.of("node", "b"))), alerts.take());
       assertEquals(List.of(), alerts.take());
     }
   }
