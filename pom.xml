@@ -55,6 +55,7 @@
     <jackson.version>2.21.9</jackson.version>
     <jersey.version>3.0.17</jersey.version>
     <jline.version>4.5.0</jline.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <json-schema-validator.version>3.0.0</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <commons-codec.version>1.23.0</commons-codec.version>

@@ -289,6 +289,18 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- Parses the documentation, for the tests of its links and examples. -->
+          <groupId>org.commonmark</groupId>
+          <artifactId>commonmark</artifactId>
+          <version>${commonmark.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- axe-core, the accessibility checker: only its script, which this jar has in it. -->
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>selenium</artifactId>

@@ -56,26 +56,4 @@ class SpecPageTest {
       assertEquals(true, PAGE.contains(row), row);
     }
   }
-
-  @Test
-  void showsExamplesThatAreValid() {
-    String head = "cluster: web\nnodes: {a: {}, b: {}}\n";
-    List<String> blocks =
-        List.of(PAGE.split("```", -1)).stream()
-            .filter(block -> block.startsWith("yaml\n"))
-            .toList();
-    assertEquals(2, blocks.size());
-    for (String monitor : blocks.getFirst().lines().skip(1).toList()) {
-      String service = "{type: systemd, unit: httpd, " + monitor + "}";
-      read(head + "groups: {front: {resources: {httpd: " + service + "}}}\n");
-    }
-    String groups = "groups: {front: {resources: {httpd: {type: systemd, unit: httpd}}}}\n";
-    read(head + groups + blocks.getLast().substring("yaml\n".length()));
-  }
-
-  private static void read(String yaml) {
-    assertEquals(List.of(), SpecSchema.complaints(yaml), yaml);
-    SpecResult result = SpecReader.read("f", yaml);
-    assertEquals(SpecResult.Valid.class, result.getClass(), () -> result + "\n" + yaml);
-  }
 }

@@ -24,29 +24,28 @@ class FaultTableTest {
 
   private static final String HEAD =
       """
-      # What you will see
+      # What happens when something fails
 
-      For each fault and each moment at which it can come: the mails that people get, and where the group is four minutes later if nobody does
-      anything. Two nodes, one group `web` of an Elastic IP and a service, beats each second, a `timeout` of 4 s, a threshold of 2, `isolation: ignore`.
+      The tables show each fault in each phase of a handover: the alerts, and the state four minutes later if no operator acts.
+      The cluster has two nodes and a group `web` with an Elastic IP and a service. It has 1 s beats, a 4 s timeout, a threshold of 2,
+      no isolation and no [peer link](../explanation/peer-link.md).
 
-      Where nothing urgent happens, the next function comes with the schedule, a minute later: hence the times beyond 60 s, after a function was
-      killed or a reply was lost. (On AWS the stream repeats what a killed function was told, so that it mostly takes less.)
+      Times above 60 s include a wait for the next scheduled run. On AWS the stream retries a killed function, which is usually faster.
 
-      This page is written by `FaultTableTest`, which plays each case on the production code in virtual time; it fails when the page is no longer
-      true. The same faults in random order and company: [promises.md](../explanation/guarantees.md).
+      `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../explanation/guarantees.md).
 
       ## Faults that need other settings or a real machine
 
-      This table is written by hand. Each row names the test that plays it.
+      This table is written by hand. Each row names the test that covers it.
 
       | what goes wrong | what happens | test |
       | --- | --- | --- |
       | the owner's disk becomes read-only, and the service dies | it is restarted; if that fails, the group moves | `SharedMachineTest` |
-      | somebody restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
+      | an operator restarts a unit | no failure is counted while it stays within its timeouts | `SharedMachineTest` |
       | a `process` puts itself into the background | its start fails with that reason, and its leftovers are stopped | `LostProcessTest` |
       | the unit is missing on the standby | the node cannot take over; warning `cannot-start` | `SharedMachineTest`, `WarningsTest` |
       | the node of a parked group fails | the group fails over | `UnattendedFailuresTest` |
-      | a database that all nodes need is away | the alert names the common message; the group returns after `failure-timeout` | `UnattendedFailuresTest` |
+      | a database that all nodes need is down | the alert names the common message; the group returns after `failure-timeout` | `UnattendedFailuresTest` |
       | a health page fails briefly | nothing, if fewer than `fall` checks in a row fail | `UnattendedFailuresTest` |
       | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |
       | something else keeps taking the address | it is moved back each time; warning `address-contested` | `WarningsTest` |

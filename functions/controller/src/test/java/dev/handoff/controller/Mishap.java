@@ -26,7 +26,7 @@ enum Mishap {
   OLD_OWNER_LEAVES("node-a is shut down", stage -> leaves(stage, "node-a")),
   NEW_OWNER_LEAVES("node-b is shut down", stage -> leaves(stage, "node-b")),
   FREEZE(
-      "node-a stands still for 20 s",
+      "node-a is paused for 20 s",
       stage -> {
         lost(stage, "node-a");
         stage.play(15);
@@ -36,7 +36,7 @@ enum Mishap {
       "the service fails once on node-a, and a restart helps",
       stage -> stage.node("node-a").fail("web", "httpd", false)),
   SERVICE_FAILS_FOR_GOOD(
-      "the service fails for good on node-a",
+      "the service keeps failing on node-a",
       stage -> {
         stage.node("node-a").fail("web", "httpd", false);
         stage.node("node-a").fail("web", "httpd", true);
@@ -45,7 +45,7 @@ enum Mishap {
   SERVICE_DOES_NOT_START(
       "the service does not start on node-b", stage -> stage.node("node-b").startsFail(true)),
   SERVICE_DOES_NOT_STOP(
-      "the service cannot be stopped on node-a, and an operator says 'handoff move web node-b'",
+      "the service cannot be stopped on node-a, and an operator runs 'handoff move web node-b'",
       stage -> {
         stage.node("node-a").cannotStop("web");
         stage.operate(new OperatorCommand.Move("web", "node-b", null));
@@ -67,8 +67,7 @@ enum Mishap {
         stage.addresses.outage(null);
       }),
   STRANGER(
-      "somebody leads the address elsewhere",
-      stage -> stage.addresses.lead(Specs.EIP, "i-stranger")),
+      "another tool moves the address", stage -> stage.addresses.lead(Specs.EIP, "i-stranger")),
   STORE_IS_DOWN(
       "the database does not answer for 30 s",
       stage -> {
@@ -82,7 +81,7 @@ enum Mishap {
       "the reply of the next write to the database is lost",
       stage -> stage.store.failNext(FaultyClusterStore.Fault.REPLY_LOST)),
   FUNCTION_IS_KILLED(
-      "the next function is killed when it has written down what it is about to do",
+      "the next function is killed after it commits its decision",
       stage -> {
         stage.clock.advance(stage.spec.beat().interval());
         stage.actors.values().forEach(TestNode::beat);
@@ -97,10 +96,10 @@ enum Mishap {
       "the topic does not answer the next two messages",
       stage -> stage.notifier.failNext(MemoryNotifier.Fault.FAIL, MemoryNotifier.Fault.FAIL)),
   OPERATOR_CHANGES_THEIR_MIND(
-      "an operator says 'handoff move web node-a'",
+      "an operator runs 'handoff move web node-a'",
       stage -> stage.operate(new OperatorCommand.Move("web", "node-a", null))),
   MAINTENANCE(
-      "an operator says 'handoff maintenance on'",
+      "an operator runs 'handoff maintenance on'",
       stage -> stage.operate(new OperatorCommand.Maintenance(true)));
 
   private final String words;

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 /** When something goes wrong: the phases that the group {@code web} can be in. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
 enum Moment {
-  SETTLED("it serves on node-a", Phase.Settled.class, stage -> {}),
+  SETTLED("the group runs on node-a", Phase.Settled.class, stage -> {}),
   RELEASING(
-      "it goes from node-a to node-b, and node-a is still stopping it",
+      "the group moves from node-a to node-b, and node-a is still stopping it",
       Phase.Releasing.class,
       stage -> {
         stage.node("node-a").ignoresOrders(true);
@@ -17,7 +17,7 @@ enum Moment {
         stage.node("node-a").ignoresOrders(false);
       }),
   MOVING(
-      "node-a has stopped it, and the address is on its way to node-b",
+      "node-a has stopped the group, and the address is on its way to node-b",
       Phase.Moving.class,
       stage -> {
         moveToB(stage);
@@ -31,7 +31,7 @@ enum Moment {
         }
       }),
   STARTING(
-      "the address leads to node-b, which is starting it",
+      "the address points to node-b, which is starting it",
       Phase.Starting.class,
       stage -> {
         stage.node("node-b").ignoresOrders(true);
@@ -40,7 +40,7 @@ enum Moment {
         stage.node("node-b").ignoresOrders(false);
       }),
   STOPPED(
-      "nobody may run it: both nodes are on standby",
+      "no node may run the group: both nodes are on standby",
       Phase.Stopped.class,
       stage -> {
         stage.operate(new OperatorCommand.Standby("node-b"));

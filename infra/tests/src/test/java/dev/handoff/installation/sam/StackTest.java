@@ -32,7 +32,7 @@ class StackTest {
 
   /**
    * Resource types that {@code moto_server}'s CloudFormation lacks. Also listed in
-   * docs/get-started/aws.md.
+   * docs/engineering/testing.md.
    */
   private static final Set<String> UNKNOWN_TO_MOTO =
       Set.of(

@@ -48,7 +48,7 @@ class TerraformIT {
 
   /**
    * Resources that drift because the server does not return them as written. None affects an
-   * address's location. See docs/get-started/aws.md.
+   * address's location. See docs/engineering/testing.md.
    */
   private static final Set<String> DRIFTS_ON_MOTO =
       Set.of(

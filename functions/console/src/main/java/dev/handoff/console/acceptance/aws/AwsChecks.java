@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import software.amazon.awssdk.http.SdkHttpMethod;
 
-/** The checklist items of docs/get-started/aws.md that need a real account. */
+/** The checklist items of docs/guides/acceptance.md that need a real account. */
 final class AwsChecks {
 
   private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(2);
