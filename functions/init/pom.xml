@@ -11,7 +11,7 @@
   </parent>
   <artifactId>init</artifactId>
   <name>Handoff: init</name>
-  <description>Writes a spec and Terraform for existing instances: handoff init.</description>
+  <description>Plans an installation: handoff init and handoff cost.</description>
 
   <dependencies>
     <dependency>
@@ -46,4 +46,24 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The launcher builds without tests, and so has no test jars. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!handoff.launcher</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>controller</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -13,7 +13,7 @@ import java.util.Map;
  * the interface, and acknowledged beats renew the lease. A dead or paused beacon renews nothing, so
  * the kernel removes the address before another node may add it.
  *
- * <p>A lease lasts {@link Isolation#loan} from when the last acknowledged beat was <em>sent</em>:
+ * <p>A lease lasts {@link Isolation#lease} from when the last acknowledged beat was <em>sent</em>:
  * the controller has seen nothing newer.
  *
  * <p>Addresses are permanent if the timeout is too short for a lease, isolation is ignored, the

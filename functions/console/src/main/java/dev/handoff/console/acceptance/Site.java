@@ -2,7 +2,7 @@ package dev.handoff.console.acceptance;
 
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.terraform.Unrecorded;
-import dev.handoff.console.cost.Cost;
+import dev.handoff.init.cost.Cost;
 import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
 import java.time.Duration;

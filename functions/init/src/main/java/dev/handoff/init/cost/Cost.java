@@ -1,4 +1,4 @@
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
 import java.time.Duration;
 import java.util.List;

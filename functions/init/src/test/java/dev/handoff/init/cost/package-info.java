@@ -1,4 +1,4 @@
 @NullMarked
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.console.cost.Cost.Line;
+import dev.handoff.init.cost.Cost.Line;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

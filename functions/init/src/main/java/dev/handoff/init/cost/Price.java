@@ -1,4 +1,4 @@
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
 /** A list price in USD, without taxes. */
 interface Price {

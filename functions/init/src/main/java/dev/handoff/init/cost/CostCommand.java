@@ -1,4 +1,4 @@
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
 import com.google.gson.JsonObject;
 import dev.handoff.cli.CloudName;

@@ -1,6 +1,6 @@
-package dev.handoff.console.cost;
+package dev.handoff.init.cost;
 
-import dev.handoff.console.cost.Cost.Line;
+import dev.handoff.init.cost.Cost.Line;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
