@@ -94,8 +94,11 @@ controller/handover/Clearance:
     was: "rebooted || report.epoch() > holder.epoch()"
     becomes: "rebooted || report.epoch() >= holder.epoch()"
   - name: clears a node whose start order is still stored
-    was: "return revoked ? CLEAR : STOPPED;"
-    becomes: "return CLEAR;"
+    was: "revoked && !leased"
+    becomes: "!leased"
+  - name: link - does not wait for the release
+    was: "revoked && !leased"
+    becomes: "revoked"
   - name: trusts a failure under a partial order
     was: " && !holder.partial()"
     becomes: ""
@@ -189,7 +192,7 @@ controller/liveness/Liveness:
     was: "case NodeReading.Heard heard when heard.beat().leaving() ->\n          new LivenessVerdict.Left(heard.beat());"
     becomes: ""
   - name: an interval without a beat is as good as a timeout
-    was: "boolean stale = unmoved.compareTo(spec.timeout()) >= 0;"
+    was: "boolean stale = unmoved.compareTo(spec.timeout().plus(delay)) >= 0;"
     becomes: "boolean stale = unmoved.compareTo(spec.interval()) >= 0;"
   - name: the wall clock of a node alone makes it silent
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
@@ -322,3 +325,27 @@ beacon/loop/BeatScheduler:
   - name: a beat without an answer blocks all others
     was: "if (inFlight != 0 && now >= nextWake(false)) {"
     becomes: "if (false) {"
+beacon/loop/LinkSession:
+  - name: link - promises to a lost peer
+    was: "boolean promise = peer.lost() == null;"
+    becomes: "boolean promise = true;"
+  - name: link - releases before its promise has ended
+    was: "Math.max(promiseGiven, lostBeatKnown)"
+    becomes: "lostBeatKnown"
+  - name: link - accepts replays
+    was: "message.sentAt() <= newest.sentAt()"
+    becomes: "false"
+  - name: link - counts a promise from its arrival
+    was: "Math.max(promiseReceived, message.echo())"
+    becomes: "now"
+beacon/loop/PeerLink:
+  - name: link - one promise is enough
+    was: "Math.min(oldest, session.promiseReceived())"
+    becomes: "session.promiseReceived()"
+controller/liveness/LinkEvidence:
+  - name: link - a broken link is a lost node
+    was: "own.state(peer).isUp() && report(peer).peers().contains(lost)"
+    becomes: "report(peer).state(beat.node()) == State.LOST"
+  - name: link - failsafe ignores new orders
+    was: "order -> hasCarriedOut(beat, order)"
+    becomes: "order -> true"

@@ -123,13 +123,11 @@ public final class BeaconLoop {
     if (!routine && shutdown.stage() == ShutdownSequence.Stage.GONE) {
       out.add(new Action.Exit());
     }
-    sleep(nowNanos);
+    if (!routine) {
+      due = nextDue(nowNanos);
+    }
+    wake = pauseDetector.expect(Math.min(due, link.nextWake()), nowNanos);
     return out.take();
-  }
-
-  private void sleep(long now) {
-    due = nextDue(now);
-    wake = pauseDetector.expect(Math.min(due, link.nextWake()), now);
   }
 
   /** Returns when the loop needs a {@link Event.Tick} if no other event arrives. */

@@ -1,0 +1,184 @@
+package dev.handoff.controller.liveness;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.Order;
+import dev.handoff.events.Orders;
+import dev.handoff.events.Role;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.link.LinkReport.Peer;
+import dev.handoff.events.link.LinkReport.State;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Each test judges node a, the owner, whose newest beat has the sequence 7. */
+class LinkEvidenceTest {
+
+  private static final String SPEC =
+      """
+      cluster: c
+      link: {}
+      isolation: {after: 4s, do: stop}
+      nodes: {a: {}, b: {}, c: {}}
+      groups: {web: {resources: {httpd: {type: systemd, unit: httpd, stop-timeout: 1s}}}}
+      """;
+
+  private List<Peer> ofA = List.of(new Peer("b", State.UP, null), new Peer("c", State.UP, null));
+  private Peer ofB = about(State.LOST, 7);
+  private Peer ofC = about(State.LOST, 7);
+  private Set<String> silentInTheStore = Set.of();
+  private Order order = new Order("web", 1, Role.ACTIVE, Map.of());
+
+  @Test
+  void nodeThatAllPeersHaveLostIsSilentButMayStillRun() {
+    assertTrue(judge().leaseMayLast());
+  }
+
+  @Test
+  void nodeThatOnePeerHearsIsAlive() {
+    ofC = new Peer("a", State.UP, null);
+    assertTrue(judge().canTakeGroups());
+  }
+
+  @Test
+  void deadPeerNeedNotAgree() {
+    ofC = new Peer("a", State.UP, null);
+    silentInTheStore = Set.of("c");
+    assertTrue(judge().isOffline());
+  }
+
+  @Test
+  void nodeThatHasWrittenSinceIsAlive() {
+    ofB = about(State.LOST, 6);
+    ofC = ofB;
+    assertTrue(judge().canTakeGroups());
+  }
+
+  @Test
+  void nodeThatAlreadyReportedTheLinkDownOwesNoBeat() {
+    ofA = List.of(new Peer("b", State.DOWN, null), new Peer("c", State.DOWN, null));
+    assertTrue(judge().canTakeGroups());
+  }
+
+  @Test
+  void releaseByOnePeerEndsTheLease() {
+    silentInTheStore = Set.of("a");
+    ofB = about(State.RELEASED, 7);
+    assertFalse(judge().leaseMayLast());
+  }
+
+  @Test
+  void releaseOfAnEarlierBeatDoesNotCount() {
+    silentInTheStore = Set.of("a");
+    ofB = about(State.RELEASED, 6);
+    assertTrue(judge().leaseMayLast());
+  }
+
+  @Test
+  void releaseByANodeThatJoinedLaterDoesNotCount() {
+    silentInTheStore = Set.of("a");
+    ofA = ofA.subList(0, 1);
+    ofC = about(State.RELEASED, 7);
+    assertTrue(judge().leaseMayLast());
+  }
+
+  @Test
+  void ownerInFailsafeIsAlive() {
+    failsafe();
+    assertEquals("b", assertInstanceOf(LivenessVerdict.Alive.class, judge()).heardBy());
+  }
+
+  @Test
+  void deadPeerIsNoWitness() {
+    failsafe();
+    silentInTheStore = Set.of("a", "b");
+    assertTrue(judge().isOffline());
+  }
+
+  @Test
+  void unreadOrderEndsFailsafe() {
+    failsafe();
+    order = new Order("web", 2, Role.ACTIVE, Map.of());
+    assertTrue(judge().isOffline());
+  }
+
+  @Test
+  void forgivenFailureDoesNotEndFailsafe() {
+    failsafe();
+    order = order.forgiving(Map.of("httpd", 1L));
+    assertTrue(judge().canTakeGroups());
+  }
+
+  private void failsafe() {
+    silentInTheStore = Set.of("a");
+    ofB = new Peer("a", State.FAILSAFE, null);
+  }
+
+  private static Peer about(State state, long sequence) {
+    return new Peer("a", state, new BeatId("boot", sequence));
+  }
+
+  private LivenessVerdict judge() {
+    ClusterSpec spec =
+        assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", SPEC)).spec();
+    ClusterRecord record = Operations.create(spec, 1, Instant.EPOCH, null);
+    record =
+        record
+            .withNodes(Map.of("a", NodeRecord.UNSEEN.present(NodeRecord.Presence.PRESENT)))
+            .withGroups(
+                Map.of("web", record.group("web").handedTo("a", "boot", new Phase.Settled())));
+    Map<String, NodeReading> readings = new TreeMap<>();
+    Map<String, LivenessVerdict> verdicts = new TreeMap<>();
+    for (Beat beat : List.of(beat("a", ofA), beat("b", List.of(ofB)), beat("c", List.of(ofC)))) {
+      readings.put(
+          beat.node(), new NodeReading.Heard(beat, new Orders("boot", 1, "plan", List.of(order))));
+      verdicts.put(
+          beat.node(),
+          silentInTheStore.contains(beat.node())
+              ? new LivenessVerdict.Silent(beat, spec.beat().timeout())
+              : new LivenessVerdict.Alive(beat));
+    }
+    var evidence =
+        new Evidence(record, readings, Map.of(), Duration.ZERO, Instant.EPOCH.plusSeconds(600));
+    return Objects.requireNonNull(LinkEvidence.refine(evidence, verdicts).get("a"));
+  }
+
+  private static Beat beat(String node, List<Peer> peers) {
+    return new Beat(
+        "c",
+        node,
+        "boot",
+        7,
+        Duration.ZERO,
+        Instant.EPOCH,
+        false,
+        false,
+        "plan",
+        List.of(new GroupReport("web", 1, GroupReport.Progress.ACTIVE)),
+        List.of(),
+        Map.of(),
+        List.of(),
+        new LinkReport(new LinkEndpoint("192.0.2.1:7447", node), peers));
+  }
+}
