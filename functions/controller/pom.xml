@@ -139,7 +139,7 @@
               </targetTests>
               <excludedTestClasses>
                 <!-- Too slow: each survivor would run hundreds of scenarios. -->
-                <param>dev.handoff.controller.ClosingKillPointTest</param>
+                <param>dev.handoff.controller.DeletionKillPointTest</param>
                 <param>dev.handoff.controller.ExplorationTest</param>
                 <param>dev.handoff.controller.FaultTableTest</param>
                 <param>dev.handoff.controller.KillPointTest</param>

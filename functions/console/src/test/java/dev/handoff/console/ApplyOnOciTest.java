@@ -124,7 +124,7 @@ final class ApplyOnOciTest {
   void warnsAboutShortBeatInterval() throws Exception {
     assertEquals(ExitCode.DONE, apply("web", "300ms"), () -> err);
 
-    assertTrue(err.startsWith(home.resolve("cluster.yaml") + ":2:18: warning: OCI lets"), err);
+    assertTrue(err.startsWith(home.resolve("cluster.yaml") + ":2:18: warning: OCI allows"), err);
     assertEquals("stored", out.strip());
   }
 

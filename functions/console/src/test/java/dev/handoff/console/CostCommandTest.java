@@ -53,7 +53,7 @@ final class CostCommandTest {
     assertEquals(ExitCode.DONE, run("cost", "--metrics"), err::toString);
 
     String told = out.toString();
-    assertTrue(told.contains("    1.80  metrics of the cluster, at most: 6 metrics"), told);
+    assertTrue(told.contains("    1.80  metrics of the cluster, at most: 6 custom metrics"), told);
   }
 
   @Test

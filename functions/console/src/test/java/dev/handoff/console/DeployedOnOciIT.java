@@ -79,8 +79,7 @@ final class DeployedOnOciIT {
     site.powerOn("node2");
     site.awaitAt("node1", "the first start");
     site.awaitSettled("node1");
-    done("status");
-    assertTrue(out.contains("node1"), out);
+    awaitOutput("status", "node1");
     assertTrue(out.contains(LocalInstallation.ADDRESS), out);
 
     assertDoctor();
@@ -100,6 +99,7 @@ final class DeployedOnOciIT {
     site.awaitAt("node1", "the ban is lifted");
 
     site.awaitSettled("node1");
+    awaitOutput("status", "can take over: node2");
     done("drill vip --back");
     assertTrue(out.contains("moved    node1 -> node2"), out);
     assertTrue(out.contains("vip is on node1 again"), out);
@@ -112,14 +112,12 @@ final class DeployedOnOciIT {
     site.awaitAt("node1", "the move is lifted");
     site.awaitSettled("node1");
     done("maintenance on");
-    done("status");
-    assertTrue(out.contains("maintenance"), out);
+    awaitOutput("status", "maintenance");
     done("maintenance off");
     done("cleanup vip");
     done("failcount");
 
-    done("history");
-    assertTrue(out.contains("standby node1"), out);
+    awaitOutput("history", "standby node1");
     assertEquals(ExitCode.FAILED, handoff("move vpi node2"));
     assertTrue(err.contains("did you mean 'vip'?"), err);
     done("destroy --yes");
@@ -148,6 +146,13 @@ final class DeployedOnOciIT {
     assertEquals(ExitCode.UNREACHABLE, handoff("status"));
     assertTrue(err.contains("profile nobody"), err);
     assertTrue(err.contains("oci setup config"), err);
+  }
+
+  /** Repeats a read-only command, because {@code status} fails while a beat is late. */
+  private void awaitOutput(String line, String words) {
+    site.await(
+        "'" + words + "' from " + line,
+        () -> handoff(line) == ExitCode.DONE && out.contains(words));
   }
 
   private void done(String line) {

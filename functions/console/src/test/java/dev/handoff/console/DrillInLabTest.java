@@ -42,14 +42,7 @@ final class DrillInLabTest {
             assertInstanceOf(SpecResult.Valid.class, SpecReader.read(SPEC)).spec(),
             new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null),
             new OperateTest.SilentListener());
-    terminal.await(() -> terminal.isActive("node-a"));
-    terminal.await(this::couldBeTakenOver);
-  }
-
-  /** Returns true once the other node has reported its services. */
-  private boolean couldBeTakenOver() {
-    return terminal.run("status") == ExitCode.DONE
-        && terminal.out().contains("1 of 1 other node can take over");
+    terminal.awaitHealthyOn("node-a");
   }
 
   @AfterEach
@@ -79,7 +72,7 @@ final class DrillInLabTest {
     terminal.done("history --kind owner-changed --limit 2");
     terminal.assertOutput("web runs on node-b");
     terminal.assertOutput("web runs on node-a");
-    terminal.done("status");
+    terminal.awaitHealthyOn("node-a");
     assertFalse(terminal.out().contains("since a move"), terminal.out());
   }
 
@@ -94,8 +87,7 @@ final class DrillInLabTest {
 
     terminal.assertOutput("done     web stays on node-b for 10 minutes; then, or after");
     assertEquals(NODE_B, stage().place("address"));
-    terminal.done("status");
-    terminal.assertOutput("undo: handoff clear web node-b");
+    terminal.awaitOutput("status", "undo: handoff clear web node-b");
   }
 
   @Test
@@ -104,8 +96,8 @@ final class DrillInLabTest {
 
     terminal.done("drill web --back");
 
-    terminal.done("status");
-    terminal.assertOutput("prefers node-a since a move, no end; undo: handoff clear web node-a");
+    terminal.awaitOutput(
+        "status", "prefers node-a since a move, no end; undo: handoff clear web node-a");
   }
 
   @Test

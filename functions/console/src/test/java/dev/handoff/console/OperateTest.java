@@ -41,7 +41,7 @@ final class OperateTest {
     LabSession.Settings settings =
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
     try (LabSession session = LabSession.start(spec, settings, new SilentListener())) {
-      terminal.await(() -> terminal.isActive("node-a"));
+      terminal.awaitHealthyOn("node-a");
 
       movesAndBans();
       failures(new LabTarget(session.lab()));
@@ -58,9 +58,8 @@ final class OperateTest {
     terminal.done("move web node-b --lifetime 30m");
     terminal.assertOutput("30m; 'handoff clear web node-b' lifts it earlier");
     terminal.await(() -> terminal.isActive("node-b"));
-    terminal.done("status");
-    terminal.assertOutput(
-        "prefers node-b since a move, 29 min left; undo: handoff clear web node-b");
+    terminal.awaitOutput("status", "prefers node-b since a move, 2");
+    terminal.assertOutput(" min left; undo: handoff clear web node-b");
 
     assertEquals(ExitCode.FAILED, terminal.run("move", "wbe", "node-a"));
     terminal.assertError("did you mean 'web'?");
@@ -71,13 +70,13 @@ final class OperateTest {
 
     terminal.done("ban web node-a --lifetime forever");
     terminal.assertOutput("until 'handoff clear web node-a'");
-    terminal.done("status");
-    terminal.assertOutput("BANNED from node-a, no end; undo: handoff clear web node-a");
+    terminal.awaitOutput("status", "BANNED from node-a, no end; undo: handoff clear web node-a");
     terminal.done("clear web");
     terminal.assertOutput("2 moves and bans of web cleared");
   }
 
   private void failures(ScenarioTarget stage) throws ScenarioTarget.ActionFailed {
+    terminal.awaitHealthyOn("node-b");
     stage.perform(new ScenarioStep.Kill("node-b", "httpd"));
     terminal.await(() -> failCount("node-b") == 1);
     terminal.done("failcount httpd node-b");
@@ -93,9 +92,8 @@ final class OperateTest {
   }
 
   private void explains() {
-    terminal.await(() -> terminal.isActive("node-b"));
-    terminal.done("explain web");
-    terminal.assertOutput("web is on node-b, where it belongs");
+    terminal.awaitHealthyOn("node-b");
+    terminal.awaitOutput("explain web", "web is on node-b, where it belongs");
     terminal.assertOutput("What would move it:");
     terminal.assertOutput("2 more failures of httpd on node-b (0 of 2 so far)");
     terminal.done("explain web --json");
@@ -108,12 +106,12 @@ final class OperateTest {
     assertTrue(report.toFile().length() > 1_000);
     assertEquals(ExitCode.FAILED, terminal.run("report", "--epoch", "99"));
     terminal.assertError("the journal has no handover with epoch 99");
-    terminal.done("history");
-    terminal.assertOutput(
-        System.getProperty("user.name") + " asked for: move web node-b --lifetime 30m");
-    terminal.done("history --group web --kind owner-changed,handover-begun --since 1h --limit 1");
+    terminal.awaitOutput(
+        "history", System.getProperty("user.name") + " asked for: move web node-b --lifetime 30m");
+    terminal.awaitOutput(
+        "history --group web --kind owner-changed,handover-begun --since 1h --limit 1",
+        "web runs on node-b");
     assertEquals(1, terminal.out().lines().count(), terminal.out());
-    terminal.assertOutput("web runs on node-b");
     terminal.done("history --node nobody");
     assertEquals("", terminal.out());
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--kind", "owner-change"));
@@ -133,8 +131,7 @@ final class OperateTest {
                   sleeper: {type: process, command: [sleep, "3600"], stop-timeout: 2s}
             """);
     terminal.done("apply " + more);
-    terminal.await(() ->
-        terminal.run("status") == ExitCode.DONE && terminal.out().contains("sleeper  running on"));
+    terminal.awaitOutput("status", "sleeper running on");
   }
 
   private void destroys(ScenarioTarget stage) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.handoff.cli.ExitCode;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
@@ -62,21 +61,16 @@ final class ReplayInLabTest {
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
     try (LabSession session = LabSession.start(spec, settings, new OperateTest.SilentListener())) {
       ScenarioTarget stage = new LabTarget(session.lab());
-      terminal.await(() -> terminal.isActive("node-a"));
+      terminal.awaitHealthyOn("node-a");
       stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
-      terminal.await(() -> isTold("resource-recovered", "httpd"));
+      terminal.awaitOutput("history --kind resource-recovered", "httpd");
       stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
       terminal.await(() -> terminal.isActive("node-b"));
-      terminal.await(() -> isTold("owner-changed", "web runs on node-b"));
+      terminal.awaitOutput("history --kind owner-changed", "web runs on node-b");
       terminal.done("history --json --limit 1000");
       return terminal.out();
     } finally {
       System.setProperty("user.home", String.valueOf(former));
     }
-  }
-
-  private boolean isTold(String kind, String words) {
-    return terminal.run("history", "--kind", kind) == ExitCode.DONE
-        && terminal.out().contains(words);
   }
 }

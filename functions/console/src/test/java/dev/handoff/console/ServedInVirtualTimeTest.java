@@ -20,7 +20,7 @@ final class ServedInVirtualTimeTest {
   private int looks;
 
   @ParameterizedTest
-  @MethodSource("dev.handoff.controller.PlayedCluster#faults")
+  @MethodSource("dev.handoff.controller.SimulatedCluster#faults")
   void statusAndThePageAgreeWithAClient(String row) {
     SimulatedCluster.play(row, this::observer);
     assertTrue(looks > 240);

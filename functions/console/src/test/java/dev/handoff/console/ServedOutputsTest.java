@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Regression tests for the output of status, explain and report. */
 final class ServedOutputsTest {
-  private static final Path REPORTS = Path.of("src/test/resources/dev/handoff/status/report");
+  private static final Path REPORTS = Path.of("src/test/resources/dev/handoff/console/reports");
 
   @ParameterizedTest
   @CsvSource({

@@ -47,6 +47,21 @@ final class Terminal {
     assertTrue(err.contains(words), () -> words + " is not in:\n" + err);
   }
 
+  /**
+   * Repeats a read-only command until it succeeds with this output; runs of spaces count as one. A
+   * single run is not enough: {@code status} fails while a beat is late, and the journal is written
+   * after the record.
+   */
+  void awaitOutput(String line, String words) {
+    await(() ->
+        run(line.split(" ", -1)) == ExitCode.DONE && out.replaceAll(" +", " ").contains(words));
+  }
+
+  /** Waits until this node serves and another node can take over. */
+  void awaitHealthyOn(String node) {
+    await(() -> isActive(node) && out.contains("OK, everything is served and can fail over"));
+  }
+
   boolean isActive(String node) {
     return run("status") == ExitCode.DONE && out.contains("active on " + node);
   }
@@ -54,7 +69,7 @@ final class Terminal {
   void await(BooleanSupplier condition) {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, () -> "it did not come about; last:\n" + out + err);
+      assertTrue(System.nanoTime() < end, () -> "timed out; last output:\n" + out + err);
       LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
     }
   }

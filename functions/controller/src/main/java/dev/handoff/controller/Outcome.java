@@ -42,7 +42,7 @@ public sealed interface Outcome {
           + " is destroyed: "
           + switch (disposal) {
             case DeletionPolicy.Keep _ -> "services keep running, addresses stay where they are";
-            case DeletionPolicy.Release _ -> "groups are stopped and addresses are released";
+            case DeletionPolicy.Release _ -> "groups are stopped and addresses are unassigned";
             case DeletionPolicy.MoveTo to -> "everything is on " + to.node() + ", and stays there";
           };
     }

@@ -45,7 +45,8 @@ public final class StatusText {
             view.nodes().stream().map(NodeView::name),
             view.groups().stream()
                 .flatMap(g -> Stream.concat(Stream.of(g.name()), indented(g.members()))));
-    this.width = Math.max(names.mapToInt(String::length).max().orElse(0), "  standby".length()) + 2;
+    this.width =
+        Math.max(names.mapToInt(String::length).max().orElse(0), "  takeover".length()) + 2;
   }
 
   /** Returns the lines without newlines, wrapping or colors. */

@@ -113,7 +113,7 @@ public enum Views {
                   9,
                   "no node may run it",
                   List.of(
-                      "srv-lb01: httpd failed 2 of 2 (ended by: handoff cleanup front srv-lb01)",
+                      "srv-lb01: httpd failed 2 of 2 (fix: handoff cleanup front srv-lb01)",
                       "srv-lb02: shut down"),
                   List.of("eip", "httpd"),
                   services(State.STOPPED),
@@ -300,7 +300,7 @@ public enum Views {
                 + " srv-lb01' lifts it)."),
         List.of(
             "not on srv-lb01: httpd failed 2 of 2; ban cli-ban-front-on-srv-lb01 until"
-                + " 2026-01-01T04:00:00Z; ended by: handoff cleanup front srv-lb01 and handoff"
+                + " 2026-01-01T04:00:00Z; fix: handoff cleanup front srv-lb01 and handoff"
                 + " clear front srv-lb01"),
         List.of(
             "nothing would move it now: no other node may run it",

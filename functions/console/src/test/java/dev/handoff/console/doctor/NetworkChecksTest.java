@@ -154,7 +154,11 @@ final class NetworkChecksTest {
   void reportsMissingResource() {
     items.remove("eni-1");
 
-    only(Outcome.FAIL, "EC2 shows no eni-1 (the interface of n1)", "spelt", checks(eip()));
+    only(
+        Outcome.FAIL,
+        "EC2 shows no eni-1 (the interface of n1)",
+        "the id in the spec",
+        checks(eip()));
   }
 
   @Test

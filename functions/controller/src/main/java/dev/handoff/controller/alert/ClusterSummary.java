@@ -138,9 +138,7 @@ final class ClusterSummary {
     }
     // The record does not show how rules evaluate with the current attributes.
     String verb =
-        hasRules(group)
-            ? (eligible.size() == 1 ? " is online" : " are online")
-            : (eligible.size() == 1 ? " stands by" : " stand by");
+        hasRules(group) ? (eligible.size() == 1 ? " is online" : " are online") : " can take over";
     return Phrases.and(eligible) + verb;
   }
 

@@ -213,7 +213,7 @@ final class DeletionSteps {
       group
           .addresses()
           .forEach(
-              a -> addresses.put(a.displayName(), released ? "released" : "stays at " + where));
+              a -> addresses.put(a.displayName(), released ? "unassigned" : "stays at " + where));
     }
     ClusterRecord last =
         next.deletion(deletion.finished())

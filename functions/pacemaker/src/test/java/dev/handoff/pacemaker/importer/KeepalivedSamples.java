@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Sample keepalived clusters, modelled on public configurations. */
 public final class KeepalivedSamples {
   static final Path FOLDER =
-      Path.of("src/test/resources/dev/handoff/pacemaker/importer/keepalived");
+      Path.of("../pacemaker/src/test/resources/dev/handoff/pacemaker/importer/keepalived");
 
   private KeepalivedSamples() {}
 
