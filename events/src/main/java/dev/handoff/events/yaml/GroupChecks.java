@@ -127,7 +127,11 @@ record GroupChecks(ValueChecks values) {
   private void monitor(String what, Monitor monitor) {
     Duration shortest = MonitorReader.MIN_DURATION;
     values.within("a monitor of " + what, monitor.interval(), shortest, MonitorReader.MAX_DURATION);
-    values.within("a monitor of " + what, monitor.timeout(), shortest, MonitorReader.MAX_DURATION);
+    values.within(
+        "the timeout of a monitor of " + what,
+        monitor.timeout(),
+        shortest,
+        MonitorReader.MAX_TIMEOUT);
     values.within(
         "the start-delay of a monitor of " + what,
         monitor.delay(),

@@ -26,6 +26,7 @@ final class MonitorReader {
 
   static final Duration MIN_DURATION = Duration.ofMillis(100);
   static final Duration MAX_DURATION = Duration.ofHours(24);
+  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
   /** A service that needs longer must wait in its own start action. */
   static final Duration MAX_DELAY = Duration.ofHours(1);
@@ -91,8 +92,7 @@ final class MonitorReader {
     Monitor.Check check = check(fields, type, ownCommand);
     Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
     Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
-    Duration timeout =
-        fields.duration("timeout", defaultTimeout, MIN_DURATION, Duration.ofHours(1));
+    Duration timeout = fields.duration("timeout", defaultTimeout, MIN_DURATION, MAX_TIMEOUT);
     Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
     Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, MAX_DELAY);
     Monitor.Retry retry = retry(fields, interval);

@@ -58,6 +58,7 @@ class SpecChecksTest {
           "file":"/run/asked.pid"    | "file":"asked.pid"            | the pid-file cannot be
           "atLeast":2                | "atLeast":0                   | at least 0 processes
           "startDelay":"PT30S"       | "startDelay":"PT-1S"          | the start-delay of a monitor
+          "timeout":"PT20S"          | "timeout":"PT1H1S"            | the timeout of a monitor
           "attempts":5               | "attempts":0                  | has 0 attempts
           "path":"/var"              | "path":"var"                  | the path of probe 'free'
           "minutes":5                | "minutes":2                   | an average of 2 minutes
