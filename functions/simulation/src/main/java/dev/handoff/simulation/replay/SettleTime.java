@@ -44,6 +44,8 @@ final class SettleTime {
     return switch (command) {
       case OperatorCommand.Move move -> lasts(move.lifetime());
       case OperatorCommand.Ban ban -> lasts(ban.lifetime());
+      case OperatorCommand.Maintenance maintenance when maintenance.on() ->
+          lasts(maintenance.lifetime());
       default -> Duration.ZERO;
     };
   }

@@ -9,6 +9,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -273,5 +274,17 @@ class ReplayedPastTest {
     assertEquals(Set.of("web"), comparison.changed().down());
     assertTrue(comparison.changed().allUnserved().toMinutes() >= 9, comparison::toString);
     assertEquals(Set.of(), comparison.recorded().down());
+  }
+
+  @Test
+  void doesNotSkipTimeBeforeMaintenanceExpires() {
+    Duration lifetime = Duration.ofDays(3);
+    Past past =
+        new Told()
+            .created()
+            .asked(FIRST, new OperatorCommand.Maintenance(true, Lifetime.of(lifetime)))
+            .past();
+
+    assertEquals(lifetime, SettleTime.of(past, Told.spec()));
   }
 }
