@@ -46,6 +46,8 @@ public final class BeaconProcess {
 
   private static final long NEXT_COLLECTION = Duration.ofHours(1).toNanos();
 
+  private static final long LOG_TRIM_INTERVAL = Duration.ofSeconds(10).toNanos();
+
   /** The reason is sent in heartbeats, which should stay small. */
   private static final int MAX_REASON_LENGTH = 200;
 
@@ -110,6 +112,7 @@ public final class BeaconProcess {
   private void run(BeaconLoop loop, Meter meter) throws InterruptedException {
     boolean running = true;
     long collection = clock.now() + FIRST_COLLECTION;
+    long logTrim = clock.now();
     while (running) {
       List<Event> happened = next(Math.min(loop.nextWake(), watchdog.nextWake()));
       long now = clock.now();
@@ -118,6 +121,10 @@ public final class BeaconProcess {
       meter.note(happened, actions, now);
       ahead = now - System.nanoTime();
       watchdog.tick(clock.nowFast());
+      if (now >= logTrim) {
+        runAsync(state::trimLogs);
+        logTrim = now + LOG_TRIM_INTERVAL;
+      }
       if (now > collection) {
         Runtime.getRuntime().gc();
         collection = now + NEXT_COLLECTION;

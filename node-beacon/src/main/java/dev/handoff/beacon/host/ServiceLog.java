@@ -32,13 +32,16 @@ final class ServiceLog {
     }
   }
 
-  /** Keeps the log within its limit. */
-  private static void trim(Path log) throws IOException {
+  /** Keeps the log within its limit. It is emptied even if the disk has no room for the copy. */
+  static synchronized void trim(Path log) throws IOException {
     if (Files.exists(log) && Files.size(log) > MAX_BYTES) {
       Path former = log.resolveSibling(log.getFileName() + ".1");
-      Files.copy(log, former, StandardCopyOption.REPLACE_EXISTING);
       try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
-        file.setLength(0);
+        try {
+          Files.copy(log, former, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+          file.setLength(0);
+        }
       }
     }
   }
@@ -52,7 +55,8 @@ final class ServiceLog {
   static String since(Path log, long offset) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
       long length = file.length();
-      byte[] end = new byte[Math.clamp(length - offset, 0, TAIL_BYTES)];
+      long from = offset > length ? 0 : offset; // The log may have been trimmed meanwhile.
+      byte[] end = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
       file.seek(length - end.length);
       file.readFully(end);
       return new String(end, StandardCharsets.UTF_8).strip();

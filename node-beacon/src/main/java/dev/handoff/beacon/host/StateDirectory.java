@@ -4,6 +4,7 @@ import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -139,6 +140,19 @@ public final class StateDirectory implements AutoCloseable {
   public boolean takeKeepServices() {
     requireWritable();
     return root.resolve("keep-services").toFile().delete();
+  }
+
+  /** Rotates each service log that is above its size limit. Services may keep writing. */
+  public void trimLogs() {
+    requireWritable();
+    File[] logs = root.resolve("logs").toFile().listFiles((_, name) -> name.endsWith(".log"));
+    for (File log : Objects.requireNonNullElse(logs, new File[0])) {
+      try {
+        ServiceLog.trim(log.toPath());
+      } catch (IOException _) {
+        // No service depends on its log. The next call tries again.
+      }
+    }
   }
 
   Path log(String service) {

@@ -9,29 +9,36 @@ import org.jspecify.annotations.Nullable;
  * The failures of one service since the machine's boot.
  *
  * @param failures only grows, see {@link ResourceReport#failures()}
+ * @param failedStarts how many starts have failed, whatever weight they have in {@code failures}
  * @param hold the latest {@code stop}, {@code block} or {@code standby} action; null if none
  * @param heldAt the counter right after that failure. The hold lasts until a cleanup forgives that
  *     many
  * @param last description of the latest failure; null before the first
  */
 public record FailureRecord(
-    long failures, @Nullable OnFail hold, long heldAt, @Nullable String last) {
+    long failures, long failedStarts, @Nullable OnFail hold, long heldAt, @Nullable String last) {
 
-  public static final FailureRecord NONE = new FailureRecord(0, null, 0, null);
+  public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null);
+
+  /** Returns the number of failures that were not failed starts. */
+  public long otherFailures() {
+    long fatalStarts = failures / ResourceReport.FATAL;
+    return failures % ResourceReport.FATAL - (failedStarts - fatalStarts);
+  }
 
   /** Adds a failure that causes a restart. */
   FailureRecord failed(String detail) {
-    return new FailureRecord(failures + 1, hold, heldAt, detail);
+    return new FailureRecord(failures + 1, failedStarts, hold, heldAt, detail);
   }
 
   /** Adds a failed start with this weight. */
   FailureRecord startFailed(long weight, String detail) {
-    return new FailureRecord(failures + weight, hold, heldAt, detail);
+    return new FailureRecord(failures + weight, failedStarts + 1, hold, heldAt, detail);
   }
 
   /** Adds a failure that causes {@code stop}, {@code block} or {@code standby}. */
   FailureRecord held(OnFail by, String detail) {
-    return new FailureRecord(failures + 1, by, failures + 1, detail);
+    return new FailureRecord(failures + 1, failedStarts, by, failures + 1, detail);
   }
 
   /** Returns the fail-count for the migration-threshold; never negative. */

@@ -99,10 +99,11 @@ final class Exposition {
             Kebab.of(state));
       }
     }
+    List<String> names = reports.stream().map(ResourceReport::resource).toList();
     out.counter("handoff_service_failures", "Failures of a service since the machine's boot.");
-    reports.forEach(report -> count(report.failures() % ResourceReport.FATAL, report.resource()));
+    names.forEach(name -> count(meter.failuresOf(name).otherFailures(), name));
     out.counter("handoff_service_failed_starts", "Starts that failed, since the machine's boot.");
-    reports.forEach(report -> count(report.failures() / ResourceReport.FATAL, report.resource()));
+    names.forEach(name -> count(meter.failuresOf(name).failedStarts(), name));
     out.counter("handoff_service_starts", "Starts of a service by this beacon.");
     meter.services.forEach((name, count) -> count(count.starts, name));
     out.counter("handoff_service_restarts", "Starts that followed a failure on this node.");

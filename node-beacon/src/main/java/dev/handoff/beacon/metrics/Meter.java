@@ -152,7 +152,7 @@ public final class Meter {
       }
       case Action.Start a -> {
         String service = a.service().name();
-        service(service).started(failuresOf(service));
+        service(service).started(failuresOf(service).failures());
       }
       case Action.RunMonitor a -> {
         int place = a.service().monitors().indexOf(a.monitor()) + 1;
@@ -228,11 +228,10 @@ public final class Meter {
   }
 
   private ServiceCount service(String name) {
-    return services.computeIfAbsent(name, _ -> new ServiceCount(failuresOf(name)));
+    return services.computeIfAbsent(name, _ -> new ServiceCount(failuresOf(name).failures()));
   }
 
-  private long failuresOf(String service) {
-    FailureRecord record = failures.get(service);
-    return record == null ? 0 : record.failures();
+  FailureRecord failuresOf(String service) {
+    return failures.getOrDefault(service, FailureRecord.NONE);
   }
 }

@@ -25,8 +25,8 @@ class StateDirectoryTest {
 
   private static final Map<String, FailureRecord> FAILURES =
       Map.of(
-          "web", new FailureRecord(3, OnFail.STOP, 2, "status 500"),
-          "db", new FailureRecord(1, null, 0, null));
+          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500"),
+          "db", new FailureRecord(1, 0, null, 0, null));
 
   @TempDir Path folder;
 

@@ -15,6 +15,7 @@ import dev.handoff.events.spec.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -206,6 +207,22 @@ class SupervisedDriverTest {
     assertEquals("fresh\n", Files.readString(log));
     assertEquals(
         ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling(log.getFileName() + ".1")));
+  }
+
+  @Test
+  void trimsALogThatIsStillOpen() throws Exception {
+    Path log = state.log("web");
+    try (var output =
+        Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      output.write(new byte[(int) ServiceLog.MAX_BYTES + 1]);
+      state.trimLogs();
+      output.write('x');
+      state.trimLogs();
+    }
+
+    assertEquals("x", Files.readString(log));
+    assertEquals("x", ServiceLog.since(log, ServiceLog.MAX_BYTES));
+    assertEquals(ServiceLog.MAX_BYTES + 1, Files.size(log.resolveSibling("web.log.1")));
   }
 
   @Test

@@ -49,6 +49,20 @@ class StartFailureTest {
     assertEquals(1, world.report("web").failures());
   }
 
+  @Test
+  void metricsCountFailedStartsThatAreNotFatal() {
+    World world = new World();
+    world.plan = lenient(Plans.of("1", 2, WEB));
+    world.service("web").start = new TaskResult.Failed("no such file");
+    world.order(1, Role.ACTIVE);
+
+    world.run(Duration.ofSeconds(60));
+
+    String labels = "{group=\"front\",service=\"web\"}";
+    assertEquals(2, world.metrics().value("handoff_service_failed_starts_total" + labels));
+    assertEquals(0, world.metrics().value("handoff_service_failures_total" + labels));
+  }
+
   private static Plan lenient(Plan plan) {
     return new Plan(
         plan.version(),
