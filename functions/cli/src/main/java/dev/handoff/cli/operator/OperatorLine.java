@@ -30,15 +30,24 @@ public final class OperatorLine {
 
   /** Parses a line, with shell-like word splitting and quotes. */
   public static Result read(String line) {
+    return read(line, List.of());
+  }
+
+  /**
+   * Parses a line for a caller that has commands of its own.
+   *
+   * @param otherVerbs the caller's commands; they are listed if the command is unknown
+   */
+  public static Result read(String line, List<String> otherVerbs) {
     List<String> words = words(line);
     CommandLine grammar = new CommandLine(new Root());
     OperatorVerbs.all().forEach(grammar::addSubcommand);
     if (words.isEmpty()) {
-      return new Result.NotUnderstood("no command; allowed: " + names(grammar));
+      return new Result.NotUnderstood("no command; allowed: " + names(grammar, otherVerbs));
     }
     if (!grammar.getSubcommands().containsKey(words.getFirst())) {
       return new Result.NotUnderstood(
-          "unknown command '" + words.getFirst() + "'; allowed: " + names(grammar));
+          "unknown command '" + words.getFirst() + "'; allowed: " + names(grammar, otherVerbs));
     }
     try {
       ParseResult parsed = grammar.parseArgs(words.toArray(String[]::new));
@@ -50,8 +59,10 @@ public final class OperatorLine {
     }
   }
 
-  private static String names(CommandLine grammar) {
-    return String.join(", ", grammar.getSubcommands().keySet());
+  private static String names(CommandLine grammar, List<String> otherVerbs) {
+    List<String> names = new ArrayList<>(grammar.getSubcommands().keySet());
+    names.addAll(otherVerbs);
+    return String.join(", ", names);
   }
 
   private static List<String> words(String line) {

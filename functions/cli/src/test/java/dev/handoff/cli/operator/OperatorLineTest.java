@@ -11,6 +11,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,5 +100,16 @@ final class OperatorLineTest {
     InvalidInput refusal =
         assertThrows(InvalidInput.class, () -> apply.verb().command(Path.of("/no/such/folder")));
     assertTrue(String.valueOf(refusal.getMessage()).contains("there is no such file"));
+  }
+
+  @Test
+  void listsTheCallersVerbsOnlyForAnUnknownCommand() {
+    List<String> others = List.of("kill", "quit");
+
+    var unknown =
+        assertInstanceOf(OperatorLine.Result.NotUnderstood.class, OperatorLine.read("kil", others));
+
+    assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
+    assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));
   }
 }

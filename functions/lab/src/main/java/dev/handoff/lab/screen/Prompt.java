@@ -19,6 +19,7 @@ import dev.handoff.status.JournalMessages;
 import dev.handoff.status.StatusText;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -124,13 +125,10 @@ final class Prompt {
   }
 
   private void operate(String line) {
-    switch (OperatorLine.read(line)) {
-      case OperatorLine.Result.NotUnderstood no ->
-          out.accept(
-              no.why()
-                  + ", "
-                  + String.join(", ", FaultCommandParser.VERBS)
-                  + ", status, help, quit");
+    List<String> ownVerbs = new ArrayList<>(FaultCommandParser.VERBS);
+    ownVerbs.addAll(List.of("status", "explain", "history", "help", "quit"));
+    switch (OperatorLine.read(line, ownVerbs)) {
+      case OperatorLine.Result.NotUnderstood no -> out.accept(no.why());
       case OperatorLine.Result.Understood yes -> {
         try {
           OperatorCommand command = yes.verb().command(Path.of(""));
