@@ -4,28 +4,22 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.help.CommandIndex;
 import dev.handoff.cli.help.HelpPage;
-import dev.handoff.cli.help.HelpText;
 import dev.handoff.cli.operator.OperatorVerb;
+import dev.handoff.cli.run.Commands;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command line {@code handoff}. */
 @Command(
@@ -46,13 +40,9 @@ public final class Handoff implements CommandIndex {
 
   /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
-    // Picocli handles only exceptions. After an Error the JVM would exit with 1.
-    Thread.currentThread()
-        .setUncaughtExceptionHandler((_, problem) ->
-            System.exit(
-                printCrash(problem, new PrintWriter(System.err, true, StandardCharsets.UTF_8))));
+
     Subcommands subcommands = new Subcommands(System.getenv());
-    System.exit(build(subcommands, subcommands.neededFor(List.of(args))).execute(args));
+    Commands.runAndExit(() -> build(subcommands, subcommands.neededFor(List.of(args))), args);
   }
 
   @Override
@@ -81,7 +71,7 @@ public final class Handoff implements CommandIndex {
 
   private static CommandLine build(Subcommands subcommands, List<Subcommands.Entry> needed) {
     CommandLine line = new CommandLine(new Handoff(subcommands));
-    addHelp(line);
+    Commands.addHelp(line);
     line.getCommandSpec()
         .addOption(
             CommandLine.Model.OptionSpec.builder("-V", "--version")
@@ -89,65 +79,16 @@ public final class Handoff implements CommandIndex {
                 .description("Show the version.")
                 .build());
     needed.forEach(entry -> line.addSubcommand(entry.factory().get()));
-    line.getSubcommands().values().forEach(Handoff::addHelp);
-    line.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-    line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
-    line.setExecutionStrategy(Handoff::execute);
-    line.setExecutionExceptionHandler(Handoff::printError);
-    line.setParameterExceptionHandler(Handoff::printUsageError);
-    line.setCaseInsensitiveEnumValuesAllowed(true);
-    return line;
-  }
-
-  /** Prints only the error, because the full help would hide it. */
-  private static int printUsageError(ParameterException problem, String[] args) {
-    CommandLine command = problem.getCommandLine();
-    command.getErr().println(problem.getMessage());
-    if (!UnmatchedArgumentException.printSuggestions(problem, command.getErr())) {
-      command.getErr().println("see " + command.getCommandSpec().qualifiedName() + " --help");
-    }
-    return ExitCode.BAD_INPUT;
-  }
-
-  private static void addHelp(CommandLine subcommand) {
-    subcommand
-        .getCommandSpec()
-        .addOption(
-            CommandLine.Model.OptionSpec.builder("-h", "--help")
-                .usageHelp(true)
-                .description("Show this help.")
-                .build());
+    return Commands.configure(line, Handoff::execute);
   }
 
   /** Sends operator commands to the controller. Runs all other commands locally. */
   private static int execute(ParseResult parsed) {
-    if (!parsed.unmatched().isEmpty()) {
-      // Picocli does not report an unknown command when help is requested.
-      throw new UnmatchedArgumentException(parsed.commandSpec().commandLine(), parsed.unmatched());
-    }
-    for (CommandLine command : parsed.asCommandLineList()) {
-      if (command.isUsageHelpRequested()) {
-        printHelp(command.getCommandSpec(), command.getOut());
-        return ExitCode.DONE;
-      }
-    }
-    Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
-    if (helpExitCode != null) {
-      return helpExitCode;
-    }
-    if (!parsed.hasSubcommand()) {
-      printHelp(parsed.commandSpec(), parsed.commandSpec().commandLine().getErr());
-      return ExitCode.BAD_INPUT;
-    }
+
     CommandSpec leaf = parsed.subcommand().commandSpec();
     return leaf.userObject() instanceof OperatorVerb verb
         ? send(leaf, verb)
         : new RunLast().execute(parsed);
-  }
-
-  private static void printHelp(CommandSpec command, PrintWriter out) {
-    out.print(HelpText.of(HelpPage.of(command)));
-    out.flush();
   }
 
   private static int send(CommandSpec leaf, OperatorVerb verb) {
@@ -166,31 +107,8 @@ public final class Handoff implements CommandIndex {
       }
       return ExitCode.DONE;
     } catch (InvalidInput | NoController | ClusterClientException | RuntimeException e) {
-      return printError(e, leaf.commandLine(), null);
+      return Commands.printError(e, leaf.commandLine());
     }
-  }
-
-  private static int printError(
-      Exception problem, CommandLine line, @org.jspecify.annotations.Nullable ParseResult parsed) {
-    line.getErr().println(problem.getMessage());
-    return switch (problem) {
-      case InvalidInput _ -> ExitCode.BAD_INPUT;
-      case ClusterClientException failure ->
-          switch (failure.kind()) {
-            case INPUT -> ExitCode.BAD_INPUT;
-            case REFUSED -> ExitCode.FAILED;
-            case UNREACHABLE -> ExitCode.UNREACHABLE;
-          };
-      case NoController _, IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
-      default -> printCrash(problem, line.getErr());
-    };
-  }
-
-  private static int printCrash(Throwable problem, PrintWriter err) {
-    err.println("Handoff crashed. Please report this bug with the following lines.");
-    problem.printStackTrace(err);
-    err.flush();
-    return ExitCode.CRASHED;
   }
 
   /** The version that the build wrote into the jar. */

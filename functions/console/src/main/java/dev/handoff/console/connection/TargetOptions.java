@@ -1,6 +1,7 @@
 package dev.handoff.console.connection;
 
 import dev.handoff.cli.CloudName;
+import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.help.OptionSection;
 import dev.handoff.console.installation.AwsAccess;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
 import software.amazon.awssdk.regions.Region;
 
@@ -90,9 +92,14 @@ public final class TargetOptions implements OptionSection {
   }
 
   /** No controller was found. The message suggests a fix. */
-  public static final class NoController extends Exception {
+  public static final class NoController extends Exception implements IExitCodeGenerator {
     public NoController(String message) {
       super(message);
+    }
+
+    @Override
+    public int getExitCode() {
+      return ExitCode.UNREACHABLE;
     }
   }
 

@@ -1,7 +1,10 @@
 package dev.handoff.status.client;
 
+import dev.handoff.cli.ExitCode;
+import picocli.CommandLine.IExitCodeGenerator;
+
 /** A request to the controller failed. */
-public final class ClusterClientException extends Exception {
+public final class ClusterClientException extends Exception implements IExitCodeGenerator {
 
   private final Kind kind;
 
@@ -33,6 +36,15 @@ public final class ClusterClientException extends Exception {
 
   public Kind kind() {
     return kind;
+  }
+
+  @Override
+  public int getExitCode() {
+    return switch (kind) {
+      case INPUT -> ExitCode.BAD_INPUT;
+      case REFUSED -> ExitCode.FAILED;
+      case UNREACHABLE -> ExitCode.UNREACHABLE;
+    };
   }
 
   public boolean isRefused() {
