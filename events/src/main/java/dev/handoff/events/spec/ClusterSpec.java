@@ -181,19 +181,7 @@ public record ClusterSpec(
 
   /** Returns a copy with other groups of the same names. */
   public ClusterSpec with(UnaryOperator<GroupSpec> change) {
-    return new ClusterSpec(
-        cluster,
-        beat,
-        isolation,
-        fence,
-        limits,
-        symmetric,
-        nodes,
-        groups.stream().map(change).toList(),
-        constraints,
-        probes,
-        options,
-        topic);
+    return with(nodes, groups.stream().map(change).toList());
   }
 
   public Stream<Address> addresses() {

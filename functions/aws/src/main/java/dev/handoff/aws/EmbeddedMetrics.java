@@ -1,13 +1,13 @@
 package dev.handoff.aws;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.ClusterMetrics;
 import dev.handoff.dispatch.ClusterMetrics.Move;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
+import dev.handoff.events.json.JsonBuilder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,17 +75,17 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
 
   /** One document with the definition and values of each metric. */
   private static final class Line {
-    private final JsonArray definitions = new JsonArray();
-    private final JsonObject root = new JsonObject();
+    private final List<JsonBuilder> definitions = new ArrayList<>();
+    private final JsonBuilder root = new JsonBuilder();
 
     Line(String cluster) {
-      root.addProperty(DIMENSION, cluster);
+      root.with(DIMENSION, cluster);
     }
 
     void count(String name, int value) {
       if (value > 0) {
         define(name, "Count");
-        root.addProperty(name, value);
+        root.with(name, value);
       }
     }
 
@@ -100,34 +100,20 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
         return;
       }
       define(name, "Milliseconds");
-      JsonArray values = new JsonArray();
-      times.forEach(time -> values.add(time.toMillis()));
-      root.add(name, values);
+      root.with(name, times.stream().map(Duration::toMillis).toList());
     }
 
     private void define(String name, String unit) {
-      JsonObject definition = new JsonObject();
-      definition.addProperty("Name", name);
-      definition.addProperty("Unit", unit);
-      definitions.add(definition);
+      definitions.add(JsonBuilder.of("Name", name).with("Unit", unit));
     }
 
     String json(long now) {
-      JsonArray set = new JsonArray();
-      set.add(DIMENSION);
-      JsonArray sets = new JsonArray();
-      sets.add(set);
-      JsonObject directive = new JsonObject();
-      directive.addProperty("Namespace", NAMESPACE);
-      directive.add("Dimensions", sets);
-      directive.add("Metrics", definitions);
-      JsonArray directives = new JsonArray();
-      directives.add(directive);
-      JsonObject meta = new JsonObject();
-      meta.addProperty("Timestamp", now);
-      meta.add("CloudWatchMetrics", directives);
-      root.add("_aws", meta);
-      return root.toString();
+      JsonBuilder directive =
+          JsonBuilder.of("Namespace", NAMESPACE)
+              .with("Dimensions", List.of(List.of(DIMENSION)))
+              .with("Metrics", definitions);
+      var meta = JsonBuilder.of("Timestamp", now).with("CloudWatchMetrics", List.of(directive));
+      return root.with("_aws", meta).toString();
     }
   }
 }

@@ -1,7 +1,5 @@
 package dev.handoff.aws;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import dev.handoff.aws.Event.StreamRecord;
 import dev.handoff.controller.Trigger;
 import dev.handoff.controller.port.CloudUnavailable;
@@ -10,6 +8,7 @@ import dev.handoff.dispatch.EvaluationsFailed;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.json.MalformedEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,14 +66,7 @@ record Responder(Dispatcher dispatcher) {
 
   /** Lambda retries these records and finally reports them to the failure queue. */
   private static String batchItemFailures(List<String> ids) {
-    JsonArray failures = new JsonArray();
-    for (String id : ids) {
-      JsonObject failure = new JsonObject();
-      failure.addProperty("itemIdentifier", id);
-      failures.add(failure);
-    }
-    JsonObject reply = new JsonObject();
-    reply.add("batchItemFailures", failures);
-    return reply.toString();
+    var failures = ids.stream().map(id -> JsonBuilder.of("itemIdentifier", id)).toList();
+    return JsonBuilder.of("batchItemFailures", failures).toString();
   }
 }

@@ -14,13 +14,7 @@ import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Ec2Timeouts;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
-import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
-import dev.handoff.controller.port.Journal;
-import dev.handoff.controller.port.NodeChannel;
-import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.EventLog;
@@ -87,57 +81,24 @@ final class Wiring {
   }
 
   @Singleton
-  Tables tables(AwsSettings settings) {
-    return new Tables(settings.tables());
-  }
-
-  @Singleton
-  ClusterStore store(DynamoDbClient client, Tables tables) {
-    return new DynamoDbClusterStore(client, tables);
-  }
-
-  @Singleton
-  NodeChannel channel(DynamoDbClient client, AwsSettings settings, Time time) {
-    return new DynamoDbNodeChannel(client, settings, time);
-  }
-
-  @Singleton
-  Journal journal(DynamoDbClient client, Tables tables) {
-    return new DynamoDbJournal(client, tables);
-  }
-
-  @Singleton
-  Addresses addresses(Ec2Query ec2, Time time) {
-    return new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, time);
-  }
-
-  @Singleton
-  Fence fence(Ec2Query ec2, Time time) {
-    return new Ec2Fence(ec2, Ec2Timeouts.DEFAULT, time);
-  }
-
-  @Singleton
-  Fleet fleet(DynamoDbClient client, Tables tables, ClusterStore store) {
-    return new DynamoDbFleet(client, tables, store);
-  }
-
-  /** Creates the client on the first alert, because it is the slowest bean. */
-  @Singleton
-  Notifier notifier(BeanProvider<SnsClient> client) {
-    return (topic, alert) -> new SnsNotifier(client.get()).send(topic, alert);
-  }
-
-  @Singleton
   Ports ports(
-      ClusterStore store,
-      NodeChannel channel,
-      Addresses addresses,
-      Journal journal,
-      Notifier notifier,
-      Fence fence,
-      Fleet fleet,
+      AwsSettings settings,
+      DynamoDbClient db,
+      Ec2Query ec2,
+      BeanProvider<SnsClient> sns,
       Time time) {
-    return new Ports(store, channel, addresses, journal, notifier, fence, fleet, time);
+    Tables tables = new Tables(settings.tables());
+    ClusterStore store = new DynamoDbClusterStore(db, tables);
+    return new Ports(
+        store,
+        new DynamoDbNodeChannel(db, settings, time),
+        new Ec2Addresses(ec2, Ec2Timeouts.DEFAULT, time),
+        new DynamoDbJournal(db, tables),
+        // The first alert creates the SNS client, because it is the slowest bean.
+        (topic, alert) -> new SnsNotifier(sns.get()).send(topic, alert),
+        new Ec2Fence(ec2, Ec2Timeouts.DEFAULT, time),
+        new DynamoDbFleet(db, tables, store),
+        time);
   }
 
   /** Logs to standard output, because it runs before any invocation. */

@@ -208,6 +208,7 @@ final class DeployedTest {
     assertTrue(world.err().contains(words), world.err());
     assertTrue(world.err().contains(effect), world.err());
     assertTrue(world.err().contains("so it is [status " + status + "]"), world.err());
+    assertEquals(status == 429 ? 4 : 1, world.front.invoked().size());
   }
 
   @Test

@@ -78,7 +78,7 @@ final class DrillInLabTest {
 
   /** Switching servers takes time, so zero is not a valid measurement. */
   private static boolean reportsDowntime(String line) {
-    return line.matches("client   waited \\d+\\.\\d\\d s at most") && !line.contains(" 0.00 s");
+    return line.matches("client   waited [1-9][\\d.]* m?s at most");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.handoff.oci;
 
-import com.google.gson.JsonObject;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.dispatch.Dispatcher;
@@ -8,6 +7,7 @@ import dev.handoff.dispatch.EvaluationSummary;
 import dev.handoff.dispatch.EvaluationsFailed;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.json.JsonBuilder;
 import java.util.Map;
 
 /**
@@ -60,8 +60,6 @@ record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
     if (!summary.failures().isEmpty()) {
       throw new EvaluationsFailed(summary.failures(), request.clusters().size());
     }
-    JsonObject reply = new JsonObject();
-    reply.addProperty("evaluated", summary.outcomes().size());
-    return reply.toString();
+    return JsonBuilder.of("evaluated", summary.outcomes().size()).toString();
   }
 }

@@ -2,21 +2,15 @@ package dev.handoff.oci;
 
 import com.oracle.bmc.auth.BasicAuthenticationDetailsProvider;
 import dev.handoff.controller.Ports;
-import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
-import dev.handoff.controller.port.Fence;
-import dev.handoff.controller.port.Fleet;
-import dev.handoff.controller.port.Journal;
-import dev.handoff.controller.port.NodeChannel;
-import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.Credentials;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.client.OciSettings;
-import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.compute.OciFence;
 import dev.handoff.oci.network.OciAddresses;
 import dev.handoff.oci.network.TrialUpdates;
@@ -65,61 +59,19 @@ final class Wiring {
   }
 
   @Singleton
-  RetryingCaller calls(Time time) {
-    return new RetryingCaller(time);
-  }
-
-  @Singleton
-  Bucket bucket(OciClients clients, RetryingCaller calls) {
-    return new Bucket(clients, calls);
-  }
-
-  @Singleton
-  ClusterStore store(Bucket bucket, Time time) {
-    return new ObjectStorageClusterStore(bucket, time);
-  }
-
-  @Singleton
-  NodeChannel channel(OciClients clients, RetryingCaller calls, Bucket bucket, Time time) {
-    return new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time);
-  }
-
-  @Singleton
-  Journal journal(Bucket bucket) {
-    return new ObjectStorageJournal(bucket);
-  }
-
-  @Singleton
-  Fleet fleet(Bucket bucket, ClusterStore store) {
-    return new ObjectStorageFleet(bucket, store);
-  }
-
-  @Singleton
-  Addresses addresses(OciClients clients, Time time) {
-    return new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time);
-  }
-
-  @Singleton
-  Fence fence(OciClients clients, Time time) {
-    return node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node);
-  }
-
-  @Singleton
-  Notifier notifier(OciClients clients) {
-    return (topic, alert) -> new OciNotifier(clients.notifications()).send(topic, alert);
-  }
-
-  @Singleton
-  Ports ports(
-      ClusterStore store,
-      NodeChannel channel,
-      Addresses addresses,
-      Journal journal,
-      Notifier notifier,
-      Fence fence,
-      Fleet fleet,
-      Time time) {
-    return new Ports(store, channel, addresses, journal, notifier, fence, fleet, time);
+  Ports ports(OciClients clients, Time time) {
+    RetryingCaller calls = new RetryingCaller(time);
+    Bucket bucket = new Bucket(clients, calls);
+    ClusterStore store = new ObjectStorageClusterStore(bucket, time);
+    return new Ports(
+        store,
+        new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time),
+        new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time),
+        new ObjectStorageJournal(bucket),
+        (topic, alert) -> new OciNotifier(clients.notifications()).send(topic, alert),
+        node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node),
+        new ObjectStorageFleet(bucket, store),
+        time);
   }
 
   @Singleton

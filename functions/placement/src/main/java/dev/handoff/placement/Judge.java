@@ -63,15 +63,15 @@ final class Judge {
       }
     }
     if (alone) {
-      return new Verdict.OnlyOneLeft();
+      return Verdict.Chosen.ONLY_ONE_LEFT;
     }
     if (!tie) {
-      return new Verdict.HighestScore();
+      return Verdict.Chosen.HIGHEST_SCORE;
     }
     if (winner == table.current[member] && (table.worth(member, winner) > 0 || !lessLoaded)) {
-      return new Verdict.StaysPut();
+      return Verdict.Chosen.STAYS_PUT;
     }
-    return lessLoaded ? new Verdict.LeastLoaded() : new Verdict.FirstByName();
+    return lessLoaded ? Verdict.Chosen.LEAST_LOADED : Verdict.Chosen.FIRST_BY_NAME;
   }
 
   private Verdict lost(int node) {

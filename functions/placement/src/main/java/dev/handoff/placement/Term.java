@@ -19,6 +19,14 @@ public sealed interface Term {
   /** Describes the term, as in {@code stickiness 2 × 200}. */
   String describe();
 
+  /** A term that always makes the node ineligible. */
+  sealed interface Excludes extends Term {
+    @Override
+    default Score score() {
+      return Score.MINUS_INFINITY;
+    }
+  }
+
   /** A location constraint that names the node: configured, a move, or a ban. */
   record Location(PlacementConstraint.OnNode wish) implements Term {
     @Override
@@ -105,7 +113,7 @@ public sealed interface Term {
    * @param forgiven when the failures expire; null: at cleanup only
    */
   record Failed(String member, Score count, Score threshold, @Nullable Instant forgiven)
-      implements Term {
+      implements Excludes {
 
     static Failed of(Member member, Member.FailCount failCount) {
       Duration timeout = member.settings().meta().failureTimeout();
@@ -118,11 +126,6 @@ public sealed interface Term {
     }
 
     @Override
-    public Score score() {
-      return Score.MINUS_INFINITY;
-    }
-
-    @Override
     public String describe() {
       String end = forgiven == null ? "" : ", forgiven after " + TimeText.moment(forgiven);
       return count.isInfinity()
@@ -132,11 +135,7 @@ public sealed interface Term {
   }
 
   /** A failed operation of a kind that keeps the resource from a node, or from all. */
-  record CannotRun(String member, String node, Reaction reaction) implements Term {
-    @Override
-    public Score score() {
-      return Score.MINUS_INFINITY;
-    }
+  record CannotRun(String member, String node, Reaction reaction) implements Excludes {
 
     @Override
     public String describe() {
@@ -185,11 +184,7 @@ public sealed interface Term {
   }
 
   /** The operator wants it stopped. */
-  record TargetRole(String member) implements Term {
-    @Override
-    public Score score() {
-      return Score.MINUS_INFINITY;
-    }
+  record TargetRole(String member) implements Excludes {
 
     @Override
     public String describe() {
@@ -198,11 +193,7 @@ public sealed interface Term {
   }
 
   /** The node cannot take anything. */
-  record Unavailable(Availability availability) implements Term {
-    @Override
-    public Score score() {
-      return Score.MINUS_INFINITY;
-    }
+  record Unavailable(Availability availability) implements Excludes {
 
     @Override
     public String describe() {
@@ -217,11 +208,7 @@ public sealed interface Term {
   }
 
   /** The cluster is opt-in, and no location names the node. */
-  record NotNamed() implements Term {
-    @Override
-    public Score score() {
-      return Score.MINUS_INFINITY;
-    }
+  record NotNamed() implements Excludes {
 
     @Override
     public String describe() {

@@ -4,69 +4,40 @@ package dev.handoff.placement;
 public sealed interface UnitPlacement {
 
   /** Describes the outcome. */
-  String describe();
+  default String describe() {
+    return switch (this) {
+      case Runs _ -> "runs on the best node";
+      case NoEligibleNode _ -> "no eligible node";
+      case WantedStopped _ -> "is to be stopped";
+      case NotManaged _ -> "is not managed and stays as it is";
+      case Blocked _ -> "is blocked by a failure until cleanup";
+      case NoQuorum _ -> "the cluster has no quorum";
+      case Waits v -> "needs %s, which does not run".formatted(v.first);
+      case Stalled _ -> "waits for a step that cannot be taken";
+    };
+  }
 
   /** It runs on the best node. */
-  record Runs() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "runs on the best node";
-    }
-  }
+  record Runs() implements UnitPlacement {}
 
   /** No node is eligible. */
-  record NoEligibleNode() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "no eligible node";
-    }
-  }
+  record NoEligibleNode() implements UnitPlacement {}
 
   /** The operator wants it stopped. */
-  record WantedStopped() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "is to be stopped";
-    }
-  }
+  record WantedStopped() implements UnitPlacement {}
 
   /** It is not managed: it stays as it is. */
-  record NotManaged() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "is not managed and stays as it is";
-    }
-  }
+  record NotManaged() implements UnitPlacement {}
 
   /** A failure keeps it from being touched, until cleanup. */
-  record Blocked() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "is blocked by a failure until cleanup";
-    }
-  }
+  record Blocked() implements UnitPlacement {}
 
   /** The cluster has no quorum. */
-  record NoQuorum() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "the cluster has no quorum";
-    }
-  }
+  record NoQuorum() implements UnitPlacement {}
 
   /** A resource that it must start after, or run with, does not run. */
-  record Waits(String first) implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "needs %s, which does not run".formatted(first);
-    }
-  }
+  record Waits(String first) implements UnitPlacement {}
 
   /** An earlier stop or start is impossible, or the orderings form a cycle. */
-  record Stalled() implements UnitPlacement {
-    @Override
-    public String describe() {
-      return "waits for a step that cannot be taken";
-    }
-  }
+  record Stalled() implements UnitPlacement {}
 }

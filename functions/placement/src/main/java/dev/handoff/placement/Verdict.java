@@ -6,108 +6,58 @@ import dev.handoff.events.spec.Score;
 public sealed interface Verdict {
 
   /** Describes the verdict. */
-  String describe();
+  default String describe() {
+    return switch (this) {
+      case Chosen v -> "chosen: " + v.why();
+      case NotEligible v -> v.reason.describe();
+      case LowerScore v -> "%s scores %s higher".formatted(v.winner, v.by);
+      case NotWhereItRuns v -> "equal score, but it runs on " + v.winner;
+      case MoreLoaded v ->
+          "equal score, but has %d resources and %s has %d"
+              .formatted(v.resources, v.winner, v.winners);
+      case LaterByName v -> "equal score, but %s comes first by name".formatted(v.winner);
+      case NotAsked _ -> "not considered: the resource is not managed";
+    };
+  }
 
   /** The node was chosen. */
-  sealed interface Chosen extends Verdict {
-    String why();
+  enum Chosen implements Verdict {
+    HIGHEST_SCORE("highest score"),
+    STAYS_PUT("equal score, and it already runs there"),
+    LEAST_LOADED("equal score, and has the fewest resources"),
+    FIRST_BY_NAME("equal score, and first by name"),
+    ONLY_ONE_LEFT("no other node is eligible");
 
-    @Override
-    default String describe() {
-      return "chosen: " + why();
+    private final String why;
+
+    Chosen(String why) {
+      this.why = why;
     }
-  }
 
-  /** It was chosen for its score. */
-  record HighestScore() implements Chosen {
-    @Override
     public String why() {
-      return "highest score";
-    }
-  }
-
-  /** It was chosen among equals because the resource already runs there. */
-  record StaysPut() implements Chosen {
-    @Override
-    public String why() {
-      return "equal score, and it already runs there";
-    }
-  }
-
-  /** It was chosen among equals because it had got fewer resources so far. */
-  record LeastLoaded() implements Chosen {
-    @Override
-    public String why() {
-      return "equal score, and has the fewest resources";
-    }
-  }
-
-  /** It was chosen among equals by its name. */
-  record FirstByName() implements Chosen {
-    @Override
-    public String why() {
-      return "equal score, and first by name";
-    }
-  }
-
-  /** Nothing else could take the resource. */
-  record OnlyOneLeft() implements Chosen {
-    @Override
-    public String why() {
-      return "no other node is eligible";
+      return why;
     }
   }
 
   /** It is not eligible; the term is the reason, or the strongest of them. */
-  record NotEligible(Term reason) implements Verdict {
-    @Override
-    public String describe() {
-      return reason.describe();
-    }
-  }
+  record NotEligible(Term reason) implements Verdict {}
 
   /**
    * Another node has a higher score.
    *
    * @param by the difference, which a constraint for this node would have to exceed
    */
-  record LowerScore(String winner, Score by) implements Verdict {
-    @Override
-    public String describe() {
-      return "%s scores %s higher".formatted(winner, by);
-    }
-  }
+  record LowerScore(String winner, Score by) implements Verdict {}
 
   /** It ties with the winner, where the resource already runs. */
-  record NotWhereItRuns(String winner) implements Verdict {
-    @Override
-    public String describe() {
-      return "equal score, but it runs on " + winner;
-    }
-  }
+  record NotWhereItRuns(String winner) implements Verdict {}
 
   /** It ties with the winner, but has more resources. */
-  record MoreLoaded(String winner, int resources, int winners) implements Verdict {
-    @Override
-    public String describe() {
-      return "equal score, but has %d resources and %s has %d"
-          .formatted(resources, winner, winners);
-    }
-  }
+  record MoreLoaded(String winner, int resources, int winners) implements Verdict {}
 
   /** It ties with the winner, whose name sorts first. */
-  record LaterByName(String winner) implements Verdict {
-    @Override
-    public String describe() {
-      return "equal score, but %s comes first by name".formatted(winner);
-    }
-  }
+  record LaterByName(String winner) implements Verdict {}
 
   /** Nothing was chosen: the resource stays as it is. */
-  record NotAsked() implements Verdict {
-    @Override
-    public String describe() {
-      return "not considered: the resource is not managed";
-    }
-  }
+  record NotAsked() implements Verdict {}
 }

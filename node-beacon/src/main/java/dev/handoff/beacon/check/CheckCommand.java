@@ -13,6 +13,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Columns;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -107,7 +108,7 @@ public final class CheckCommand {
       rows.add(
           List.of(pending.group, pending.name, pending.description, found.word(), found.detail()));
     }
-    Table.print(rows, out);
+    Columns.lines(rows).forEach(out::println);
     return good ? 0 : 1;
   }
 

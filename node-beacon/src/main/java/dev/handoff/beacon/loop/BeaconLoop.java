@@ -8,6 +8,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -250,7 +251,7 @@ public final class BeaconLoop {
   /** Discards running measurements after a long pause and starts new ones. */
   private void resume(Pause pause, long now) {
     Duration length = Duration.ofNanos(pause.surely());
-    out.log("this beacon was paused for " + Nanos.describe(length));
+    out.log("this beacon was paused for " + Durations.format(length));
     registry.everyMachine(machine -> machine.resume(now, out));
     probes.reset(now, out);
     peers.reset(now);

@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop;
 
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,7 +284,7 @@ final class MonitorSet {
     }
 
     TaskResult timedOut() {
-      return new TaskResult.Failed("no answer within " + Nanos.describe(monitor.timeout()));
+      return new TaskResult.Failed("no answer within " + Durations.format(monitor.timeout()));
     }
   }
 }

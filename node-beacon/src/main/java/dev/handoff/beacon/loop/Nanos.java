@@ -30,13 +30,4 @@ final class Nanos {
   static long after(long moment, Duration delay) {
     return after(moment, of(delay));
   }
-
-  /** Formats a duration as in a spec: {@code 250ms}, {@code 3s}, {@code 1.5s}. */
-  static String describe(Duration duration) {
-    long millis = duration.toMillis();
-    if (millis % 1000 == 0) {
-      return millis / 1000 + "s";
-    }
-    return millis < 1000 ? millis + "ms" : millis / 1000.0 + "s";
-  }
 }

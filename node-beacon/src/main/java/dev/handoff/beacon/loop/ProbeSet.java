@@ -1,6 +1,7 @@
 package dev.handoff.beacon.loop;
 
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,7 @@ final class ProbeSet {
     void advance(long now, Outbox out) {
       if (task != 0 && now >= deadline) {
         abandon(out);
-        String roundTimeout = Nanos.describe(probe.timing().timeout());
+        String roundTimeout = Durations.format(probe.timing().timeout());
         conclude(new Measurement.Unknown("no result within " + roundTimeout), now, out);
       }
       if (candidate != null && now >= candidateDue) {

@@ -4,6 +4,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -319,7 +320,7 @@ final class ServiceMachine {
   }
 
   private void timedOut(Phase.Timed late, long now, Outbox out) {
-    String limit = Nanos.describe(late.limit(spec));
+    String limit = Durations.format(late.limit(spec));
     switch (late) {
       case Phase.Inspecting p -> {
         out.add(new Action.Abandon(p.task()));

@@ -68,16 +68,7 @@ public final class Ec2Addresses implements Addresses {
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return Parallel.map(
-        addresses,
-        address -> {
-          try {
-            return move(spec, address, target, current);
-          } catch (RuntimeException e) {
-            // Most likely the 'current' check failed. The other addresses continue.
-            return new Moved.Unknown(address, address.displayName() + ": " + e);
-          }
-        });
+    return Parallel.changeEach(addresses, address -> move(spec, address, target, current));
   }
 
   private Moved move(ClusterSpec spec, Address address, NodeSpec target, BooleanSupplier current) {
@@ -100,16 +91,7 @@ public final class Ec2Addresses implements Addresses {
 
   @Override
   public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    return Parallel.map(
-        addresses,
-        address -> {
-          try {
-            return release(spec, address, current);
-          } catch (RuntimeException e) {
-            // As above: the other addresses continue.
-            return new Moved.Unknown(address, address.displayName() + ": " + e);
-          }
-        });
+    return Parallel.changeEach(addresses, address -> release(spec, address, current));
   }
 
   private Moved release(ClusterSpec spec, Address address, BooleanSupplier current) {

@@ -1,31 +1,29 @@
 package dev.handoff.cli.help;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.events.yaml.Suggestion;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the manual, or writes it as files that {@code man} finds. */
 @Command(
     name = "man",
     description = "Print or install the manual pages.",
     footer = {"handoff man status | man -l -", "handoff man --into ~/.local/share/man/man1"})
-public final class ManCommand implements Callable<Integer> {
+public final class ManCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",
@@ -39,8 +37,6 @@ public final class ManCommand implements Callable<Integer> {
       description = "Write all pages to this directory.")
   private @Nullable Path folder;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   @Override
   public Integer call() throws InvalidInput, IOException {
     CommandSpec root = command.root();
@@ -48,9 +44,8 @@ public final class ManCommand implements Callable<Integer> {
       writeAll(root, folder);
       return ExitCode.DONE;
     }
-    PrintWriter out = command.commandLine().getOut();
-    out.print(page(root, name));
-    out.flush();
+    out().print(page(root, name));
+    out().flush();
     return ExitCode.DONE;
   }
 

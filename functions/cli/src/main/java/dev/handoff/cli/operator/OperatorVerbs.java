@@ -82,7 +82,7 @@ public final class OperatorVerbs {
             + " It can still fail over."
       },
       footer = "handoff move web node-b --lifetime 30m")
-  static final class Move implements OperatorVerb {
+  static final class Move extends Expiring {
     @Parameters(
         index = "0",
         paramLabel = "GROUP",
@@ -95,13 +95,6 @@ public final class OperatorVerbs {
         paramLabel = "NODE",
         description = "The target node. Default: the best other node.")
     private @Nullable String node;
-
-    @Option(
-        names = "--lifetime",
-        paramLabel = "DURATION",
-        converter = LifetimeWithUnit.class,
-        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
-    private @Nullable Lifetime lifetime;
 
     @Override
     public OperatorCommand command(Path directory) {
@@ -117,7 +110,7 @@ public final class OperatorVerbs {
             + " expires or you run 'handoff clear'."
       },
       footer = "handoff ban web node-a --lifetime 2h")
-  static final class Ban implements OperatorVerb {
+  static final class Ban extends Expiring {
     @Parameters(
         index = "0",
         paramLabel = "GROUP",
@@ -130,13 +123,6 @@ public final class OperatorVerbs {
         paramLabel = "NODE",
         description = "The node to ban. Default: the node that runs the group.")
     private @Nullable String node;
-
-    @Option(
-        names = "--lifetime",
-        paramLabel = "DURATION",
-        converter = LifetimeWithUnit.class,
-        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
-    private @Nullable Lifetime lifetime;
 
     @Override
     public OperatorCommand command(Path directory) {
@@ -228,21 +214,24 @@ public final class OperatorVerbs {
             + " move anything. Maintenance ends when its lifetime expires."
       },
       footer = "handoff maintenance on --lifetime 4h")
-  static final class Maintenance implements OperatorVerb {
+  static final class Maintenance extends Expiring {
     @Parameters(paramLabel = "on|off", description = "Start or end the maintenance.")
     private Switch wanted = Switch.on;
-
-    @Option(
-        names = "--lifetime",
-        paramLabel = "DURATION",
-        converter = LifetimeWithUnit.class,
-        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
-    private @Nullable Lifetime lifetime;
 
     @Override
     public OperatorCommand command(Path directory) {
       return new OperatorCommand.Maintenance(wanted == Switch.on, lifetime);
     }
+  }
+
+  /** A command whose effect expires. */
+  abstract static class Expiring implements OperatorVerb {
+    @Option(
+        names = "--lifetime",
+        paramLabel = "DURATION",
+        converter = LifetimeWithUnit.class,
+        description = "How long it lasts: a duration such as 30m, or forever. Default: 1h.")
+    @Nullable Lifetime lifetime;
   }
 
   /** Lower case, as typed. */

@@ -1,7 +1,10 @@
 package dev.handoff.cli.text;
 
+import dev.handoff.events.text.Columns;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A text table that wraps its cells to fit the screen. */
 public final class Table {
@@ -48,14 +51,9 @@ public final class Table {
 
   /** Sizes columns to their content, then shrinks the widest until all fit. */
   private int[] widths(int room) {
-    int[] widths = new int[headers.size()];
-    for (int i = 0; i < widths.length; i++) {
-      widths[i] = headers.get(i).length();
-      for (Row row : rows) {
-        widths[i] = Math.max(widths[i], row.cells.get(i).length());
-      }
-    }
-    while (sum(widths) > room) {
+    int[] widths =
+        Columns.widths(Stream.concat(Stream.of(headers), rows.stream().map(Row::cells)).toList());
+    while (Arrays.stream(widths).sum() > room) {
       int widest = 0;
       for (int i = 1; i < widths.length; i++) {
         widest = widths[i] >= widths[widest] ? i : widest;
@@ -68,14 +66,6 @@ public final class Table {
     return widths;
   }
 
-  private static int sum(int[] widths) {
-    int sum = 0;
-    for (int width : widths) {
-      sum += width;
-    }
-    return sum;
-  }
-
   private static List<String> layOut(String mark, List<String> cells, int[] widths) {
     List<List<String>> columns = new ArrayList<>();
     int height = 0;
@@ -86,12 +76,9 @@ public final class Table {
     }
     List<String> lines = new ArrayList<>();
     for (int y = 0; y < height; y++) {
-      StringBuilder line = new StringBuilder(y == 0 ? mark : "  ");
-      for (int i = 0; i < widths.length; i++) {
-        String cell = y < columns.get(i).size() ? columns.get(i).get(y) : "";
-        line.append(cell).repeat(" ", widths[i] - cell.length() + GAP);
-      }
-      lines.add(line.toString().stripTrailing());
+      int row = y;
+      var parts = columns.stream().map(cell -> row < cell.size() ? cell.get(row) : "").toList();
+      lines.add(((y == 0 ? mark : "  ") + Columns.line(parts, widths)).stripTrailing());
     }
     return lines;
   }

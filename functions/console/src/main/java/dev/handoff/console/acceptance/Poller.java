@@ -1,5 +1,6 @@
 package dev.handoff.console.acceptance;
 
+import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.Time;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
@@ -77,14 +78,10 @@ public final class Poller {
       if (time.nanos() > end) {
         throw new ClusterClientException(
             "timed out after %s waiting until %s: %s"
-                .formatted(format(timeout), what, poll.missing()),
+                .formatted(DurationFormat.describe(timeout), what, poll.missing()),
             true);
       }
       time.pause(FailoverPlayer.INTERVAL);
     }
-  }
-
-  private static String format(Duration duration) {
-    return dev.handoff.cli.text.DurationFormat.describe(duration);
   }
 }

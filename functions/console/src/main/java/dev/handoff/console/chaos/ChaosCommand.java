@@ -1,10 +1,10 @@
 package dev.handoff.console.chaos;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.ProgressReporter;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
@@ -13,18 +13,12 @@ import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.promise.Violation;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Simulates clusters under faults and checks the promises. */
 @Command(
@@ -35,7 +29,7 @@ import picocli.CommandLine.Spec;
           + " exit code is 1 if a guarantee is violated."
     },
     footer = "handoff chaos --seeds 100 --dense")
-public final class ChaosCommand implements Callable<Integer> {
+public final class ChaosCommand extends BaseCommand {
 
   private static final int MAX_TRACES = 3;
 
@@ -80,29 +74,25 @@ public final class ChaosCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   private Duration simulated = Duration.ZERO;
   private int broken;
 
   @Override
   public Integer call() {
     if (seeds < 1 || jobs < 1) {
-      throw new ParameterException(command.commandLine(), "--seeds and --jobs are at least 1");
+      throw usageError("--seeds and --jobs are at least 1");
     }
     if (calm && dense) {
-      throw new ParameterException(command.commandLine(), "--calm and --dense exclude each other");
+      throw usageError("--calm and --dense exclude each other");
     }
     if (selectedSeeds().findAny().isEmpty()) {
-      throw new ParameterException(
-          command.commandLine(),
+      throw usageError(
           dense
               ? "none of these seeds is dense: fifteen of sixteen are"
               : "none of these seeds is calm: about one of sixteen is");
     }
     Chaos chaos = new Chaos(cloud, Set.of(), jobs);
-    ProgressReporter progress =
-        new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
+    ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
     Report report = chaos.run(selectedSeeds().iterator(), result -> onResult(result, progress));
     report.broken().stream().limit(MAX_TRACES).forEach(result -> printTraces(chaos, result));
     if (report.broken().size() > MAX_TRACES) {
@@ -127,7 +117,7 @@ public final class ChaosCommand implements Callable<Integer> {
     if (!result.violations().isEmpty()) {
       broken++;
       // Report it now, because traces are printed only at the end.
-      command.commandLine().getErr().println("... broken at seed " + result.scene().seed());
+      err().println("... broken at seed " + result.scene().seed());
     }
     progress.report(() ->
         "at seed %d: %,d hours so far, %d simulations failed"
@@ -160,42 +150,27 @@ public final class ChaosCommand implements Callable<Integer> {
     }
   }
 
-  private JsonObject violation(Result result, Violation violation, List<String> trace) {
-    JsonObject line = event("violation");
-    line.addProperty("seed", result.scene().seed());
-    line.addProperty("promise", violation.promise());
-    line.addProperty("cluster", violation.cluster());
-    line.addProperty("detail", violation.words());
-    line.addProperty("replay", Trace.replay(result.scene().seed(), cloud));
-    JsonArray lines = new JsonArray();
-    trace.forEach(lines::add);
-    line.add("story", lines);
-    return line;
+  private JsonBuilder violation(Result result, Violation violation, List<String> trace) {
+    return JsonLine.now("violation")
+        .with("seed", result.scene().seed())
+        .with("promise", violation.promise())
+        .with("cluster", violation.cluster())
+        .with("detail", violation.words())
+        .with("replay", Trace.replay(result.scene().seed(), cloud))
+        .with("story", trace);
   }
 
-  private static JsonObject result(Report report) {
-    JsonObject line = event("result");
-    line.addProperty("ok", report.broken().isEmpty());
-    line.addProperty("worlds", report.worlds());
-    line.addProperty("simulated-hours", report.hours());
-    line.addProperty("histories", Summary.digest(report));
-    line.addProperty("failovers", report.tally().failovers());
-    line.addProperty("functions", report.tally().evaluations());
-    JsonObject faults = new JsonObject();
-    report.tally().faults().forEach((kind, n) -> faults.addProperty(Summary.name(kind), n));
-    line.add("faults", faults);
-    line.addProperty("violations", report.violations().size());
-    return line;
-  }
-
-  private static JsonObject event(String name) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(Instant.now()));
-    line.addProperty("event", name);
-    return line;
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
+  private static JsonBuilder result(Report report) {
+    JsonBuilder faults = new JsonBuilder();
+    report.tally().faults().forEach((kind, n) -> faults.with(Summary.name(kind), n));
+    return JsonLine.now("result")
+        .with("ok", report.broken().isEmpty())
+        .with("worlds", report.worlds())
+        .with("simulated-hours", report.hours())
+        .with("histories", Summary.digest(report))
+        .with("failovers", report.tally().failovers())
+        .with("functions", report.tally().evaluations())
+        .with("faults", faults)
+        .with("violations", report.violations().size());
   }
 }

@@ -1,17 +1,15 @@
 package dev.handoff.console.completion;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the shell completion script. */
 @Command(
@@ -21,9 +19,7 @@ import picocli.CommandLine.Spec;
       "To use it in the current shell, run 'source <(handoff completion)'."
     },
     footer = "handoff completion > ~/.local/share/bash-completion/completions/handoff")
-public final class CompletionCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec command = CommandSpec.create();
+public final class CompletionCommand extends BaseCommand {
 
   @Option(
       names = "--names",
@@ -44,14 +40,13 @@ public final class CompletionCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     CommandSpec root = command.root();
-    PrintWriter out = command.commandLine().getOut();
     if (names) {
-      NameCompletion.after(typed, root, environment).forEach(out::println);
+      NameCompletion.after(typed, root, environment).forEach(out()::println);
     } else {
-      out.print(AutoComplete.bash(root.name(), root.commandLine()));
-      out.print(NameCompletion.script(root));
+      out().print(AutoComplete.bash(root.name(), root.commandLine()));
+      out().print(NameCompletion.script(root));
     }
-    out.flush();
+    out().flush();
     return ExitCode.DONE;
   }
 }

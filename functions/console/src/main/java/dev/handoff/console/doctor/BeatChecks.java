@@ -1,5 +1,6 @@
 package dev.handoff.console.doctor;
 
+import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -114,7 +115,7 @@ final class BeatChecks {
           Check.fail(
               BEATS,
               "%s has not sent a beat in %s; its last is number %d"
-                  .formatted(label, seconds(readings.between), beat.sequence()),
+                  .formatted(label, DurationFormat.describe(readings.between), beat.sequence()),
               "check that the machine is up, then run 'journalctl -u handoff-beacon' there"));
       return false;
     }
@@ -142,7 +143,10 @@ final class BeatChecks {
           Check.warn(
               CLOCKS,
               "%s: its clock is about %s %s"
-                  .formatted(label, seconds(age.abs()), age.isNegative() ? "ahead" : "behind"),
+                  .formatted(
+                      label,
+                      DurationFormat.describe(age.abs()),
+                      age.isNegative() ? "ahead" : "behind"),
               "decisions do not depend on it, but AWS rejects calls at five minutes of "
                   + "skew: run chrony with 169.254.169.123"));
     }
@@ -211,9 +215,5 @@ final class BeatChecks {
               last + "; no beats arrive, so it may have had nothing to write",
               "fix the beats first"));
     }
-  }
-
-  private static String seconds(Duration duration) {
-    return "%.1f s".formatted(duration.toMillis() / 1000.0);
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** Checks an installation, from the caller's credentials to every node's beats. */
@@ -48,7 +49,11 @@ public final class Doctor {
     new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
     ClusterChecks clusters = new ClusterChecks(installation, version, results);
     List<ClusterSpec> specs = clusters.read(cluster, deployment.tables() + "-viewer");
-    new FunctionChecks(deployment, installation.function(), version).run().forEach(results);
+    try (LambdaClient lambda = installation.lambda()) {
+      new FunctionChecks(deployment, lambda, version)
+          .run(installation.invoke(SelfTestChecks.EVENT))
+          .forEach(results);
+    }
     for (ClusterSpec spec : specs) {
       NetworkChecks.of(spec, Network.read(installation.ec2(), spec), deployment.tables())
           .forEach(results);

@@ -1,25 +1,20 @@
 package dev.handoff.console.doctor;
 
-import com.google.gson.JsonObject;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.Installation;
 import dev.handoff.console.installation.OciInstallation;
 import dev.handoff.events.text.Kebab;
-import java.io.PrintWriter;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Checks an installation. */
 @Command(
@@ -32,14 +27,12 @@ import picocli.CommandLine.Spec;
       "The exit code is 1 if a check fails."
     },
     footer = "handoff doctor --deployment deployment.json")
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends BaseCommand {
 
   @Mixin private final TargetOptions connection;
 
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   private final Map<Check.Outcome, Integer> counts = new EnumMap<>(Check.Outcome.class);
 
@@ -60,9 +53,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
     boolean ok = !counts.containsKey(Check.Outcome.FAIL);
     if (json) {
-      JsonObject result = line("result");
-      result.addProperty("ok", ok);
-      out().println(result);
+      out().println(JsonLine.now("result").with("ok", ok));
     } else {
       out()
           .printf(
@@ -78,14 +69,13 @@ public final class DoctorCommand implements Callable<Integer> {
     counts.merge(check.outcome(), 1, Integer::sum);
     String outcome = Kebab.of(check.outcome());
     if (json) {
-      JsonObject line = line("check");
-      line.addProperty("area", check.area());
-      line.addProperty("outcome", outcome);
-      line.addProperty("found", check.found());
-      if (check.fix() != null) {
-        line.addProperty("fix", check.fix());
-      }
-      out().println(line);
+      out()
+          .println(
+              JsonLine.now("check")
+                  .with("area", check.area())
+                  .with("outcome", outcome)
+                  .with("found", check.found())
+                  .withOptional("fix", check.fix()));
     } else {
       out().printf("%-4s  %-11s  %s%n", outcome, check.area(), check.found());
       if (check.fix() != null) {
@@ -93,16 +83,5 @@ public final class DoctorCommand implements Callable<Integer> {
       }
     }
     out().flush();
-  }
-
-  private static JsonObject line(String event) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(Instant.now()));
-    line.addProperty("event", event);
-    return line;
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
   }
 }

@@ -1,20 +1,22 @@
 package dev.handoff.console.doctor;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import dev.handoff.console.installation.ControllerFunctionClient;
-import dev.handoff.console.installation.ControllerFunctionClient.LookupFailed;
 import dev.handoff.console.installation.Deployment;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import dev.handoff.console.installation.InvocationResult;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.StreamSupport;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.lambda.LambdaClient;
+import software.amazon.awssdk.services.lambda.model.EventSourceMappingConfiguration;
+import software.amazon.awssdk.services.lambda.model.GetFunctionConfigurationResponse;
+import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
+import software.amazon.awssdk.services.lambda.model.State;
 
 /** Checks the function, its stream trigger and its permissions. */
-final class FunctionChecks {
+record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable String version) {
 
   private static final String AREA = "function";
   private static final String LOG_GROUP = "/aws/lambda/";
@@ -23,54 +25,39 @@ final class FunctionChecks {
   /** The function must outlast a full beat timeout between two reads. */
   private static final int TIMEOUT_SECONDS = 150;
 
-  private final Deployment deployment;
-  private final ControllerFunctionClient function;
-  private final @Nullable String version;
-
-  /**
-   * Creates the checks.
-   *
-   * @param version of this command line; null if it was not packaged
-   */
-  FunctionChecks(
-      Deployment deployment, ControllerFunctionClient function, @Nullable String version) {
-    this.deployment = deployment;
-    this.function = function;
-    this.version = version;
-  }
-
-  List<Check> run() {
+  List<Check> run(InvocationResult selfTest) {
     List<Check> checks = new ArrayList<>();
     checks.add(configuration());
     checks.add(sources());
     checks.addAll(
         new SelfTestChecks("EC2", version, LOG_GROUP + deployment.functionName(), remedy())
-            .of(function.invoke(SelfTestChecks.EVENT)));
+            .of(selfTest));
     return checks;
   }
 
   private Check configuration() {
-    String path = "functions/" + encoded(deployment.functionName()) + "/configuration";
-    String qualifier = deployment.qualifier();
+    String name = deployment.functionName();
+    String qualifier = deployment.qualifier().isEmpty() ? null : deployment.qualifier();
     try {
       return configuration(
           deployment,
-          function.read(qualifier.isEmpty() ? path : path + "?Qualifier=" + encoded(qualifier)));
-    } catch (LookupFailed e) {
+          lambda.getFunctionConfiguration(r -> r.functionName(name).qualifier(qualifier)));
+    } catch (SdkException e) {
       return lookupFailed(AREA, "lambda:GetFunctionConfiguration", e);
     }
   }
 
-  static Check configuration(Deployment deployment, JsonObject found) {
-    String state = text(found, "State");
-    if (!state.isEmpty() && !state.equals("Active")) {
+  static Check configuration(Deployment deployment, GetFunctionConfigurationResponse found) {
+    if (found.state() != null && found.state() != State.ACTIVE) {
       return Check.fail(
           AREA,
-          "it is " + state + ": " + text(found, "StateReason"),
+          "it is " + found.stateAsString() + ": " + found.stateReason(),
           "deploy again to publish a new version and point the alias to it");
     }
-    String tables = text(found, "Environment", "Variables", "HANDOFF_TABLES");
-    String account = text(found, "Environment", "Variables", "HANDOFF_ACCOUNT");
+    Map<String, String> variables =
+        found.environment() == null ? Map.of() : found.environment().variables();
+    String tables = variables.getOrDefault("HANDOFF_TABLES", "");
+    String account = variables.getOrDefault("HANDOFF_ACCOUNT", "");
     if (!tables.isEmpty() && !tables.equals(deployment.tables())) {
       return Check.fail(
           AREA,
@@ -81,8 +68,8 @@ final class FunctionChecks {
       return Check.fail(
           AREA, "it expects nodes in account " + account, "set HANDOFF_ACCOUNT: deploy again");
     }
-    String timeout = text(found, "Timeout");
-    if (timeout.matches("[0-9]{1,4}") && Integer.parseInt(timeout) < TIMEOUT_SECONDS) {
+    Integer timeout = found.timeout();
+    if (timeout != null && timeout < TIMEOUT_SECONDS) {
       return Check.warn(
           AREA,
           "its timeout is " + timeout + " s: too short to check a slow node twice",
@@ -93,23 +80,18 @@ final class FunctionChecks {
 
   private Check sources() {
     try {
-      return sources(
-          deployment,
-          function.read("event-source-mappings?FunctionName=" + encoded(deployment.function())));
-    } catch (LookupFailed e) {
+      var found = lambda.listEventSourceMappings(r -> r.functionName(deployment.function()));
+      return sources(deployment, found.eventSourceMappings());
+    } catch (SdkException e) {
       return lookupFailed(SOURCES, "lambda:ListEventSourceMappings", e);
     }
   }
 
-  static Check sources(Deployment deployment, JsonObject found) {
+  static Check sources(Deployment deployment, List<EventSourceMappingConfiguration> found) {
     String stream = ":table/" + deployment.tables() + "-nodes/stream/";
-    JsonElement all = found.get("EventSourceMappings");
-    List<JsonObject> ours =
-        StreamSupport.stream(
-                (all instanceof JsonArray array ? array : new JsonArray()).spliterator(), false)
-            .filter(JsonObject.class::isInstance)
-            .map(JsonObject.class::cast)
-            .filter(each -> text(each, "EventSourceArn").contains(stream))
+    var ours =
+        found.stream()
+            .filter(each -> String.valueOf(each.eventSourceArn()).contains(stream))
             .toList();
     if (ours.isEmpty()) {
       return Check.fail(
@@ -118,15 +100,15 @@ final class FunctionChecks {
               + "trigger nothing",
           "deploy again");
     }
-    JsonObject source = ours.getFirst();
-    String state = text(source, "State");
-    String last = text(source, "LastProcessingResult");
+    var source = ours.getFirst();
+    String state = Objects.toString(source.state(), "");
+    String last = Objects.toString(source.lastProcessingResult(), "");
     return state.equals("Enabled") || state.isEmpty()
         ? Check.ok(SOURCES, "urgent beats reach the function" + (last.isEmpty() ? "" : ": " + last))
         : Check.fail(
             SOURCES,
             "the event source is " + state + " " + last,
-            "aws lambda update-event-source-mapping --enabled --uuid " + text(source, "UUID"));
+            "aws lambda update-event-source-mapping --enabled --uuid " + source.uuid());
   }
 
   private String remedy() {
@@ -134,25 +116,14 @@ final class FunctionChecks {
         .formatted(deployment.tables(), deployment.tables());
   }
 
-  private static Check lookupFailed(String area, String action, LookupFailed e) {
-    if (e.isMissing()) {
+  private static Check lookupFailed(String area, String action, SdkException e) {
+    if (e instanceof ResourceNotFoundException) {
       return Check.fail(area, "it does not exist: " + e.getMessage(), "deploy again");
     }
-    return e.isForbidden()
+    return e instanceof AwsServiceException aws
+            && "AccessDeniedException".equals(aws.awsErrorDetails().errorCode())
         ? Check.warn(
             area, "you are not allowed to read it", "to have it checked, ask for " + action)
         : Check.fail(area, String.valueOf(e.getMessage()), "check your network connection");
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
-  }
-
-  private static String text(JsonObject object, String... path) {
-    JsonElement at = object;
-    for (String name : path) {
-      at = at instanceof JsonObject parent ? parent.get(name) : null;
-    }
-    return at != null && at.isJsonPrimitive() ? at.getAsString() : "";
   }
 }

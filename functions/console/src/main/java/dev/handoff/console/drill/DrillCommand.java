@@ -1,8 +1,10 @@
 package dev.handoff.console.drill;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.operator.OperatorVerbs;
+import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
 import dev.handoff.console.drill.Drill.Exercise;
@@ -21,15 +23,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Runs a failover drill and reports the downtime. */
 @Command(
@@ -43,7 +41,7 @@ import picocli.CommandLine.Spec;
           + " URL does not answer at the end."
     },
     footer = "handoff drill web --url http://203.0.113.10/ --back")
-public final class DrillCommand implements Callable<Integer> {
+public final class DrillCommand extends BaseCommand {
 
   private static final Duration STEADY = Duration.ofSeconds(1);
 
@@ -89,8 +87,6 @@ public final class DrillCommand implements Callable<Integer> {
   private @Nullable Path output;
 
   @Mixin private final TargetOptions connection;
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   private final Time time = new SystemTime();
 
@@ -185,12 +181,17 @@ public final class DrillCommand implements Callable<Integer> {
     print(
         "moved    %s -> %s; its addresses arrived after %s, it served after %s"
             .formatted(
-                changed.from(), changed.to(), seconds(changed.move()), seconds(changed.serve())));
+                changed.from(),
+                changed.to(),
+                DurationFormat.describe(changed.move()),
+                DurationFormat.describe(changed.serve())));
     if (client == null) {
       return true;
     }
     boolean served = isSteady(client, RECOVERY_TIMEOUT);
-    print("client   waited %s at most".formatted(seconds(client.largest(time.nanos()))));
+    print(
+        "client   waited %s at most"
+            .formatted(DurationFormat.describe(client.largest(time.nanos()))));
     return served;
   }
 
@@ -203,12 +204,8 @@ public final class DrillCommand implements Callable<Integer> {
     }
   }
 
-  private static String seconds(Duration duration) {
-    return String.format(Locale.ROOT, "%.2f s", duration.toMillis() / 1000.0);
-  }
-
   private void print(String line) {
-    command.commandLine().getOut().println(line);
-    command.commandLine().getOut().flush();
+    out().println(line);
+    out().flush();
   }
 }

@@ -7,16 +7,19 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.ServiceMetadata;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.services.cloudformation.CloudFormationClient;
 import software.amazon.awssdk.services.sts.StsClient;
-import software.amazon.awssdk.services.sts.StsClientBuilder;
 
 /**
  * The settings for calling AWS.
@@ -29,6 +32,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
 
   /** The timeout is short, because commands work without the caller's identity. */
   private static final Duration STS_TIMEOUT = Duration.ofSeconds(6);
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STACK_TIMEOUT = Duration.ofSeconds(30);
 
   public AwsAccess {
     environment = Map.copyOf(environment);
@@ -110,14 +116,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws SdkException if the call fails
    */
   public String caller(Region region) {
-    StsClientBuilder builder =
-        StsClient.builder()
-            .region(region)
-            .credentialsProvider(credentials)
-            .httpClient(UrlConnectionHttpClient.create())
-            .overrideConfiguration(o -> o.apiCallTimeout(STS_TIMEOUT));
-    custom("sts").ifPresent(builder::endpointOverride);
-    try (StsClient sts = builder.build()) {
+    var builder = configure(StsClient.builder(), "sts", region, STS_TIMEOUT);
+    try (StsClient sts =
+        builder.overrideConfiguration(o -> o.apiCallTimeout(STS_TIMEOUT)).build()) {
       return sts.getCallerIdentity().arn();
     }
   }
@@ -128,8 +129,40 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws NoDeployment if there is none, or the call fails
    */
   public Deployment deployment(String stack, Region region) throws NoDeployment {
-    try (SignedCalls calls = new SignedCalls(region, credentials)) {
-      return new Stacks(endpoint("cloudformation", region), calls).deployment(stack);
+    Map<String, String> outputs = new TreeMap<>();
+    try (CloudFormationClient client =
+        configure(CloudFormationClient.builder(), "cloudformation", region, STACK_TIMEOUT)
+            .build()) {
+      client.describeStacks(request -> request.stackName(stack)).stacks().stream()
+          .flatMap(found -> found.outputs().stream())
+          .forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
+      String json = outputs.get("Deployment");
+      if (json == null) {
+        throw new NoDeployment(
+            ("the stack '%s' has no output Deployment, so it is not an installation of this "
+                    + "version; it has %s")
+                .formatted(stack, outputs.isEmpty() ? "none" : outputs.keySet()));
+      }
+      return Deployment.parse(json);
+    } catch (SdkException e) {
+      throw new NoDeployment(
+          "asking CloudFormation in %s for the stack '%s': %s"
+              .formatted(region, stack, e.getMessage()));
+    } catch (Deployment.Malformed e) {
+      throw new NoDeployment(
+          "the output Deployment of the stack '" + stack + "': " + e.getMessage());
     }
+  }
+
+  /** Sets the region, credentials, endpoint and read timeout of an SDK client. */
+  <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
+      B builder, String service, Region region, Duration timeout) {
+    custom(service).ifPresent(builder::endpointOverride);
+    var http = UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_TIMEOUT);
+    builder.httpClientBuilder(http.socketTimeout(timeout));
+    // A client closes its provider, so it gets a wrapper of the shared one.
+    @SuppressWarnings("UnnecessaryMethodReference")
+    AwsCredentialsProvider shared = credentials::resolveCredentials;
+    return builder.region(region).credentialsProvider(shared);
   }
 }

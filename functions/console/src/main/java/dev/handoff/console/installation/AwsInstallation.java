@@ -15,20 +15,24 @@ import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
+import java.time.Duration;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /** An installation on AWS. */
 public final class AwsInstallation implements Installation {
+
+  /** Must exceed the function's timeout of 150 s. */
+  private static final Duration INVOKE_TIMEOUT = Duration.ofSeconds(170);
 
   private final Deployment deployment;
   private final AwsAccess access;
   private final Time time = new SystemTime();
   private final DynamoDbClient dynamoDb;
   private final Ec2Query ec2;
-  private final SignedCalls calls;
 
   public AwsInstallation(Deployment deployment, AwsAccess access) {
     this.deployment = deployment;
@@ -36,7 +40,6 @@ public final class AwsInstallation implements Installation {
     AwsSettings settings = access.settings(deployment);
     dynamoDb = new AwsClients(settings, access.credentials()).dynamoDb();
     ec2 = new Ec2Query(settings, access.credentials(), Ec2Timeouts.DEFAULT.attempt());
-    calls = new SignedCalls(region(), access.credentials());
   }
 
   public Deployment deployment() {
@@ -78,7 +81,9 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public InvocationResult invoke(String event) {
-    return function().invoke(event);
+    try (LambdaClient lambda = lambda()) {
+      return new ControllerFunctionClient(deployment, lambda).invoke(event);
+    }
   }
 
   @Override
@@ -97,9 +102,12 @@ public final class AwsInstallation implements Installation {
         .formatted(deployment.tables(), deployment.region(), deployment.account());
   }
 
-  public ControllerFunctionClient function() {
-    return new ControllerFunctionClient(
-        deployment, access.endpoint("lambda", region()), calls, time);
+  /** Creates a Lambda client that retries only throttled calls. The caller must close it. */
+  public LambdaClient lambda() {
+    return access
+        .configure(LambdaClient.builder(), "lambda", region(), INVOKE_TIMEOUT)
+        .overrideConfiguration(o -> o.retryStrategy(ControllerFunctionClient.retries()))
+        .build();
   }
 
   /** Returns the raw client, for data that no port exposes. */
@@ -122,7 +130,7 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public void close() {
-    calls.close();
+
     ec2.close();
     dynamoDb.close();
   }

@@ -1,7 +1,5 @@
 package dev.handoff.console.installation;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
@@ -10,9 +8,11 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.yaml.Suggestion;
 import dev.handoff.status.BeatSnapshot;
@@ -22,6 +22,7 @@ import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,13 +103,11 @@ public final class InstallationClient implements ClusterClient {
   }
 
   private String event(String cluster, OperatorCommand command) {
-    JsonObject operator = new JsonObject();
-    operator.addProperty("cluster", cluster);
-    operator.addProperty("by", installation.caller());
-    operator.add("command", JsonParser.parseString(Json.write(command, OperatorCommand.class)));
-    JsonObject event = new JsonObject();
-    event.add("operator", operator);
-    return event.toString();
+    var operation =
+        JsonBuilder.of("cluster", cluster)
+            .with("by", installation.caller())
+            .with("command", command);
+    return JsonBuilder.of("operator", operation).toString();
   }
 
   private static String reply(String payload) throws ClusterClientException {
@@ -129,13 +128,12 @@ public final class InstallationClient implements ClusterClient {
   public ClusterView status() throws ClusterClientException {
     ClusterRecord record = record(cluster());
     // The cloud may be slow. Read the beats afterwards, so they do not appear stale.
-    List<Located> located = locate(record);
-    return ClusterView.of(
-        record,
-        installation.channel().read(record.spec()),
-        located,
-        Map.of(),
-        installation.time().now());
+    return view(record, locate(record));
+  }
+
+  private ClusterView view(ClusterRecord record, List<Located> located) {
+    var readings = installation.channel().read(record.spec());
+    return ClusterView.of(record, readings, located, Map.of(), installation.time().now());
   }
 
   @Override
@@ -155,7 +153,23 @@ public final class InstallationClient implements ClusterClient {
 
   @Override
   public List<ClusterView> overview() throws ClusterClientException {
-    return Overview.of(named == null ? clusters() : List.of(named), installation);
+    try {
+      return Parallel.map(named == null ? clusters() : List.of(named), this::summary).stream()
+          .flatMap(Optional::stream)
+          .toList();
+    } catch (CloudUnavailable e) {
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
+    }
+  }
+
+  /** Reads a cluster without its addresses. Returns empty if it was just removed. */
+  private Optional<ClusterView> summary(String cluster) {
+    return switch (installation.store().read(cluster)) {
+      case Reading.Absent _ -> Optional.empty();
+      case Reading.Unreadable unreadable ->
+          throw new CloudUnavailable(cluster + ": " + unreadable.detail());
+      case Reading.Found found -> Optional.of(view(found.record(), List.of()));
+    };
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.handoff.console.replay;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.ProgressReporter;
@@ -9,20 +10,16 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.replay.Comparison;
 import dev.handoff.simulation.replay.Past;
 import dev.handoff.simulation.replay.Silence;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Replays a recorded journal with a changed spec. */
 @Command(
@@ -39,7 +36,7 @@ import picocli.CommandLine.Spec;
       "handoff history --json --limit 1000 > journal.jsonl",
       "handoff replay --journal journal.jsonl --spec new.yaml"
     })
-public final class ReplayCommand implements Callable<Integer> {
+public final class ReplayCommand extends BaseCommand {
 
   @Option(
       names = "--journal",
@@ -83,8 +80,6 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin private final TerminalOptions terminal;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   public ReplayCommand(TerminalOptions terminal) {
     this.terminal = terminal;
   }
@@ -95,22 +90,20 @@ public final class ReplayCommand implements Callable<Integer> {
     ClusterSpec changed = specs.read(spec);
     ClusterSpec recorded = recordedSpec == null ? null : specs.read(recordedSpec);
     Past past = Past.of(specs.journal().entries(), silence);
-    ProgressReporter progress =
-        new ProgressReporter(command.commandLine().getErr(), System::nanoTime);
+    ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
     Comparison comparison =
         Comparison.of(
             past,
             recorded,
             changed,
             at -> progress.report(() -> "replayed up to %tF %<tT".formatted(utc(at))));
-    PrintWriter out = command.commandLine().getOut();
     if (json) {
-      ComparisonLines.of(past, comparison, onlyChanged).forEach(out::println);
+      ComparisonLines.of(past, comparison, onlyChanged).forEach(out()::println);
     } else {
       String then = recordedSpec == null ? "" : name(recordedSpec);
       new ComparisonText(past, comparison, then, name(spec), onlyChanged)
           .lines(terminal.columns(), terminal.colors())
-          .forEach(out::println);
+          .forEach(out()::println);
     }
     return ExitCode.DONE;
   }

@@ -1,5 +1,6 @@
 package dev.handoff.console.status;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.console.connection.TargetOptions;
@@ -8,14 +9,10 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.dashboard.DashboardServer;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows a cluster in the browser. */
 @Command(
@@ -27,7 +24,7 @@ import picocli.CommandLine.Spec;
           + " Ctrl-C to stop it."
     },
     footer = "handoff dashboard --deployment deployment.json")
-public final class DashboardCommand implements Callable<Integer> {
+public final class DashboardCommand extends BaseCommand {
 
   @Option(
       names = "--port",
@@ -38,8 +35,6 @@ public final class DashboardCommand implements Callable<Integer> {
 
   @Mixin private final TargetOptions connection;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   public DashboardCommand(TargetOptions connection) {
     this.connection = connection;
   }
@@ -47,9 +42,8 @@ public final class DashboardCommand implements Callable<Integer> {
   @Override
   public Integer call() throws NoController, InvalidInput {
     try (DashboardServer page = open(connection.open(), port)) {
-      PrintWriter out = command.commandLine().getOut();
-      out.println(page.address());
-      out.flush();
+      out().println(page.address());
+      out().flush();
       new CountDownLatch(1).await(); // Blocks until the process is stopped.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // An in-process caller stops it by interrupting.

@@ -1,27 +1,20 @@
 package dev.handoff.console.status;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.TerminalOptions;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
 import dev.handoff.controller.explain.Answer;
-import dev.handoff.events.json.Json;
 import dev.handoff.status.ExplanationText;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
-import java.io.PrintWriter;
-import java.time.Instant;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Explains a group's placement. */
 @Command(
@@ -32,7 +25,7 @@ import picocli.CommandLine.Spec;
           + " the group."
     },
     footer = "handoff explain web")
-public final class ExplainCommand implements Callable<Integer> {
+public final class ExplainCommand extends BaseCommand {
 
   @Parameters(paramLabel = "GROUP", description = "A group, or one of its resources.")
   private String group = "";
@@ -43,8 +36,6 @@ public final class ExplainCommand implements Callable<Integer> {
   @Mixin private final TargetOptions connection;
 
   @Mixin private final TerminalOptions terminal;
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   public ExplainCommand(TargetOptions connection, TerminalOptions terminal) {
     this.connection = connection;
@@ -57,18 +48,10 @@ public final class ExplainCommand implements Callable<Integer> {
     try (ClusterClient controller = connection.open()) {
       answer = controller.explain(group);
     }
-    PrintWriter out = command.commandLine().getOut();
     if (json) {
-      JsonObject line = new JsonObject();
-      line.addProperty("at", Timestamps.iso(Instant.now()));
-      line.addProperty("event", "explanation");
-      JsonParser.parseString(Json.write(answer))
-          .getAsJsonObject()
-          .entrySet()
-          .forEach(member -> line.add(member.getKey(), member.getValue()));
-      out.println(line);
+      out().println(JsonLine.now("explanation").withMembersOf(answer));
     } else {
-      ExplanationText.lines(answer, terminal.columns(), terminal.colors()).forEach(out::println);
+      ExplanationText.lines(answer, terminal.columns(), terminal.colors()).forEach(out()::println);
     }
     return ExitCode.DONE;
   }

@@ -1,13 +1,11 @@
 package dev.handoff.console.status;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
-import dev.handoff.events.json.Json;
 import dev.handoff.events.yaml.Suggestion;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.GroupView;
@@ -16,17 +14,13 @@ import dev.handoff.status.ClusterView.ServiceView;
 import dev.handoff.status.FailcountText;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows how often services have failed. */
 @Command(
@@ -36,7 +30,7 @@ import picocli.CommandLine.Spec;
       "The command also shows when the failures expire. 'handoff cleanup' resets the" + " counts."
     },
     footer = "handoff failcount web node-a")
-public final class FailcountCommand implements Callable<Integer> {
+public final class FailcountCommand extends BaseCommand {
 
   @Parameters(
       index = "0",
@@ -57,8 +51,6 @@ public final class FailcountCommand implements Callable<Integer> {
 
   @Mixin private final TargetOptions connection;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   public FailcountCommand(TargetOptions connection) {
     this.connection = connection;
   }
@@ -74,11 +66,10 @@ public final class FailcountCommand implements Callable<Integer> {
         view.groups().stream()
             .flatMap(group -> group.services().stream().filter(service -> isWanted(group, service)))
             .toList();
-    PrintWriter out = command.commandLine().getOut();
     if (json) {
-      services.forEach(service -> out.println(line(view, service)));
+      services.forEach(s -> out().println(JsonLine.of("fail-count", view.at()).withMembersOf(s)));
     } else {
-      FailcountText.lines(services).forEach(out::println);
+      FailcountText.lines(services).forEach(out()::println);
     }
     return ExitCode.DONE;
   }
@@ -104,16 +95,5 @@ public final class FailcountCommand implements Callable<Integer> {
   private boolean isWanted(GroupView group, ServiceView service) {
     return (target == null || target.equals(group.name()) || target.equals(service.name()))
         && (node == null || node.equals(service.node()));
-  }
-
-  private static JsonObject line(ClusterView view, ServiceView service) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(view.at()));
-    line.addProperty("event", "fail-count");
-    JsonParser.parseString(Json.write(service))
-        .getAsJsonObject()
-        .entrySet()
-        .forEach(member -> line.add(member.getKey(), member.getValue()));
-    return line;
   }
 }

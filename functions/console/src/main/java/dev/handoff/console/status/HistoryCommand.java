@@ -1,16 +1,14 @@
 package dev.handoff.console.status;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.TerminalOptions;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
-import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
-import dev.handoff.events.json.Json;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.yaml.Suggestion;
 import dev.handoff.status.ClusterView.GroupView;
@@ -18,7 +16,6 @@ import dev.handoff.status.HistoryText;
 import dev.handoff.status.JournalFilter;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -26,13 +23,10 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows the journal. */
 @Command(
@@ -42,7 +36,7 @@ import picocli.CommandLine.Spec;
       "Entries are marked '+' (recovered), '~' (moving), '!' (warning) or 'x'" + " (failure)."
     },
     footer = "handoff history --group web --since 12h")
-public final class HistoryCommand implements Callable<Integer> {
+public final class HistoryCommand extends BaseCommand {
 
   private static final int MAX_ENTRIES = 1_000;
 
@@ -91,8 +85,6 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   @Mixin private final TerminalOptions terminal;
 
   public HistoryCommand(TargetOptions connection, TerminalOptions terminal) {
@@ -111,17 +103,13 @@ public final class HistoryCommand implements Callable<Integer> {
       wanted = admitted.subList(Math.max(0, admitted.size() - limit), admitted.size());
       boolean cut = !filter.isEmpty() && found.size() >= MAX_ENTRIES && wanted.size() < limit;
       if (cut && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
-        command
-            .commandLine()
-            .getErr()
-            .println("only the newest " + MAX_ENTRIES + " entries were searched");
+        err().println("only the newest " + MAX_ENTRIES + " entries were searched");
       }
     }
-    PrintWriter out = command.commandLine().getOut();
     if (json) {
-      wanted.forEach(entry -> out.println(line(entry)));
+      wanted.forEach(entry -> out().println(line(entry)));
     } else {
-      HistoryText.lines(wanted, now, terminal.columns(), terminal.colors()).forEach(out::println);
+      HistoryText.lines(wanted, now, terminal.columns(), terminal.colors()).forEach(out()::println);
     }
     return ExitCode.DONE;
   }
@@ -170,15 +158,10 @@ public final class HistoryCommand implements Callable<Integer> {
     }
   }
 
-  private static JsonObject line(JournalEntry entry) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(entry.at()));
-    JsonObject event =
-        JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
-    line.add("event", event.remove("type"));
-    line.addProperty("number", entry.number());
-    line.addProperty("cluster", entry.cluster());
-    event.entrySet().forEach(member -> line.add(member.getKey(), member.getValue()));
-    return line;
+  private static JsonBuilder line(JournalEntry entry) {
+    return JsonLine.of(entry)
+        .with("number", entry.number())
+        .with("cluster", entry.cluster())
+        .withMembersOf(entry.happening());
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.console.status;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.console.connection.TargetOptions;
@@ -9,17 +10,13 @@ import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.report.HandoverReport;
 import dev.handoff.status.report.ReportPage;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes a post-mortem report of a handover. */
 @Command(
@@ -30,7 +27,7 @@ import picocli.CommandLine.Spec;
           + " the alerts. By default it covers the last failover."
     },
     footer = "handoff report web --output failover.html")
-public final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand extends BaseCommand {
 
   private static final String STANDARD_OUTPUT = "-";
 
@@ -56,8 +53,6 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Mixin private final TargetOptions connection;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   public ReportCommand(TargetOptions connection) {
     this.connection = connection;
   }
@@ -69,10 +64,9 @@ public final class ReportCommand implements Callable<Integer> {
       report = HandoverReport.of(client, group, epoch);
     }
     String html = ReportPage.html(report);
-    PrintWriter out = command.commandLine().getOut();
     if (STANDARD_OUTPUT.equals(output)) {
-      out.print(html);
-      out.flush();
+      out().print(html);
+      out().flush();
       return ExitCode.DONE;
     }
     Path file = Path.of(output == null ? report.fileName() : output);
@@ -81,7 +75,7 @@ public final class ReportCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new InvalidInput(file + ": it cannot be written: " + e);
     }
-    out.println(file + ": " + report.handover().describe());
+    out().println(file + ": " + report.handover().describe());
     return ExitCode.DONE;
   }
 }

@@ -1,18 +1,15 @@
 package dev.handoff.console.status;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.cli.text.RelativeTime;
-import dev.handoff.cli.text.Timestamps;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.console.connection.TargetOptions.NoController;
-import dev.handoff.events.json.Json;
-import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterListText;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.Health;
@@ -20,16 +17,12 @@ import dev.handoff.status.StatusText;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows what runs where. */
 @Command(
@@ -42,7 +35,7 @@ import picocli.CommandLine.Spec;
           + " The exit code is 1 if a cluster is DOWN or UNKNOWN."
     },
     footer = "handoff status --deployment deployment.json --watch")
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends BaseCommand {
 
   private static final long REFRESH_MILLIS = 1_000;
 
@@ -58,8 +51,6 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one line of JSON per cluster.")
   private boolean json;
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   public StatusCommand(TargetOptions connection, TerminalOptions terminal) {
     this.connection = connection;
@@ -85,17 +76,16 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private int print(ClusterClient controller, int columns) throws ClusterClientException {
-    PrintWriter out = command.commandLine().getOut();
     boolean several = all || controller.isAboutSeveral();
     List<ClusterView> views = several ? controller.overview() : List.of(controller.status());
     if (json) {
-      views.forEach(view -> out.println(line(view)));
+      views.forEach(view -> out().println(line(view)));
     } else if (several) {
-      ClusterListText.lines(views, columns, terminal.colors()).forEach(out::println);
+      ClusterListText.lines(views, columns, terminal.colors()).forEach(out()::println);
     } else {
-      StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out::println);
+      StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out()::println);
     }
-    out.flush();
+    out().flush();
     return exitCode(views);
   }
 
@@ -149,28 +139,10 @@ public final class StatusCommand implements Callable<Integer> {
   /** Returns the view as JSON, health first. See docs/reference/status.md. */
   public static JsonObject line(ClusterView view) {
     Health health = Health.of(view);
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(view.at()));
-    line.addProperty("event", "status");
-    line.addProperty("level", Kebab.of(health.level()));
-    JsonArray problems = new JsonArray();
-    health
-        .troubles()
-        .forEach(problem -> {
-          JsonObject one = new JsonObject();
-          one.addProperty("level", Kebab.of(problem.level()));
-          one.addProperty("words", problem.words());
-          problems.add(one);
-        });
-    line.add("troubles", problems);
-    JsonParser.parseString(Json.write(view))
-        .getAsJsonObject()
-        .entrySet()
-        .forEach(member -> {
-          if (!member.getKey().equals("at")) {
-            line.add(member.getKey(), member.getValue());
-          }
-        });
-    return line;
+    return JsonLine.of("status", view.at())
+        .with("level", health.level())
+        .with("troubles", health.troubles())
+        .withMembersOf(view)
+        .build();
   }
 }

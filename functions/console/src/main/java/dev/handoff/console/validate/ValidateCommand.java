@@ -1,5 +1,6 @@
 package dev.handoff.console.validate;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.Variables;
 import dev.handoff.cli.operator.Placeholders;
@@ -8,17 +9,13 @@ import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.lab.scenario.ScenarioReader;
 import dev.handoff.lab.scenario.ScenarioResult;
 import dev.handoff.lab.scenario.SpecFile;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks a spec or a scenario without running anything. */
 @Command(
@@ -29,7 +26,7 @@ import picocli.CommandLine.Spec;
           + " exit code is 1 if the spec is valid but still has placeholders."
     },
     footer = "handoff validate cluster.yaml")
-public final class ValidateCommand implements Callable<Integer> {
+public final class ValidateCommand extends BaseCommand {
 
   @Parameters(paramLabel = "FILE", description = "The file to check.")
   private Path file = Path.of("");
@@ -42,8 +39,6 @@ public final class ValidateCommand implements Callable<Integer> {
       paramLabel = "NAME=VALUE",
       description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
   private Map<String, String> variables = new HashMap<>();
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   @Override
   public Integer call() {
@@ -75,19 +70,15 @@ public final class ValidateCommand implements Callable<Integer> {
         valid.warnings().forEach(out()::println);
         out().println(file + ": " + summary(valid.spec()));
         List<String> placeholders = Placeholders.in(file, valid.spec());
-        placeholders.forEach(command.commandLine().getErr()::println);
+        placeholders.forEach(err()::println);
         yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
       }
     };
   }
 
   private int printErrors(String problems) {
-    command.commandLine().getErr().println(problems);
+    err().println(problems);
     return ExitCode.BAD_INPUT;
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
   }
 
   private static String summary(ClusterSpec spec) {

@@ -102,7 +102,7 @@ final class BeatChecksTest {
   void unchangedSequenceFails() {
     NodeReading same = heard(7, "plan-1", ORDERS);
 
-    says(Outcome.FAIL, "not sent a beat in 3.0 s", of("beats", checks(same, same)));
+    says(Outcome.FAIL, "not sent a beat in 3 s", of("beats", checks(same, same)));
   }
 
   @Test
@@ -137,14 +137,14 @@ final class BeatChecksTest {
   void reportsClockAhead() {
     server = SENT.minusSeconds(12);
 
-    says(Outcome.WARN, "its clock is about 12.0 s ahead", of("clocks", healthy()));
+    says(Outcome.WARN, "its clock is about 12 s ahead", of("clocks", healthy()));
   }
 
   @Test
   void reportsClockBehind() {
     server = SENT.plusSeconds(60);
 
-    says(Outcome.WARN, "its clock is about 60.0 s behind", of("clocks", healthy()));
+    says(Outcome.WARN, "its clock is about 60 s behind", of("clocks", healthy()));
   }
 
   @Test

@@ -3,8 +3,6 @@ package dev.handoff.console.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.handoff.console.doctor.Check.Outcome;
 import dev.handoff.console.installation.Deployment;
 import java.time.Duration;
@@ -15,6 +13,8 @@ import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescri
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.lambda.model.EventSourceMappingConfiguration;
+import software.amazon.awssdk.services.lambda.model.GetFunctionConfigurationResponse;
 
 /** Tests the table, function, topic and clock checks with possible AWS responses. */
 final class InstallationChecksTest {
@@ -30,19 +30,28 @@ final class InstallationChecksTest {
   private static final TableDescription.Builder TABLE =
       TableDescription.builder().tableName("prod-nodes").tableStatus(TableStatus.ACTIVE);
 
-  private static final String SOURCE =
-      """
-      {"EventSourceMappings": [{"UUID": "u-1", "State": "Enabled", "LastProcessingResult": "OK",
-        "EventSourceArn": "arn:aws:dynamodb:eu-central-1:123456789012:table/prod-nodes/stream/1"}]}\
-      """;
-
   private static void says(Outcome outcome, String words, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
     assertTrue((check.found() + " " + check.fix()).contains(words), check::toString);
   }
 
-  private static JsonObject json(String text) {
-    return JsonParser.parseString(text).getAsJsonObject();
+  private static GetFunctionConfigurationResponse function(
+      int timeout, String tables, String account) {
+    return GetFunctionConfigurationResponse.builder()
+        .state("Active")
+        .timeout(timeout)
+        .environment(e -> e.variables(Map.of("HANDOFF_TABLES", tables, "HANDOFF_ACCOUNT", account)))
+        .build();
+  }
+
+  private static List<EventSourceMappingConfiguration> source(String table, String state) {
+    String arn = "arn:aws:dynamodb:eu-central-1:123456789012:table/" + table + "/stream/1";
+    return List.of(
+        EventSourceMappingConfiguration.builder()
+            .uuid("u-1")
+            .state(state)
+            .eventSourceArn(arn)
+            .build());
   }
 
   @Test
@@ -90,29 +99,23 @@ final class InstallationChecksTest {
 
   @Test
   void theFunctionWorksOnTheSameTables() {
-    String environment =
-        "{\"State\": \"Active\", \"Timeout\": %d, \"Environment\": {\"Variables\":"
-            + " {\"HANDOFF_TABLES\": \"%s\", \"HANDOFF_ACCOUNT\": \"%s\"}}}";
 
     says(
         Outcome.OK,
         "is there",
-        FunctionChecks.configuration(
-            PROD, json(environment.formatted(150, "prod", "123456789012"))));
+        FunctionChecks.configuration(PROD, function(150, "prod", "123456789012")));
     says(
         Outcome.FAIL,
         "on the tables of test, not of prod",
-        FunctionChecks.configuration(
-            PROD, json(environment.formatted(150, "test", "123456789012"))));
+        FunctionChecks.configuration(PROD, function(150, "test", "123456789012")));
     says(
         Outcome.FAIL,
         "nodes in account 999999999999",
-        FunctionChecks.configuration(
-            PROD, json(environment.formatted(150, "prod", "999999999999"))));
+        FunctionChecks.configuration(PROD, function(150, "prod", "999999999999")));
     says(
         Outcome.WARN,
         "timeout is 3 s",
-        FunctionChecks.configuration(PROD, json(environment.formatted(3, "prod", "123456789012"))));
+        FunctionChecks.configuration(PROD, function(3, "prod", "123456789012")));
   }
 
   @Test
@@ -121,21 +124,28 @@ final class InstallationChecksTest {
         Outcome.FAIL,
         "it is Failed: no such key",
         FunctionChecks.configuration(
-            PROD, json("{\"State\": \"Failed\", \"StateReason\": \"no such key\"}")));
+            PROD,
+            GetFunctionConfigurationResponse.builder()
+                .state("Failed")
+                .stateReason("no such key")
+                .build()));
   }
 
   @Test
   void urgentBeatsNeedAnEventSource() {
-    says(Outcome.OK, "reach the function", FunctionChecks.sources(PROD, json(SOURCE)));
-    says(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, json("{}")));
+    says(
+        Outcome.OK,
+        "reach the function",
+        FunctionChecks.sources(PROD, source("prod-nodes", "Enabled")));
+    says(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, List.of()));
     says(
         Outcome.FAIL,
         "trigger nothing",
-        FunctionChecks.sources(PROD, json(SOURCE.replace("prod-nodes", "test-nodes"))));
+        FunctionChecks.sources(PROD, source("test-nodes", "Enabled")));
     says(
         Outcome.FAIL,
         "update-event-source-mapping --enabled --uuid u-1",
-        FunctionChecks.sources(PROD, json(SOURCE.replace("Enabled", "Disabled"))));
+        FunctionChecks.sources(PROD, source("prod-nodes", "Disabled")));
   }
 
   @Test

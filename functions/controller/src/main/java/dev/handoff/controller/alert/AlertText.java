@@ -4,6 +4,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.text.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +59,10 @@ final class AlertText {
   }
 
   private static List<String> commands(News news, JournalEntry entry) {
-    return Phrases.columns(
+    return Columns.lines(
         news.next().stream()
-            .map(command -> "handoff " + command.line() + " --cluster " + entry.cluster())
-            .toList(),
-        news.next().stream().map(News.Command::does).toList());
+            .map(c -> List.of("handoff " + c.line() + " --cluster " + entry.cluster(), c.does()))
+            .toList());
   }
 
   private void incident(JournalEntry entry) {

@@ -16,6 +16,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.text.Columns;
 import dev.handoff.events.text.TimeText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,8 +64,7 @@ final class ClusterSummary {
   }
 
   private List<String> lines(News news) {
-    List<String> names = new ArrayList<>();
-    List<String> states = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
       ServiceStatus status =
@@ -74,18 +74,13 @@ final class ClusterSummary {
               && assignment.phase() instanceof Phase.Settled
               && assignment.hold() == null;
       if (!healthy || group.name().equals(news.group()) || news.group() == null) {
-        names.add(group.name());
-        states.add(group(group, assignment, status));
+        rows.add(List.of(group.name(), group(group, assignment, status)));
       }
     }
     for (NodeSpec node : record.spec().nodes()) {
-      degraded(node)
-          .ifPresent(what -> {
-            names.add(node.name());
-            states.add(what);
-          });
+      degraded(node).ifPresent(what -> rows.add(List.of(node.name(), what)));
     }
-    List<String> lines = new ArrayList<>(Phrases.columns(names, states));
+    List<String> lines = new ArrayList<>(Columns.lines(rows));
     record.constraints().stream()
         .filter(this::isActiveBan)
         .map(this::describeBan)

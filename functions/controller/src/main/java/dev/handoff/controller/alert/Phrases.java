@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -60,17 +59,6 @@ final class Phrases {
     return last < 1
         ? String.join("", items)
         : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
-  }
-
-  /** Formats two aligned columns. */
-  static List<String> columns(List<String> first, List<String> second) {
-    int width = first.stream().mapToInt(String::length).max().orElse(0);
-    List<String> lines = new ArrayList<>();
-    for (int i = 0; i < first.size(); i++) {
-      String left = first.get(i);
-      lines.add((left + " ".repeat(width - left.length()) + "  " + second.get(i)).stripTrailing());
-    }
-    return lines;
   }
 
   /** Formats a number of occurrences. */

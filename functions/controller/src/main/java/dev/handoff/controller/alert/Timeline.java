@@ -1,5 +1,6 @@
 package dev.handoff.controller.alert;
 
+import dev.handoff.events.text.Columns;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,17 +18,12 @@ final class Timeline {
   }
 
   List<String> lines() {
-    List<String> clocks = new ArrayList<>();
-    List<String> labels = new ArrayList<>();
-    for (Moment moment : moments) {
-      clocks.add(Phrases.clock(moment.at()));
-      labels.add(moment.what());
-    }
-    List<String> since = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     for (Moment moment : moments) {
       Duration passed = Duration.between(moments.getFirst().at(), moment.at());
-      since.add(since.isEmpty() ? "" : "+ " + Phrases.span(passed));
+      String since = rows.isEmpty() ? "" : "+ " + Phrases.span(passed);
+      rows.add(List.of(Phrases.clock(moment.at()), moment.what(), since));
     }
-    return Phrases.columns(Phrases.columns(clocks, labels), since);
+    return Columns.lines(rows);
   }
 }

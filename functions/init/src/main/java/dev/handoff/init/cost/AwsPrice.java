@@ -6,24 +6,36 @@ import java.time.YearMonth;
  * List prices of {@code us-east-1} in USD, without taxes, as of {@link #AS_OF}. Other regions
  * charge up to twice as much.
  */
-enum AwsPrice implements Price {
-  DYNAMODB_WRITE(0.625, 1_000_000, "write units", false),
-  DYNAMODB_READ(0.125, 1_000_000, "read units", false),
+final class AwsPrice {
+
+  /** The estimate assumes that CloudWatch's free tier covers one cluster. */
+  private static final double ALL = Double.POSITIVE_INFINITY;
+
+  static final Price DYNAMODB_WRITE = new Price(0.625, 1_000_000, "write units", 0);
+  static final Price DYNAMODB_READ = new Price(0.125, 1_000_000, "read units", 0);
+
   /** Lambda's reads of a table stream are free. */
-  STREAM_POLL(0, 1, "polls", false),
-  LAMBDA_CALL(0.20, 1_000_000, "invocations", false),
-  LAMBDA_TIME(0.0000133334, 1, "GB-seconds (arm64)", false),
+  static final Price STREAM_POLL = new Price(0, 1, "polls", 0);
+
+  static final Price LAMBDA_CALL = new Price(0.20, 1_000_000, "invocations", 0);
+  static final Price LAMBDA_TIME = new Price(0.0000133334, 1, "GB-seconds (arm64)", 0);
+
   /** The first 14 million per month are free. */
-  SCHEDULE(0, 1, "schedules", false),
-  LOG(0.50, 1, "GB of log", true),
+  static final Price SCHEDULE = new Price(0, 1, "schedules", 0);
+
+  static final Price LOG = new Price(0.50, 1, "GB of log", ALL);
+
   /** From memory: the price of a standard alarm has not changed in many years. */
-  ALARM(0.10, 1, "alarms", true),
-  METRIC(0.30, 1, "custom metrics", true),
-  DASHBOARD(3.00, 1, "dashboard", true),
+  static final Price ALARM = new Price(0.10, 1, "alarms", ALL);
+
+  static final Price METRIC = new Price(0.30, 1, "custom metrics", ALL);
+  static final Price DASHBOARD = new Price(3.00, 1, "dashboard", ALL);
+
   /** t3.micro with Linux. This price and the next two are from memory. */
-  SMALL_INSTANCE(0.0104, 1, "hours of t3.micro", false),
-  PUBLIC_ADDRESS(0.005, 1, "hours of a public IPv4 address", false),
-  DISK(0.08, 1, "GB-months of gp3", false);
+  static final Price SMALL_INSTANCE = new Price(0.0104, 1, "hours of t3.micro", 0);
+
+  static final Price PUBLIC_ADDRESS = new Price(0.005, 1, "hours of a public IPv4 address", 0);
+  static final Price DISK = new Price(0.08, 1, "GB-months of gp3", 0);
 
   /** The date of these prices. */
   static final YearMonth AS_OF = YearMonth.of(2026, 11);
@@ -32,35 +44,5 @@ enum AwsPrice implements Price {
   static final String FREE =
       "CloudWatch gives every account: 10 alarms, 10 metrics, 3 dashboards and 5 GB of log";
 
-  private final double usd;
-  private final int units;
-  private final String unit;
-  private final boolean coveredForFree;
-
-  AwsPrice(double usd, int units, String unit, boolean coveredForFree) {
-    this.usd = usd;
-    this.units = units;
-    this.unit = unit;
-    this.coveredForFree = coveredForFree;
-  }
-
-  @Override
-  public double usd() {
-    return usd;
-  }
-
-  @Override
-  public int units() {
-    return units;
-  }
-
-  @Override
-  public String unit() {
-    return unit;
-  }
-
-  @Override
-  public boolean isCoveredForFree(double quantity) {
-    return coveredForFree;
-  }
+  private AwsPrice() {}
 }

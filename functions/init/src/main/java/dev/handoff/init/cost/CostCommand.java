@@ -1,21 +1,16 @@
 package dev.handoff.init.cost;
 
-import com.google.gson.JsonObject;
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.text.Durations;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Calculates what a cluster costs. */
 @Command(
@@ -26,7 +21,7 @@ import picocli.CommandLine.Spec;
           + " instances, their addresses and their traffic."
     },
     footer = "handoff cost --nodes 2 --beat 2s")
-public final class CostCommand implements Callable<Integer> {
+public final class CostCommand extends BaseCommand {
 
   private static final int MAX_NODES = 1_000;
   private static final Duration MIN_BEAT = Duration.ofMillis(100);
@@ -64,20 +59,16 @@ public final class CostCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   @Override
   public Integer call() {
     if (nodes < 1 || nodes > MAX_NODES) {
-      throw new ParameterException(
-          command.commandLine(), "--nodes is " + nodes + "; it must be 1 to " + MAX_NODES);
+      throw usageError("--nodes is " + nodes + "; it must be 1 to " + MAX_NODES);
     }
     if (beat.compareTo(MIN_BEAT) < 0) {
-      throw new ParameterException(command.commandLine(), "--beat must be at least 100ms");
+      throw usageError("--beat must be at least 100ms");
     }
     if (metrics && cloud != CloudName.aws) {
-      throw new ParameterException(
-          command.commandLine(), "--metrics are CloudWatch's; leave it out with --cloud " + cloud);
+      throw usageError("--metrics are CloudWatch's; leave it out with --cloud " + cloud);
     }
     Cost cost =
         switch (cloud) {
@@ -122,33 +113,20 @@ public final class CostCommand implements Callable<Integer> {
             cost.free());
   }
 
-  private static JsonObject json(Cost.Line line) {
-    JsonObject object = line("cost");
-    object.addProperty("what", line.what());
-    object.addProperty("quantity", line.quantity());
-    object.addProperty("unit", line.unit());
-    object.addProperty("price", line.price());
-    object.addProperty("usd", line.usd());
-    return object;
+  private static JsonBuilder json(Cost.Line line) {
+    return JsonLine.now("cost")
+        .with("what", line.what())
+        .with("quantity", line.quantity())
+        .with("unit", line.unit())
+        .with("price", line.price())
+        .with("usd", line.usd());
   }
 
-  private static JsonObject result(Cost cost) {
-    JsonObject object = line("result");
-    object.addProperty("ok", true);
-    object.addProperty("usd", cost.usd());
-    object.addProperty("usd-after-free-tier", cost.usdAfterFreeTier());
-    object.addProperty("prices", cost.prices());
-    return object;
-  }
-
-  private static JsonObject line(String event) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(Instant.now()));
-    line.addProperty("event", event);
-    return line;
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
+  private static JsonBuilder result(Cost cost) {
+    return JsonLine.now("result")
+        .with("ok", true)
+        .with("usd", cost.usd())
+        .with("usd-after-free-tier", cost.usdAfterFreeTier())
+        .with("prices", cost.prices());
   }
 }

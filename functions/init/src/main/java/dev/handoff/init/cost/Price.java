@@ -1,25 +1,25 @@
 package dev.handoff.init.cost;
 
-/** A list price in USD, without taxes. */
-interface Price {
+/**
+ * A list price in USD, without taxes.
+ *
+ * @param units how many units the price covers
+ * @param free the monthly quantity that the free tier covers
+ */
+record Price(double usd, int units, String unit, double free) {
 
-  double usd();
-
-  /** Returns how many units the price covers. */
-  int units();
-
-  String unit();
-
-  /** Returns whether an otherwise unused free tier covers the quantity. */
-  boolean isCoveredForFree(double quantity);
+  /** Treats the whole quantity as billed once it exceeds the free tier. */
+  boolean isCoveredForFree(double quantity) {
+    return quantity <= free;
+  }
 
   /** Returns the cost of a quantity. */
-  default double of(double quantity) {
+  double of(double quantity) {
     return quantity / units() * usd();
   }
 
   /** Formats the price, for example {@code 0.625 a million}. */
-  default String describe() {
+  String describe() {
     if (usd() == 0) {
       return "nothing";
     }

@@ -1,5 +1,6 @@
 package dev.handoff.lab.command;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.Variables;
 import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
@@ -24,7 +25,6 @@ import dev.handoff.lab.screen.TerminalScreen;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,15 +33,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Runs a cluster on this machine. */
 @Command(
@@ -54,7 +51,7 @@ import picocli.CommandLine.Spec;
           + " default limit on moves is then 60 per minute."
     },
     footer = "handoff lab --dashboard 8421")
-public final class LabCommand implements Callable<Integer> {
+public final class LabCommand extends BaseCommand {
 
   @Parameters(
       arity = "0..1",
@@ -105,8 +102,6 @@ public final class LabCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
-  @Spec private CommandSpec command = CommandSpec.create();
-
   private final ExternalCloud.Resolver servers;
 
   /** Creates the command; {@code servers} resolves {@code --endpoint}. */
@@ -117,8 +112,7 @@ public final class LabCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (scenarioFile != null && specFile != null) {
-      throw new ParameterException(
-          command.commandLine(), "use either SPEC or --scenario: a scenario names its own spec");
+      throw usageError("use either SPEC or --scenario: a scenario names its own spec");
     }
     Variables set = new Variables(variables);
     return scenarioFile != null ? runScenario(scenarioFile, set) : runSpec(set);
@@ -154,14 +148,13 @@ public final class LabCommand implements Callable<Integer> {
 
   private LabSession.Settings settings(ClusterSpec spec, Set<String> off) {
     if (cloud == CloudKind.aws && endpoint == null) {
-      throw new ParameterException(
-          command.commandLine(), "--cloud aws needs --endpoint URL: the AWS API server to use");
+      throw usageError("--cloud aws needs --endpoint URL: the AWS API server to use");
     }
     if (dashboard != null && (dashboard < 0 || dashboard > 65_535)) {
-      throw new ParameterException(command.commandLine(), "a port is a number from 0 to 65535");
+      throw usageError("a port is a number from 0 to 65535");
     }
     if (cloud == CloudKind.embedded && endpoint != null) {
-      throw new ParameterException(command.commandLine(), "--endpoint requires --cloud aws");
+      throw usageError("--endpoint requires --cloud aws");
     }
     try {
       return new LabSession.Settings(
@@ -184,10 +177,9 @@ public final class LabCommand implements Callable<Integer> {
   }
 
   private LabReporter newReporter() {
-    PrintWriter out = command.commandLine().getOut();
     return json
-        ? new JsonReporter(out::println, command.commandLine().getErr()::println)
-        : new TextReporter(out::println, AnsiColors.ofEnvironment());
+        ? new JsonReporter(out()::println, err()::println)
+        : new TextReporter(out()::println, AnsiColors.ofEnvironment());
   }
 
   private int runSpec(Variables set) throws IOException {
@@ -237,7 +229,7 @@ public final class LabCommand implements Callable<Integer> {
       LineMode.run(
           session.lab(),
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
-          json ? command.commandLine().getErr()::println : command.commandLine().getOut()::println);
+          json ? err()::println : out()::println);
     }
   }
 
@@ -247,7 +239,7 @@ public final class LabCommand implements Callable<Integer> {
   }
 
   private int refused(String problems) {
-    command.commandLine().getErr().println(problems);
+    err().println(problems);
     return ExitCode.BAD_INPUT;
   }
 }

@@ -61,7 +61,7 @@ public final class DemoServer {
       System.err.println("usage: " + COMMAND + " PORT, from 1 to 65535");
       System.exit(BAD_USAGE);
     }
-    endWith(environment.get(LAB_PID));
+    ParentBoundProcess.exitWithLab();
     String fault = environment.get(FAULT);
     start(
         port.orElseThrow(),
@@ -104,22 +104,6 @@ public final class DemoServer {
     } catch (NumberFormatException e) {
       return Optional.empty();
     }
-  }
-
-  private static void endWith(@Nullable String pid) {
-    if (pid == null) {
-      return;
-    }
-    ProcessHandle lab = ProcessHandle.of(Long.parseLong(pid)).orElse(null);
-    Thread.ofPlatform()
-        .daemon()
-        .name("tether")
-        .start(() -> {
-          if (lab != null) {
-            lab.onExit().join();
-          }
-          Runtime.getRuntime().halt(0);
-        });
   }
 
   private void answer(HttpExchange exchange) throws IOException {

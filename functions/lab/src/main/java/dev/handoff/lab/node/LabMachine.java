@@ -68,15 +68,6 @@ public final class LabMachine implements EmbeddedFence.Machine {
     this.errors = errors;
   }
 
-  public synchronized State state() {
-    return beacon == null ? State.OFF : frozen ? State.FROZEN : State.ON;
-  }
-
-  /** Returns the beacon's pid while the machine is on. */
-  public synchronized Optional<Long> beaconPid() {
-    return Optional.ofNullable(beacon).map(Process::pid);
-  }
-
   /**
    * Boots; does nothing if it runs.
    *

@@ -17,19 +17,7 @@ public final class ParentBoundProcess {
    * @throws ReflectiveOperationException if there is no such {@code main}
    */
   public static void main(String[] args) throws ReflectiveOperationException {
-    String lab = System.getenv(DemoServer.LAB_PID);
-    if (lab != null) {
-      ProcessHandle parent = ProcessHandle.of(Long.parseLong(lab)).orElse(null);
-      Thread.ofPlatform()
-          .daemon()
-          .name("tether")
-          .start(() -> {
-            if (parent != null) {
-              parent.onExit().join();
-            }
-            end();
-          });
-    }
+    exitWithLab();
     String[] rest = Arrays.copyOfRange(args, 1, args.length);
     try {
       Class.forName(args[0]).getMethod("main", String[].class).invoke(null, (Object) rest);
@@ -41,5 +29,22 @@ public final class ParentBoundProcess {
   private static void end() {
     ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     Runtime.getRuntime().halt(0);
+  }
+
+  /** Ends this process and its children when the lab ends, if a lab started it. */
+  static void exitWithLab() {
+    String lab = System.getenv(DemoServer.LAB_PID);
+    if (lab != null) {
+      ProcessHandle parent = ProcessHandle.of(Long.parseLong(lab)).orElse(null);
+      Thread.ofPlatform()
+          .daemon()
+          .name("lab-watch")
+          .start(() -> {
+            if (parent != null) {
+              parent.onExit().join();
+            }
+            end();
+          });
+    }
   }
 }

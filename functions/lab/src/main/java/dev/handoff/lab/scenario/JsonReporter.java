@@ -1,15 +1,12 @@
 package dev.handoff.lab.scenario;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
-import dev.handoff.cli.text.Timestamps;
+import dev.handoff.cli.text.JsonLine;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.text.Kebab;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -41,60 +38,35 @@ public final class JsonReporter implements LabReporter {
 
   @Override
   public void onEvent(JournalEntry entry) {
-    JsonObject line = of(entry.happening());
+    JsonBuilder line = of(entry.happening(), JsonLine.of(entry));
     if (line != null) {
-      write(entry.at(), line);
+      write(line);
     }
   }
 
-  private static @Nullable JsonObject of(ClusterEvent happening) {
+  private static @Nullable JsonBuilder of(ClusterEvent happening, JsonBuilder line) {
     return switch (happening) {
-      case ClusterEvent.OwnerChanged h -> {
-        JsonObject line = event("owner-changed");
-        line.addProperty("group", h.group());
-        line.addProperty("from", h.from());
-        line.addProperty("to", h.to());
-        line.addProperty("epoch", h.epoch());
-        line.addProperty("cause", h.cause().describe());
-        line.addProperty("detect-ms", h.detect().toMillis());
-        line.addProperty("move-ms", h.move().toMillis());
-        line.addProperty("serve-ms", h.serve().toMillis());
-        yield line;
-      }
-      case ClusterEvent.ResourceFailed h -> {
-        JsonObject line = event("resource-failed");
-        line.addProperty("resource", h.resource());
-        line.addProperty("node", h.node());
-        line.addProperty("fail-count", h.failCount());
-        line.addProperty("threshold", h.threshold());
-        if (h.onFail() != null) {
-          line.addProperty("on-fail", Kebab.of(h.onFail()));
-        }
-        line.addProperty("detail", h.detail());
-        yield line;
-      }
-      case ClusterEvent.NodeSilent h -> {
-        JsonObject line = event("node-silent");
-        line.addProperty("node", h.node());
-        line.addProperty("silent-ms", h.silentFor().toMillis());
-        yield line;
-      }
-      case ClusterEvent.NodeReturned h -> {
-        JsonObject line = event("node-returned");
-        line.addProperty("node", h.node());
-        yield line;
-      }
-      case ClusterEvent.Held h -> {
-        JsonObject line = event("held");
-        line.addProperty("group", h.group());
-        line.addProperty("reason", h.hold().describe());
-        yield line;
-      }
-      case ClusterEvent.ClusterDestroyed h -> {
-        JsonObject line = event("cluster-destroyed");
-        line.addProperty("disposal", h.disposal().describe());
-        yield line;
-      }
+      case ClusterEvent.OwnerChanged h ->
+          line.with("group", h.group())
+              .with("from", h.from())
+              .with("to", h.to())
+              .with("epoch", h.epoch())
+              .with("cause", h.cause().describe())
+              .with("detect-ms", h.detect().toMillis())
+              .with("move-ms", h.move().toMillis())
+              .with("serve-ms", h.serve().toMillis());
+      case ClusterEvent.ResourceFailed h ->
+          line.with("resource", h.resource())
+              .with("node", h.node())
+              .with("fail-count", h.failCount())
+              .with("threshold", h.threshold())
+              .withOptional("on-fail", h.onFail())
+              .with("detail", h.detail());
+      case ClusterEvent.NodeSilent h ->
+          line.with("node", h.node()).with("silent-ms", h.silentFor().toMillis());
+      case ClusterEvent.NodeReturned h -> line.with("node", h.node());
+      case ClusterEvent.Held h -> line.with("group", h.group()).with("reason", h.hold().describe());
+      case ClusterEvent.ClusterDestroyed h -> line.with("disposal", h.disposal().describe());
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,
@@ -116,10 +88,7 @@ public final class JsonReporter implements LabReporter {
 
   @Override
   public void onAlert(Alert alert) {
-    JsonObject line = event("alert");
-    line.addProperty("id", alert.id());
-    line.addProperty("subject", alert.subject());
-    write(Instant.now(), line);
+    write(JsonLine.now("alert").with("id", alert.id()).with("subject", alert.subject()));
   }
 
   @Override
@@ -132,52 +101,39 @@ public final class JsonReporter implements LabReporter {
 
   @Override
   public void onStepEnd(Scenario.Placed step, boolean ok, String detail, Duration took) {
-    JsonObject line = event("step");
-    line.addProperty("index", step.index());
-    line.addProperty("ok", ok);
     String description = step.step().describe();
     String seen = detail.isEmpty() ? description : description + ": " + detail;
-    line.addProperty("detail", ok ? seen : step.place() + ": " + seen);
-    write(Instant.now(), line);
+    write(
+        JsonLine.now("step")
+            .with("index", step.index())
+            .with("ok", ok)
+            .with("detail", ok ? seen : step.place() + ": " + seen));
   }
 
   @Override
   public void onOutput(Scenario.Placed step, List<String> lines) {
-    JsonObject line = event("shown");
-    line.addProperty("index", step.index());
-    line.addProperty("title", step.step().describe());
-    JsonArray shown = new JsonArray();
-    lines.forEach(shown::add);
-    line.add("lines", shown);
-    write(Instant.now(), line);
+    write(
+        JsonLine.now("shown")
+            .with("index", step.index())
+            .with("title", step.step().describe())
+            .with("lines", lines));
   }
 
   @Override
   public void gap(String address, Duration longest) {
-    JsonObject line = event("gap");
-    line.addProperty("address", address);
-    line.addProperty("seconds", (double) longest.toMillis() / MILLIS_OF_SECOND);
-    write(Instant.now(), line);
+    write(
+        JsonLine.now("gap")
+            .with("address", address)
+            .with("seconds", (double) longest.toMillis() / MILLIS_OF_SECOND));
   }
 
   @Override
   public void onScenarioEnd(Scenario scenario, boolean ok, Duration took) {
-    JsonObject line = event("result");
-    line.addProperty("ok", ok);
-    write(Instant.now(), line);
+    write(JsonLine.now("result").with("ok", ok));
   }
 
-  private static JsonObject event(String name) {
-    JsonObject line = new JsonObject();
-    line.addProperty("event", name);
-    return line;
-  }
-
-  /** Writes an event with its timestamp first. */
-  private synchronized void write(Instant at, JsonObject rest) {
-    JsonObject line = new JsonObject();
-    line.addProperty("at", Timestamps.iso(at));
-    rest.entrySet().forEach(member -> line.add(member.getKey(), member.getValue()));
+  /** Keeps the lines of different threads apart. */
+  private synchronized void write(JsonBuilder line) {
     out.accept(line.toString());
   }
 }

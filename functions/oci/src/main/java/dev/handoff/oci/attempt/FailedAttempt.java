@@ -47,6 +47,7 @@ record FailedAttempt(int status, String code, String message, String request) {
         || (status == CONFLICT
             && (code.equals("IncorrectState")
                 || code.equals("ExternalServerIncorrectState")
+                || code.startsWith("Concurrent")
                 || code.equals("LockConflict")));
   }
 

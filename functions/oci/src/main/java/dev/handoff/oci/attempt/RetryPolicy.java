@@ -2,9 +2,7 @@ package dev.handoff.oci.attempt;
 
 import dev.handoff.controller.port.Time;
 import java.time.Duration;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
 
 /** Creates retry scopes, each with its own deadline. */
 public final class RetryPolicy {
@@ -23,17 +21,17 @@ public final class RetryPolicy {
    * @param current checked before each mutating attempt; false ends the operation
    */
   public RetryScope changing(BooleanSupplier current) {
-    return new RetryScope(time, limits.change(), current, random());
+    return new RetryScope(time, limits.change(), Integer.MAX_VALUE, current);
   }
 
   /** Starts a read-only operation. */
   public RetryScope reading() {
-    return new RetryScope(time, limits.read(), RetryPolicy::mayNotChange, random());
+    return new RetryScope(time, limits.read(), Integer.MAX_VALUE, RetryPolicy::mayNotChange);
   }
 
   /** Starts a best-effort read without retries. */
   public RetryScope readingOnce() {
-    return new RetryScope(time, Duration.ZERO, RetryPolicy::mayNotChange, random());
+    return new RetryScope(time, Duration.ZERO, Integer.MAX_VALUE, RetryPolicy::mayNotChange);
   }
 
   /** Returns the poll interval for asynchronous changes. */
@@ -43,9 +41,5 @@ public final class RetryPolicy {
 
   private static boolean mayNotChange() {
     throw new IllegalStateException("this retry scope is read-only");
-  }
-
-  private static RandomGenerator random() {
-    return ThreadLocalRandom.current();
   }
 }

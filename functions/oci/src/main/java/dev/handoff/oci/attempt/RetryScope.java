@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /**
  * A sequence of OCI calls with a shared deadline. Retries transient errors with backoff and jitter.
@@ -22,26 +21,26 @@ public final class RetryScope {
   private final long startNanos;
   private final Duration limit;
   private final BooleanSupplier current;
-  private final RandomGenerator random;
+  private final int maxAttempts;
   private boolean indeterminate;
   private boolean changed;
 
-  RetryScope(Time time, Duration limit, BooleanSupplier current, RandomGenerator random) {
-    this(time, time.nanos(), limit, current, random);
+  RetryScope(Time time, Duration limit, int maxAttempts, BooleanSupplier current) {
+    this(time, time.nanos(), limit, maxAttempts, current);
   }
 
   private RetryScope(
-      Time time, long startNanos, Duration limit, BooleanSupplier current, RandomGenerator random) {
+      Time time, long startNanos, Duration limit, int maxAttempts, BooleanSupplier current) {
     this.time = time;
     this.startNanos = startNanos;
     this.limit = limit;
     this.current = current;
-    this.random = random;
+    this.maxAttempts = maxAttempts;
   }
 
   /** Returns a scope with the same deadline that tracks its changes separately. */
   public RetryScope part() {
-    return new RetryScope(time, startNanos, limit, current, ThreadLocalRandom.current());
+    return new RetryScope(time, startNanos, limit, maxAttempts, current);
   }
 
   /**
@@ -107,7 +106,7 @@ public final class RetryScope {
       if (open && kind == Kind.UPDATE) {
         return new OciResult.Stale<>(detail);
       }
-      if (!pause(backoff(attempt))) {
+      if (attempt == maxAttempts || !pause(backoff(attempt))) {
         return new OciResult.GivenUp<>(detail + ", after " + attempt + " attempts");
       }
     }
@@ -141,7 +140,7 @@ public final class RetryScope {
     long full =
         Math.min(
             MAX_BACKOFF.toNanos(), INITIAL_BACKOFF.toNanos() << Math.min(attempt - 1, Byte.SIZE));
-    return Duration.ofNanos(full / 2 + random.nextLong(full / 2 + 1));
+    return Duration.ofNanos(full / 2 + ThreadLocalRandom.current().nextLong(full / 2 + 1));
   }
 
   /** Whether a change got no response. It may have been applied, or may be applied later. */

@@ -11,10 +11,10 @@ import com.oracle.bmc.core.requests.PrivateIpVnicDetachRequest;
 import com.oracle.bmc.core.requests.UpdatePrivateIpRequest;
 import com.oracle.bmc.core.responses.CreatePrivateIpResponse;
 import com.oracle.bmc.core.responses.GetPrivateIpResponse;
-import com.oracle.bmc.core.responses.ListPrivateIpsResponse;
 import com.oracle.bmc.core.responses.PrivateIpVnicDetachResponse;
 import com.oracle.bmc.core.responses.UpdatePrivateIpResponse;
-import dev.handoff.oci.client.RetryingCaller;
+import dev.handoff.oci.attempt.RetryingCaller;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,17 +34,12 @@ final class Ipv4Objects implements IpObjects {
 
   @Override
   public List<String> find(String subnet, String address) {
-    return Paged.all(page -> {
-      ListPrivateIpsResponse listed =
-          network.listPrivateIps(
-              ListPrivateIpsRequest.builder()
-                  .subnetId(subnet)
-                  .ipAddress(address)
-                  .page(page)
-                  .build());
-      return new Paged.Page<>(
-          listed.getItems().stream().map(PrivateIp::getId).toList(), listed.getOpcNextPage());
-    });
+    var request = ListPrivateIpsRequest.builder().subnetId(subnet).ipAddress(address).build();
+    List<String> found = new ArrayList<>();
+    for (var page : network.getPaginators().listPrivateIpsResponseIterator(request)) {
+      page.getItems().forEach(ip -> found.add(ip.getId()));
+    }
+    return found;
   }
 
   @Override

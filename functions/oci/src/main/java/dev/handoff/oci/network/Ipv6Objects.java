@@ -12,9 +12,9 @@ import com.oracle.bmc.core.requests.UpdateIpv6Request;
 import com.oracle.bmc.core.responses.CreateIpv6Response;
 import com.oracle.bmc.core.responses.GetIpv6Response;
 import com.oracle.bmc.core.responses.Ipv6VnicDetachResponse;
-import com.oracle.bmc.core.responses.ListIpv6sResponse;
 import com.oracle.bmc.core.responses.UpdateIpv6Response;
-import dev.handoff.oci.client.RetryingCaller;
+import dev.handoff.oci.attempt.RetryingCaller;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +34,12 @@ final class Ipv6Objects implements IpObjects {
 
   @Override
   public List<String> find(String subnet, String address) {
-    return Paged.all(page -> {
-      ListIpv6sResponse listed =
-          network.listIpv6s(
-              ListIpv6sRequest.builder().subnetId(subnet).ipAddress(address).page(page).build());
-      return new Paged.Page<>(
-          listed.getItems().stream().map(Ipv6::getId).toList(), listed.getOpcNextPage());
-    });
+    var request = ListIpv6sRequest.builder().subnetId(subnet).ipAddress(address).build();
+    List<String> found = new ArrayList<>();
+    for (var page : network.getPaginators().listIpv6sResponseIterator(request)) {
+      page.getItems().forEach(ip -> found.add(ip.getId()));
+    }
+    return found;
   }
 
   @Override

@@ -14,7 +14,6 @@ import dev.handoff.oci.network.AddressKind.Destination;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /**
  * Moves a VCN's private IPs, reserved public IPs and routes in parallel. Each change first checks
@@ -64,7 +63,7 @@ public final class OciAddresses implements Addresses {
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return each(addresses, address -> move(spec, address, target, current));
+    return Parallel.changeEach(addresses, address -> move(spec, address, target, current));
   }
 
   private Moved move(ClusterSpec spec, Address address, NodeSpec target, BooleanSupplier current) {
@@ -87,7 +86,7 @@ public final class OciAddresses implements Addresses {
 
   @Override
   public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    return each(addresses, address -> release(spec, address, current));
+    return Parallel.changeEach(addresses, address -> release(spec, address, current));
   }
 
   private Moved release(ClusterSpec spec, Address address, BooleanSupplier current) {
@@ -100,19 +99,6 @@ public final class OciAddresses implements Addresses {
       case Address.Route route -> routes.release(spec, route, current);
       case Address.ElasticIp other -> new Moved.Refused(other, foreign(other));
     };
-  }
-
-  /** Returns one result per address. An exception, as from the current check, affects only one. */
-  private static List<Moved> each(List<Address> addresses, Function<Address, Moved> work) {
-    return Parallel.map(
-        addresses,
-        address -> {
-          try {
-            return work.apply(address);
-          } catch (RuntimeException e) {
-            return new Moved.Unknown(address, address.displayName() + ": " + e);
-          }
-        });
   }
 
   private static String foreign(Address address) {

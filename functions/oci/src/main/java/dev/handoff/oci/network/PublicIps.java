@@ -16,7 +16,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
-import dev.handoff.oci.client.RetryingCaller;
+import dev.handoff.oci.attempt.RetryingCaller;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import com.oracle.bmc.core.responses.GetRouteTableResponse;
 import com.oracle.bmc.core.responses.UpdateRouteTableResponse;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryScope;
-import dev.handoff.oci.client.RetryingCaller;
+import dev.handoff.oci.attempt.RetryingCaller;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,9 +5,9 @@ import com.oracle.bmc.core.model.PrivateIp;
 import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetVnicRequest;
 import com.oracle.bmc.core.requests.ListPrivateIpsRequest;
-import com.oracle.bmc.core.responses.ListPrivateIpsResponse;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,10 +64,11 @@ final class Vnics {
   }
 
   private List<PrivateIp> privateIps(String vnic) {
-    return Paged.all(page -> {
-      ListPrivateIpsResponse listed =
-          network.listPrivateIps(ListPrivateIpsRequest.builder().vnicId(vnic).page(page).build());
-      return new Paged.Page<>(listed.getItems(), listed.getOpcNextPage());
-    });
+    var request = ListPrivateIpsRequest.builder().vnicId(vnic).build();
+    List<PrivateIp> found = new ArrayList<>();
+    for (var page : network.getPaginators().listPrivateIpsResponseIterator(request)) {
+      found.addAll(page.getItems());
+    }
+    return found;
   }
 }

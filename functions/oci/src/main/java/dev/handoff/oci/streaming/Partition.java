@@ -6,7 +6,7 @@ import com.oracle.bmc.streaming.model.CreateCursorDetails;
 import com.oracle.bmc.streaming.requests.CreateCursorRequest;
 import com.oracle.bmc.streaming.requests.GetMessagesRequest;
 import com.oracle.bmc.streaming.responses.GetMessagesResponse;
-import dev.handoff.oci.client.RetryingCaller;
+import dev.handoff.oci.attempt.RetryingCaller;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;

@@ -2,9 +2,9 @@ package dev.handoff.oci.streaming;
 
 import com.oracle.bmc.streaming.model.StreamSummary;
 import com.oracle.bmc.streaming.requests.ListStreamsRequest;
+import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.client.OciSettings;
-import dev.handoff.oci.client.RetryingCaller;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.model.BmcException;
-import dev.handoff.oci.client.RetryingCaller;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.objectstorage.requests.HeadObjectRequest;
 import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
-import dev.handoff.oci.client.RetryingCaller;
 import dev.handoff.oci.local.Fault;
 import dev.handoff.oci.objectstorage.Bucket.Listed;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
@@ -150,8 +150,8 @@ class BucketTest {
         String.valueOf(assertThrows(CloudUnavailable.class, () -> bucket.get("x")).getMessage());
 
     assertTrue(message.contains("x in the bucket handoff"), message);
-    assertTrue(message.contains("429 TooManyRequests"), message);
-    assertTrue(message.contains("opc-request-id"), message);
+    assertTrue(message.contains("TooManyRequests"), message);
+    assertTrue(message.contains("status 429, request "), message);
     assertEquals(5, test.oci.faults().calls(request -> true).size());
     assertTrue(test.time.nanos() - before < Duration.ofSeconds(4).toNanos());
   }
@@ -159,7 +159,10 @@ class BucketTest {
   @Test
   void doesNotRetryPermanentErrors() {
     for (Fault fault :
-        List.of(Fault.FORBID, Fault.CONFLICT, new Fault.Answer(501, "NotImplemented"))) {
+        List.of(
+            Fault.FORBID,
+            new Fault.Answer(409, "Conflict"),
+            new Fault.Answer(501, "NotImplemented"))) {
       test.oci.faults().heal();
       test.oci.faults().always(request -> true, fault);
 

@@ -3,7 +3,6 @@ package dev.handoff.simulation.port;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.View;
@@ -143,9 +142,5 @@ public final class Invocation {
   /** Schedules an action that runs even if this function dies. */
   void later(Duration min, Duration max, Runnable what) {
     cloud.queue().after(random.between(min, max), what);
-  }
-
-  ActiveFaults activeFaults() {
-    return cloud.faults();
   }
 }

@@ -102,17 +102,21 @@ public final class ReportPage {
   private String course(Handover.Timing course) {
     String noticed =
         handover.isFailover()
-            ? " It had noticed the fault within %s.".formatted(format(course.detect()))
+            ? " It had noticed the fault within %s."
+                .formatted(DurationFormat.describe(course.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()
             ? ""
             : " The cloud moved %s there after %s."
-                .formatted(String.join(", ", handover.addresses()), format(course.move()));
+                .formatted(
+                    String.join(", ", handover.addresses()),
+                    DurationFormat.describe(course.move()));
     String served =
-        " It was served there %s after the decision".formatted(format(course.serve()))
+        " It was served there %s after the decision"
+                .formatted(DurationFormat.describe(course.serve()))
             + (handover.isFailover()
-                ? ", %s after the fault.".formatted(format(course.outage()))
+                ? ", %s after the fault.".formatted(DurationFormat.describe(course.outage()))
                 : ".");
     return noticed + addresses + served;
   }
@@ -130,13 +134,16 @@ public final class ReportPage {
         List.of(
             List.of(
                 "Noticed: fault → decision", "the fault", DurationFormat.describe(course.detect())),
-            List.of("Address: decision → at the new owner", "decision", format(course.move())),
-            List.of("Service: decision → runs there", "decision", format(course.serve())),
-            List.of("Fault → served again", "the fault", format(course.outage()))));
-  }
-
-  private static String format(Duration duration) {
-    return DurationFormat.describe(duration);
+            List.of(
+                "Address: decision → at the new owner",
+                "decision",
+                DurationFormat.describe(course.move())),
+            List.of(
+                "Service: decision → runs there",
+                "decision",
+                DurationFormat.describe(course.serve())),
+            List.of(
+                "Fault → served again", "the fault", DurationFormat.describe(course.outage()))));
   }
 
   private void timeline() {

@@ -29,11 +29,12 @@ final class AlertQueue {
 
   /** Returns the alerts received since the last call. */
   List<ReceivedAlert> take() throws ClusterClientException {
-    JsonObject parameters = new JsonObject();
-    parameters.addProperty("QueueUrl", url);
-    parameters.addProperty("MaxNumberOfMessages", BATCH_SIZE);
-    parameters.addProperty("VisibilityTimeout", VISIBILITY_TIMEOUT_SECONDS);
-    parameters.addProperty("WaitTimeSeconds", 1);
+    Map<String, ?> parameters =
+        Map.of(
+            "QueueUrl", url,
+            "MaxNumberOfMessages", BATCH_SIZE,
+            "VisibilityTimeout", VISIBILITY_TIMEOUT_SECONDS,
+            "WaitTimeSeconds", 1);
     List<ReceivedAlert> alerts = new ArrayList<>();
     JsonObject answer = api.call(Service.SQS, "ReceiveMessage", parameters);
     if (answer.has("Messages")) {

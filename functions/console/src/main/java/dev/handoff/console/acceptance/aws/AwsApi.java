@@ -7,10 +7,10 @@ import dev.handoff.aws.client.AwsSettings;
 import dev.handoff.aws.ec2.Ec2Query;
 import dev.handoff.aws.ec2.Reply;
 import dev.handoff.aws.ec2.Xml;
+import dev.handoff.console.acceptance.aws.SignedCalls.Answer;
 import dev.handoff.console.installation.AwsAccess;
-import dev.handoff.console.installation.SignedCalls;
-import dev.handoff.console.installation.SignedCalls.Answer;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.json.Json;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.regions.Region;
 
 /** The AWS calls that only an acceptance run makes. */
@@ -73,24 +72,24 @@ final class AwsApi implements AutoCloseable {
    *
    * @throws ClusterClientException on an error or no response; the message includes the response
    */
-  JsonObject call(Service service, String operation, JsonObject parameters)
+  JsonObject call(Service service, String operation, Map<String, ?> parameters)
       throws ClusterClientException {
     return callUnless(null, service, operation, parameters).orElseThrow();
   }
 
   /** Like {@link #call}, but returns empty if the service responds with the given error code. */
   Optional<JsonObject> callUnless(
-      @Nullable String errorCode, Service service, String operation, JsonObject parameters)
+      @Nullable String errorCode, Service service, String operation, Map<String, ?> parameters)
       throws ClusterClientException {
     Map<String, String> headers =
         Map.of(
             "Content-Type", "application/x-amz-json-" + service.version,
             "X-Amz-Target", service.prefix + "." + operation);
-    String body = parameters.toString();
-    Answer answer = send(service.id, SdkHttpMethod.POST, "/", headers, body);
+    String body = Json.write(parameters);
+    Answer answer = send(service.id, headers, body);
     for (int attempt = 1; attempt < ATTEMPTS && isThrottled(answer); attempt++) {
       time.pause(PAUSE);
-      answer = send(service.id, SdkHttpMethod.POST, "/", headers, body);
+      answer = send(service.id, headers, body);
     }
     if (!answer.isSuccess()) {
       if (errorCode != null && answer.body().contains(errorCode)) {
@@ -111,21 +110,10 @@ final class AwsApi implements AutoCloseable {
     return !answer.isSuccess() && answer.body().contains("Throttl");
   }
 
-  /** Calls Lambda, whose operations are methods and paths. */
-  void lambda(SdkHttpMethod method, String path, String body) throws ClusterClientException {
-    Answer answer = send("lambda", method, path, Map.of("Content-Type", "application/json"), body);
-    if (!answer.isSuccess()) {
-      throw new ClusterClientException(
-          "%s %s was refused: %s".formatted(method, path, answer.body()), false);
-    }
-  }
-
-  private Answer send(
-      String service, SdkHttpMethod method, String path, Map<String, String> headers, String body)
+  private Answer send(String service, Map<String, String> headers, String body)
       throws ClusterClientException {
     try {
-      return calls.call(
-          service, method, access.endpoint(service, region).resolve(path), headers, body);
+      return calls.call(service, access.endpoint(service, region).resolve("/"), headers, body);
     } catch (IOException | SdkException e) {
       throw new ClusterClientException(service + " did not answer: " + e, false);
     }

@@ -1,7 +1,6 @@
 package dev.handoff.console.acceptance.aws;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.AcceptanceCheck;
 import dev.handoff.console.acceptance.CheckResult;
 import dev.handoff.console.acceptance.CheckResult.Outcome;
@@ -25,7 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.lambda.LambdaClient;
 
 /** The checklist items of docs/guides/acceptance.md that need a real account. */
 final class AwsChecks {
@@ -174,10 +174,8 @@ final class AwsChecks {
   }
 
   private String snapshot() throws ClusterClientException {
-    JsonObject parameters = new JsonObject();
-    parameters.addProperty(
-        "logGroupName", "/aws/lambda/" + installation.deployment().functionName());
-    parameters.addProperty("filterPattern", "rehearsed");
+    String log = "/aws/lambda/" + installation.deployment().functionName();
+    var parameters = Map.of("logGroupName", log, "filterPattern", "rehearsed");
     List<String> lines = new ArrayList<>();
     for (JsonElement event :
         api.call(Service.LOGS, "FilterLogEvents", parameters).getAsJsonArray("events")) {
@@ -195,9 +193,10 @@ final class AwsChecks {
 
   /** Triggers the alarm by setting the concurrency to zero, which stops all invocations. */
   private String silentAlarm() throws ClusterClientException {
-    String path =
-        "/2017-10-31/functions/%s/concurrency".formatted(installation.deployment().functionName());
-    api.lambda(SdkHttpMethod.PUT, path, "{\"ReservedConcurrentExecutions\": 0}");
+    String function = installation.deployment().functionName();
+    changeLambda(lambda ->
+        lambda.putFunctionConcurrency(
+            r -> r.functionName(function).reservedConcurrentExecutions(0)));
     try {
       return "mailed: "
           + poller.until(
@@ -211,7 +210,15 @@ final class AwsChecks {
                       .map(PollResult::found)
                       .orElseGet(() -> PollResult.missing("no message about it")));
     } finally {
-      api.lambda(SdkHttpMethod.DELETE, path, "");
+      changeLambda(lambda -> lambda.deleteFunctionConcurrency(r -> r.functionName(function)));
+    }
+  }
+
+  private void changeLambda(Consumer<LambdaClient> call) throws ClusterClientException {
+    try (LambdaClient lambda = installation.lambda()) {
+      call.accept(lambda);
+    } catch (SdkException e) {
+      throw failure("cannot change the concurrency: " + e.getMessage());
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.handoff.console.acceptance.aws;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.Failover.AcceptedCalls;
@@ -42,14 +41,8 @@ final class CallHistory implements AcceptedCalls {
       throws ClusterClientException {
     List<Call> calls = new ArrayList<>();
     for (String move : MOVES) {
-      JsonObject attribute = new JsonObject();
-      attribute.addProperty("AttributeKey", "EventName");
-      attribute.addProperty("AttributeValue", move);
-      JsonArray attributes = new JsonArray();
-      attributes.add(attribute);
-      JsonObject parameters = new JsonObject();
-      parameters.add("LookupAttributes", attributes);
-      parameters.addProperty("StartTime", from.getEpochSecond());
+      var attributes = List.of(Map.of("AttributeKey", "EventName", "AttributeValue", move));
+      var parameters = Map.of("LookupAttributes", attributes, "StartTime", from.getEpochSecond());
       JsonObject found = api.call(Service.CLOUDTRAIL, "LookupEvents", parameters);
       for (JsonElement each : found.getAsJsonArray("Events")) {
         JsonObject event = each.getAsJsonObject();

@@ -1,11 +1,14 @@
 package dev.handoff.console.acceptance.aws;
 
-import com.google.gson.JsonArray;
+import static dev.handoff.dispatch.EventJson.text;
+
 import com.google.gson.JsonObject;
 import dev.handoff.console.acceptance.aws.AwsApi.Service;
 import dev.handoff.controller.port.Time;
 import dev.handoff.status.client.ClusterClientException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -67,13 +70,12 @@ final class NodeCommands {
 
   /** Sends the command. Retries until Systems Manager knows a newly booted instance. */
   private String send(String instance, String script, long end) throws ClusterClientException {
-    JsonObject commands = new JsonObject();
-    commands.add("commands", list(script));
-    JsonObject parameters = new JsonObject();
-    parameters.addProperty("DocumentName", "AWS-RunShellScript");
-    parameters.add("InstanceIds", list(instance));
-    parameters.add("Parameters", commands);
-    parameters.addProperty("TimeoutSeconds", TIMEOUT.toSeconds());
+    Map<String, ?> parameters =
+        Map.of(
+            "DocumentName", "AWS-RunShellScript",
+            "InstanceIds", List.of(instance),
+            "Parameters", Map.of("commands", List.of(script)),
+            "TimeoutSeconds", TIMEOUT.toSeconds());
     while (true) {
       String retried = time.nanos() > end ? null : "InvalidInstanceId";
       Optional<JsonObject> sent = api.callUnless(retried, Service.SSM, "SendCommand", parameters);
@@ -86,20 +88,8 @@ final class NodeCommands {
 
   /** Returns an empty object until the new command is visible. */
   private JsonObject invocation(String command, String instance) throws ClusterClientException {
-    JsonObject parameters = new JsonObject();
-    parameters.addProperty("CommandId", command);
-    parameters.addProperty("InstanceId", instance);
+    var parameters = Map.of("CommandId", command, "InstanceId", instance);
     return api.callUnless("InvocationDoesNotExist", Service.SSM, "GetCommandInvocation", parameters)
         .orElseGet(JsonObject::new);
-  }
-
-  private static JsonArray list(String element) {
-    JsonArray list = new JsonArray();
-    list.add(element);
-    return list;
-  }
-
-  private static String text(JsonObject object, String member) {
-    return object.has(member) ? object.get(member).getAsString() : "";
   }
 }

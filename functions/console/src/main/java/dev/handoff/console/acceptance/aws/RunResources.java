@@ -1,6 +1,7 @@
 package dev.handoff.console.acceptance.aws;
 
-import com.google.gson.JsonArray;
+import static dev.handoff.dispatch.EventJson.text;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.aws.ec2.Xml;
@@ -90,19 +91,13 @@ final class RunResources implements Unrecorded.Ids {
   }
 
   private @org.jspecify.annotations.Nullable String queue(String name) {
-    JsonObject named = new JsonObject();
-    named.addProperty("QueueName", name);
+    var named = Map.of("QueueName", name);
     try {
       return api.call(Service.SQS, "GetQueueUrl", named).get("QueueUrl").getAsString();
     } catch (ClusterClientException e) {
       // There is no such queue.
       return null;
     }
-  }
-
-  private static String text(JsonObject planned, String member) {
-    JsonElement value = planned.get(member);
-    return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
   }
 
   private static String name(JsonObject planned) {
@@ -149,15 +144,7 @@ final class RunResources implements Unrecorded.Ids {
     for (Listing listing : EC2.values()) {
       all.addAll(listed(listing, ""));
     }
-    JsonObject filter = new JsonObject();
-    filter.addProperty("Key", Run.TAG);
-    JsonArray values = new JsonArray();
-    values.add(run);
-    filter.add("Values", values);
-    JsonArray filters = new JsonArray();
-    filters.add(filter);
-    JsonObject parameters = new JsonObject();
-    parameters.add("TagFilters", filters);
+    var parameters = Map.of("TagFilters", List.of(Map.of("Key", Run.TAG, "Values", List.of(run))));
     JsonObject found = api.call(Service.TAGGING, "GetResources", parameters);
     for (JsonElement each : found.getAsJsonArray("ResourceTagMappingList")) {
       String arn = each.getAsJsonObject().get("ResourceARN").getAsString();

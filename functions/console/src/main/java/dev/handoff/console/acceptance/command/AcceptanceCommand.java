@@ -1,5 +1,6 @@
 package dev.handoff.console.acceptance.command;
 
+import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.text.DurationFormat;
@@ -19,22 +20,18 @@ import dev.handoff.status.client.ClusterClientException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Proves on an account that failovers work there, and leaves nothing behind. */
 @Command(
@@ -48,7 +45,7 @@ import picocli.CommandLine.Spec;
           + " code is 1 if a check fails."
     },
     footer = "handoff acceptance --region eu-central-1")
-public final class AcceptanceCommand implements Callable<Integer> {
+public final class AcceptanceCommand extends BaseCommand {
 
   private static final String NO_RUN = ": no unfinished run is there";
 
@@ -68,8 +65,6 @@ public final class AcceptanceCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print the report as one JSON object.")
   private boolean json;
-
-  @Spec private CommandSpec command = CommandSpec.create();
 
   private final Map<String, String> environment;
 
@@ -243,13 +238,5 @@ public final class AcceptanceCommand implements Callable<Integer> {
     out().println(json ? Json.write(report) : text);
     err().println("The report: " + opened.report("html"));
     return report.passed() ? ExitCode.DONE : ExitCode.FAILED;
-  }
-
-  private PrintWriter out() {
-    return command.commandLine().getOut();
-  }
-
-  private PrintWriter err() {
-    return command.commandLine().getErr();
   }
 }

@@ -1,6 +1,7 @@
 package dev.handoff.console.acceptance.terraform;
 
-import com.google.gson.JsonElement;
+import static dev.handoff.dispatch.EventJson.text;
+
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -132,10 +133,5 @@ final class TerraformLog {
     } catch (JsonParseException e) {
       return Stream.empty();
     }
-  }
-
-  private static String text(JsonObject object, String name) {
-    JsonElement value = object.get(name);
-    return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
   }
 }

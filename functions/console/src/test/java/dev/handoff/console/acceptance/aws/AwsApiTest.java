@@ -64,7 +64,7 @@ final class AwsApiTest {
         new AwsAccess(Map.of("AWS_ENDPOINT_URL", url), DynamoDbLocalServer.CREDENTIALS);
     try (AwsApi api =
         new AwsApi(access, Region.EU_CENTRAL_1, DynamoDbLocalServer.ACCOUNT, new NotedPauses())) {
-      return api.call(Service.CLOUDTRAIL, "LookupEvents", new JsonObject());
+      return api.call(Service.CLOUDTRAIL, "LookupEvents", Map.of());
     }
   }
 

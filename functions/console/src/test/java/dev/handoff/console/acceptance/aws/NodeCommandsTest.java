@@ -44,7 +44,7 @@ final class NodeCommandsTest {
       assertEquals("", commands.run("i-0123456789abcdef0", "systemctl kill handoff-acceptance"));
 
       JsonObject sent =
-          api.call(Service.SSM, "ListCommands", new JsonObject())
+          api.call(Service.SSM, "ListCommands", Map.of())
               .getAsJsonArray("Commands")
               .get(0)
               .getAsJsonObject();
@@ -57,7 +57,10 @@ final class NodeCommandsTest {
   void readsEachAlertOnce() throws ClusterClientException {
     try (AwsApi api = api()) {
       String url =
-          api.call(Service.SQS, "CreateQueue", object("{\"QueueName\": \"alerts-of-a-run\"}"))
+          api.call(
+                  Service.SQS,
+                  "CreateQueue",
+                  object("{\"QueueName\": \"alerts-of-a-run\"}").asMap())
               .get("QueueUrl")
               .getAsString();
       JsonObject message = new JsonObject();
@@ -65,7 +68,7 @@ final class NodeCommandsTest {
       message.addProperty(
           "MessageBody",
           "{\"Subject\": \"front moved\", \"MessageAttributes\": {\"node\": {\"Value\": \"b\"}}}");
-      api.call(Service.SQS, "SendMessage", message);
+      api.call(Service.SQS, "SendMessage", message.asMap());
       AlertQueue alerts = new AlertQueue(api, url);
 
       assertEquals(

@@ -1,4 +1,4 @@
-package dev.handoff.console.installation;
+package dev.handoff.console.acceptance.aws;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -25,14 +24,12 @@ import software.amazon.awssdk.regions.Region;
  * Calls services whose SDK clients would add megabytes for a call or two. Signs with the SDK's
  * signer, sends once, and returns text.
  */
-public final class SignedCalls implements AutoCloseable {
+final class SignedCalls implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Must exceed the function's timeout of 150 s. */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(170);
 
-  /** Lambda responses are limited to 6 MB. */
   private static final int MAX_REPLY_BYTES = 8 << 20;
 
   private final Region region;
@@ -44,27 +41,13 @@ public final class SignedCalls implements AutoCloseable {
           .socketTimeout(READ_TIMEOUT)
           .build();
 
-  public SignedCalls(Region region, AwsCredentialsProvider credentials) {
+  SignedCalls(Region region, AwsCredentialsProvider credentials) {
     this.region = region;
     this.credentials = credentials;
   }
 
   /** A response with any status. */
-  public record Answer(SdkHttpResponse head, String body) {
-
-    public int status() {
-      return head.statusCode();
-    }
-
-    public boolean isSuccess() {
-      return head.isSuccessful();
-    }
-
-    /** Returns a header's first value, or an empty string. */
-    public String header(String name) {
-      return head.firstMatchingHeader(name).orElse("");
-    }
-  }
+  record Answer(boolean isSuccess, String body) {}
 
   /**
    * Calls once.
@@ -73,15 +56,12 @@ public final class SignedCalls implements AutoCloseable {
    * @throws IOException if there is no answer
    * @throws software.amazon.awssdk.core.exception.SdkException if there are no credentials
    */
-  public Answer call(
-      String service, SdkHttpMethod method, URI uri, Map<String, String> headers, String body)
+  Answer call(String service, URI uri, Map<String, String> headers, String body)
       throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    SdkHttpRequest.Builder plain = SdkHttpRequest.builder().method(method).uri(uri);
+    SdkHttpRequest.Builder plain = SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(uri);
     headers.forEach(plain::putHeader);
-    if (method != SdkHttpMethod.GET) {
-      plain.putHeader("Content-Length", Integer.toString(bytes.length));
-    }
+    plain.putHeader("Content-Length", Integer.toString(bytes.length));
     HttpExecuteResponse response =
         http.prepareRequest(signed(service, plain.build(), bytes)).call();
     String text = "";
@@ -91,7 +71,7 @@ public final class SignedCalls implements AutoCloseable {
         text = new String(in.readNBytes(MAX_REPLY_BYTES), StandardCharsets.UTF_8);
       }
     }
-    return new Answer(response.httpResponse(), text);
+    return new Answer(response.httpResponse().isSuccessful(), text);
   }
 
   private HttpExecuteRequest signed(String service, SdkHttpRequest plain, byte[] bytes) {
@@ -103,11 +83,10 @@ public final class SignedCalls implements AutoCloseable {
                 .payload(content)
                 .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                 .putProperty(AwsV4HttpSigner.REGION_NAME, region.id()));
-    HttpExecuteRequest.Builder request = HttpExecuteRequest.builder().request(signed.request());
-    if (plain.method() != SdkHttpMethod.GET) {
-      request.contentStreamProvider(signed.payload().orElse(null));
-    }
-    return request.build();
+    return HttpExecuteRequest.builder()
+        .request(signed.request())
+        .contentStreamProvider(content)
+        .build();
   }
 
   @Override

@@ -1,0 +1,67 @@
+package dev.handoff.events.json;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a JSON object that has no record type. Members keep the order in which they are added. */
+public final class JsonBuilder {
+
+  private final JsonObject object = new JsonObject();
+
+  /** Starts an object with one member. */
+  public static JsonBuilder of(String name, @Nullable Object value) {
+    return new JsonBuilder().with(name, value);
+  }
+
+  /** Sets a member. Null and empty collections are written; records follow {@link Json}. */
+  public JsonBuilder with(String name, @Nullable Object value) {
+    object.add(name, tree(value));
+    return this;
+  }
+
+  /** Sets a member unless its value is null. */
+  public JsonBuilder withOptional(String name, @Nullable Object value) {
+    return value == null ? this : with(name, value);
+  }
+
+  /** Adds the components of a record that are not set yet, without the tag of a variant. */
+  public JsonBuilder withMembersOf(Object value) {
+    JsonObject members = tree(value).getAsJsonObject();
+    members.remove(SealedTypes.TAG);
+    members.asMap().forEach(object.asMap()::putIfAbsent);
+    return this;
+  }
+
+  public JsonObject build() {
+    return object;
+  }
+
+  /** Returns the object on one line. */
+  @Override
+  public String toString() {
+    return object.toString();
+  }
+
+  private static JsonElement tree(@Nullable Object value) {
+    return switch (value) {
+      case null -> JsonNull.INSTANCE;
+      case JsonElement element -> element;
+      case JsonBuilder builder -> builder.object;
+      case String text -> new JsonPrimitive(text);
+      case Number number -> new JsonPrimitive(number);
+      case Boolean flag -> new JsonPrimitive(flag);
+      case Collection<?> items -> {
+        JsonArray array = new JsonArray();
+        items.forEach(item -> array.add(tree(item)));
+        yield array;
+      }
+      default -> JsonParser.parseString(Json.write(value));
+    };
+  }
+}

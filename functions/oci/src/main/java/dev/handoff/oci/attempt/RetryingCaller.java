@@ -1,0 +1,79 @@
+package dev.handoff.oci.attempt;
+
+import com.oracle.bmc.model.BmcException;
+import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.Time;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Retries calls that are safe to repeat: reads and conditional writes. For retryable errors, see
+ * API Errors (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm), column "Retry".
+ */
+public final class RetryingCaller {
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  /** No retry starts after this time, because a blocked evaluation cannot fail over. */
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
+
+  private final Time time;
+
+  public RetryingCaller(Time time) {
+    this.time = time;
+  }
+
+  /**
+   * Makes a call with retries.
+   *
+   * @param what describes the call in error messages: "reading the object x"
+   * @throws CloudUnavailable if the call was refused or got no response; in the latter case it may
+   *     have been applied
+   */
+  public <T> T make(String what, Supplier<T> call) {
+    return unless(refusal -> false, what, call)
+        .orElseThrow(() -> new IllegalStateException(what + ": no refusal was expected"));
+  }
+
+  /**
+   * Like {@link #make}, but allows an expected error.
+   *
+   * @return empty on that error
+   */
+  public <T> Optional<T> unless(Predicate<BmcException> expected, String what, Supplier<T> call) {
+    RetryScope scope = new RetryScope(time, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
+    Supplier<Optional<T>> attempt =
+        () -> {
+          try {
+            return Optional.of(call.get());
+          } catch (BmcException e) {
+            if (expected.test(e)) {
+              return Optional.empty();
+            }
+            throw e;
+          }
+        };
+    return switch (scope.read(what, attempt)) {
+      case OciResult.Done<Optional<T>> done -> done.value();
+      case OciResult.Failed<Optional<T>> failed -> throw new CloudUnavailable(failed.detail());
+    };
+  }
+
+  /**
+   * Returns a required response field. A response without it came from another server, such as a
+   * proxy, and counts as no response.
+   *
+   * @throws UncheckedIOException if it is missing
+   */
+  public static <T> T required(@Nullable T member, String name) {
+    if (member == null) {
+      throw new UncheckedIOException(new IOException("the answer has no " + name));
+    }
+    return member;
+  }
+}
