@@ -82,6 +82,13 @@
     <test.jvm.flags/>
     <!-- Test classes are spread over that many JVMs. More than one where tests mostly wait for real time to pass. -->
     <test.jvms>1</test.jvms>
+
+    <pitest.version>1.20.4</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
+    <!-- On an idle machine, use -Dpit.threads=4. -->
+    <pit.threads>1</pit.threads>
+    <!-- Which classes PIT changes. Only one package: -Dpit.classes='dev.handoff.controller.liveness.*'. -->
+    <pit.classes>dev.handoff.controller.liveness.*,dev.handoff.controller.handover.*,dev.handoff.placement.*</pit.classes>
   </properties>
 
   <dependencyManagement>
@@ -499,6 +506,42 @@
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>${pitest.version}</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>${pitest-junit5.version}</version>
+            </dependency>
+          </dependencies>
+          <executions>
+            <execution>
+              <phase>test</phase>
+              <goals>
+                <goal>mutationCoverage</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <targetClasses>${pit.classes}</targetClasses>
+            <targetTests>
+              <param>dev.handoff.*</param>
+            </targetTests>
+            <!-- pit.classes may name the classes of only one module. -->
+            <failWhenNoMutations>false</failWhenNoMutations>
+            <!-- PIT runs the tests itself; surefire need not run them before. -->
+            <skipTests>false</skipTests>
+            <threads>${pit.threads}</threads>
+            <outputFormats>
+              <outputFormat>HTML</outputFormat>
+              <outputFormat>CSV</outputFormat>
+            </outputFormats>
+            <timestampedReports>false</timestampedReports>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -13,15 +13,6 @@
   <name>Handoff: controller</name>
   <description>The pure core: liveness, handover; and the ports that it needs.</description>
 
-  <properties>
-    <pitest.version>1.20.4</pitest.version>
-    <pitest-junit5.version>1.2.3</pitest-junit5.version>
-    <!-- On an idle machine, use -Dpit.threads=4. -->
-    <pit.threads>1</pit.threads>
-    <!-- Which classes PIT changes. Only one package: -Dpit.classes='dev.handoff.controller.liveness.*'. -->
-    <pit.classes>dev.handoff.controller.liveness.*,dev.handoff.controller.handover.*</pit.classes>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.handoff</groupId>
@@ -116,27 +107,7 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <phase>test</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
             <configuration>
-              <targetClasses>${pit.classes}</targetClasses>
-              <targetTests>
-                <param>dev.handoff.controller.*</param>
-              </targetTests>
               <excludedTestClasses>
                 <!-- Too slow: each survivor would run hundreds of scenarios. -->
                 <param>dev.handoff.controller.DeletionKillPointTest</param>
@@ -147,14 +118,6 @@
                 <!-- Reads classes, runs none. -->
                 <param>dev.handoff.controller.PurityTest</param>
               </excludedTestClasses>
-              <!-- PIT runs the tests itself; surefire need not run them before. -->
-              <skipTests>false</skipTests>
-              <threads>${pit.threads}</threads>
-              <outputFormats>
-                <outputFormat>HTML</outputFormat>
-                <outputFormat>CSV</outputFormat>
-              </outputFormats>
-              <timestampedReports>false</timestampedReports>
             </configuration>
           </plugin>
         </plugins>
