@@ -22,6 +22,10 @@
       <groupId>dev.handoff</groupId>
       <artifactId>placement</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -4,14 +4,19 @@ import dev.handoff.pacemaker.model.Configuration;
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
 import dev.handoff.pacemaker.model.ConfigurationBuilder.Section;
 import dev.handoff.pacemaker.model.Entry.Node;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the whole configuration of a CIB as written, including parts that the controller does not
- * support. {@link CibReader} reads the parts that affect placement.
+ * support. Both import and simulate work from the result.
  */
 public final class ConfigurationReader {
 
@@ -26,27 +31,25 @@ public final class ConfigurationReader {
   private final ConfiguredSets sets;
   private final ConfiguredResources resources;
   private final ConfiguredConstraints constraints;
+  private final Set<String> nodeNames = new HashSet<>();
 
-  private ConfigurationReader(Element root, ConfigurationBuilder builder) {
+  private ConfigurationReader(Element root, ConfigurationBuilder builder, @Nullable ZoneId zone) {
     this.builder = builder;
     References references = new References(root);
     sets = new ConfiguredSets(references, builder);
     resources = new ConfiguredResources(references, sets, builder);
-    constraints = new ConfiguredConstraints(references, builder);
+    constraints = new ConfiguredConstraints(references, builder, zone);
   }
 
   /**
    * Reads a document: a whole CIB, or its configuration.
    *
-   * @throws Malformed if it is neither, or not well-formed, or too large
+   * @param zone the time zone of dates that have none; null to leave out the rules with such dates
+   * @throws Malformed if it is neither, or if an element is incomplete
    */
-  public static Configuration read(byte[] document) throws Malformed {
-    try {
-      Element root = XmlTree.read(document);
-      return new ConfigurationReader(root, new ConfigurationBuilder(Configuration.CIB)).read(root);
-    } catch (InvalidCib e) {
-      throw e.asMalformed();
-    }
+  public static Configuration read(Element root, @Nullable ZoneId zone) throws Malformed {
+    ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CIB);
+    return new ConfigurationReader(root, builder, zone).configuration(root);
   }
 
   /**
@@ -57,12 +60,8 @@ public final class ConfigurationReader {
    */
   public static void readElement(String xml, int line, ConfigurationBuilder builder)
       throws Malformed {
-    Element element;
-    try {
-      element = XmlTree.read(("\n".repeat(line - 1) + xml).getBytes(StandardCharsets.UTF_8));
-    } catch (InvalidCib e) {
-      throw e.asMalformed();
-    }
+    Element element = XmlTree.read(("\n".repeat(line - 1) + xml).getBytes(StandardCharsets.UTF_8));
+
     String parent =
         switch (element.name()) {
           case "primitive", "group", "clone", "master", "bundle" -> "resources";
@@ -79,11 +78,11 @@ public final class ConfigurationReader {
         .skip(1)
         .filter(e -> e.is("primitive") || e.is("group"))
         .forEach(e -> builder.removeResource(e.get("id", "")));
-    new ConfigurationReader(element, builder)
+    new ConfigurationReader(element, builder, null)
         .section(element.name().endsWith("_defaults") ? element : section);
   }
 
-  private Configuration read(Element root) throws Malformed {
+  private Configuration configuration(Element root) throws Malformed {
     Element configuration = root.is("configuration") ? root : root.child("configuration");
     if (configuration == null || !(root.is("cib") || root.is("configuration"))) {
       throw new Malformed(
@@ -130,15 +129,16 @@ public final class ConfigurationReader {
     String why = UNSUPPORTED.getOrDefault(section.name(), "unknown CIB section");
     for (Element child : section.children()) {
       String id = child.get("id", "");
-      builder.unread(child.line(), (section.name() + ": " + child.name() + " " + id).strip(), why);
+      String what = (section.name() + ": " + child.name() + " " + id).strip();
+      builder.ignored(Effect.OTHER, child.line(), what, why);
     }
   }
 
   private void node(Element node) throws Malformed {
-    String name = node.get("uname", node.get("id", ""));
+    String name = node.required("uname");
     String type = node.get("type", "member");
-    if (!node.is("node") || name.isEmpty()) {
-      throw new Malformed(node.line(), 0, "<%s> is not a node with a uname".formatted(node.name()));
+    if (!nodeNames.add(name)) {
+      throw new Malformed(node.line(), 0, "two nodes are called " + name);
     }
     if (!type.equalsIgnoreCase("member") && !type.equalsIgnoreCase("normal")) {
       builder.unread(

@@ -1,7 +1,5 @@
 package dev.handoff.pacemaker.cib;
 
-import static dev.handoff.pacemaker.cib.ConfiguredSets.required;
-
 import dev.handoff.events.spec.Rule;
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
@@ -14,27 +12,32 @@ import dev.handoff.pacemaker.model.ConfiguredConstraint.Where;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.RuleTerms;
 import dev.handoff.pacemaker.model.Settings;
-import dev.handoff.pacemaker.model.Settings.Setting;
 import dev.handoff.pacemaker.model.UnsupportedFeature;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The constraints of a CIB as they were configured. */
 final class ConfiguredConstraints {
 
+  /** With {@code id-ref}, a rule can contain itself. */
+  private static final int MAX_NESTED_RULES = 500;
+
   private final References references;
   private final ConfigurationBuilder builder;
+  private final @Nullable ZoneId zone;
+  private int nestedRules;
 
-  ConfiguredConstraints(References references, ConfigurationBuilder builder) {
+  ConfiguredConstraints(
+      References references, ConfigurationBuilder builder, @Nullable ZoneId zone) {
+    this.zone = zone;
     this.references = references;
     this.builder = builder;
   }
 
   void read(Element constraint) throws Malformed {
-    String id = required(constraint, "id");
+    String id = constraint.required("id");
     builder.about(constraint.get("rsc", ""));
     if (constraint.child("lifetime") != null) {
       builder.unread(constraint.line(), id + ": <lifetime>", "obsolete in Pacemaker itself");
@@ -43,17 +46,17 @@ final class ConfiguredConstraints {
       case "rsc_location" -> location(constraint, id);
       case "rsc_colocation" -> {
         if (!ofSets(constraint, id, Kind.COLOCATION)) {
-          String resource = required(constraint, "rsc");
-          String with = required(constraint, "with-rsc");
-          Settings rest = rest(constraint, Set.of("id", "rsc", "with-rsc"));
+          String resource = constraint.required("rsc");
+          String with = constraint.required("with-rsc");
+          Settings rest = constraint.settings().without("id", "rsc", "with-rsc");
           builder.constraint(new Colocation(id, constraint.line(), resource, with, rest));
         }
       }
       case "rsc_order" -> {
         if (!ofSets(constraint, id, Kind.ORDER)) {
-          String first = required(constraint, "first");
-          String then = required(constraint, "then");
-          Settings rest = rest(constraint, Set.of("id", "first", "then"));
+          String first = constraint.required("first");
+          String then = constraint.required("then");
+          Settings rest = constraint.settings().without("id", "first", "then");
           builder.constraint(new Order(id, constraint.line(), first, then, rest));
         }
       }
@@ -64,24 +67,12 @@ final class ConfiguredConstraints {
     }
   }
 
-  private static Settings rest(Element element, Set<String> known) {
-    Map<String, Setting> rest = new LinkedHashMap<>();
-    element
-        .attributes()
-        .forEach((name, value) -> {
-          if (!known.contains(name)) {
-            rest.put(name, new Setting(value, element.line()));
-          }
-        });
-    return new Settings(rest);
-  }
-
   private boolean ofSets(Element constraint, String id, Kind kind) throws Malformed {
     List<ResourceSet> sets = sets(constraint);
     if (sets.isEmpty()) {
       return false;
     }
-    Settings rest = rest(constraint, Set.of("id"));
+    Settings rest = constraint.settings().without("id");
     builder.constraint(new OfSets(id, constraint.line(), kind, sets, rest));
     return true;
   }
@@ -89,65 +80,57 @@ final class ConfiguredConstraints {
   private List<ResourceSet> sets(Element constraint) throws Malformed {
     List<ResourceSet> sets = new ArrayList<>();
     for (Element child : constraint.children("resource_set")) {
-      Element set = ConfiguredSets.resolved(references, child);
+      Element set = references.resolve(child);
       List<String> members = new ArrayList<>();
       for (Element reference : set.children("resource_ref")) {
-        members.add(required(reference, "id"));
+        members.add(reference.required("id"));
       }
-      sets.add(new ResourceSet(members, rest(set, Set.of("id"))));
+      sets.add(new ResourceSet(members, set.settings().without("id")));
     }
     return sets;
   }
 
-  /** The parts of a location other than its rule. */
-  private record Target(String id, int line, String resource, Settings settings) {}
-
   private void location(Element constraint, String id) throws Malformed {
-    if (constraint.get("rsc-pattern") != null) {
-      builder.unread(
-          constraint.line(),
-          "location " + id,
-          "name patterns are not supported: write a location for each group");
-      return;
-    }
+
     List<ResourceSet> sets = sets(constraint);
     if (sets.isEmpty()) {
-      sets.add(new ResourceSet(List.of(required(constraint, "rsc")), Settings.NONE));
+      String key = constraint.get("rsc-pattern") == null ? "rsc" : "rsc-pattern";
+      sets.add(new ResourceSet(List.of(constraint.required(key)), Settings.NONE));
     }
     for (ResourceSet set : sets) {
-      Settings rest = set.settings().orElse(rest(constraint, Set.of("id", "rsc", "node")));
+      Settings rest = set.settings().orElse(constraint.settings().without("id", "rsc", "node"));
       for (String resource : set.members()) {
         if (constraint.children("rule").isEmpty()) {
-          Where where = new Where.On(required(constraint, "node"));
+          Where where = new Where.On(constraint.required("node"));
           builder.constraint(new Location(id, constraint.line(), resource, where, rest));
         }
         for (Element child : constraint.children("rule")) {
-          byRule(new Target(id, constraint.line(), resource, rest), child);
+          byRule(constraint, resource, rest, references.resolve(child));
         }
       }
     }
   }
 
-  private void byRule(Target target, Element child) throws Malformed {
-    Element rule = ConfiguredSets.resolved(references, child);
-    Settings own = rest(rule, Set.of("id", "id-ref", "boolean-op"));
+  private void byRule(Element constraint, String resource, Settings rest, Element rule)
+      throws Malformed {
+    String id = constraint.required("id");
+    nestedRules = 0;
+    Settings own = rule.settings().without("id", "id-ref", "boolean-op");
     try {
-      builder.constraint(
-          new Location(
-              target.id(),
-              target.line(),
-              target.resource(),
-              new Where.By(rule(rule)),
-              own.orElse(target.settings())));
+      Where where = new Where.By(rule(rule));
+      builder.constraint(new Location(id, constraint.line(), resource, where, own.orElse(rest)));
     } catch (UnsupportedFeature e) {
-      builder.unread(rule.line(), "location " + target.id(), "its rule has " + e.getMessage());
+      builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
     }
   }
 
   private Rule rule(Element rule) throws Malformed, UnsupportedFeature {
+    if (++nestedRules > MAX_NESTED_RULES) {
+      throw new Malformed(rule.line(), 0, "a rule contains itself, or too many other rules");
+    }
     List<Rule> tests = new ArrayList<>();
     for (Element part : rule.children()) {
-      Element test = ConfiguredSets.resolved(references, part);
+      Element test = references.resolve(part);
       switch (test.name()) {
         case "rule" -> tests.add(rule(test));
         case "expression" -> tests.add(expression(test));
@@ -160,8 +143,8 @@ final class ConfiguredConstraints {
 
   private static Rule expression(Element test) throws Malformed, UnsupportedFeature {
     RuleTerms terms = new RuleTerms(test.line());
-    String attribute = required(test, "attribute");
-    String operation = required(test, "operation");
+    String attribute = test.required("attribute");
+    String operation = test.required("operation");
     Rule presence = terms.presence(operation, attribute);
     if (presence != null) {
       return presence;
@@ -172,11 +155,11 @@ final class ConfiguredConstraints {
     return terms.comparison(attribute, operation, test.get("type"), test.get("value", ""));
   }
 
-  private static Rule date(Element test) throws Malformed, UnsupportedFeature {
+  private Rule date(Element test) throws Malformed, UnsupportedFeature {
     if (test.child("date_spec") != null || test.child("duration") != null) {
       throw new UnsupportedFeature("a recurring date or a duration");
     }
-    return new RuleTerms(test.line())
+    return new RuleTerms(test.line(), zone)
         .date(test.get("operation", "in_range"), test.get("start"), test.get("end"));
   }
 }

@@ -1,7 +1,5 @@
 package dev.handoff.pacemaker.cib;
 
-import static dev.handoff.pacemaker.cib.ConfiguredSets.required;
-
 import dev.handoff.pacemaker.model.Agent;
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
 import dev.handoff.pacemaker.model.Entry;
@@ -9,15 +7,13 @@ import dev.handoff.pacemaker.model.Entry.Clone;
 import dev.handoff.pacemaker.model.Entry.Group;
 import dev.handoff.pacemaker.model.Entry.Operation;
 import dev.handoff.pacemaker.model.Entry.Primitive;
-import dev.handoff.pacemaker.model.Entry.Template;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
-import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The resources of a CIB as they were configured. */
@@ -26,7 +22,7 @@ final class ConfiguredResources {
   private final References references;
   private final ConfiguredSets sets;
   private final ConfigurationBuilder builder;
-  private final Map<String, Template> templates = new HashMap<>();
+  private final Map<String, Element> templates = new HashMap<>();
 
   ConfiguredResources(References references, ConfiguredSets sets, ConfigurationBuilder builder) {
     this.references = references;
@@ -36,7 +32,7 @@ final class ConfiguredResources {
 
   void read(Element section) throws Malformed {
     for (Element template : section.children("template")) {
-      templates.put(required(template, "id"), Template.of(primitive(template)));
+      templates.put(template.required("id"), template);
     }
     for (Element element : section.children()) {
       builder.about("");
@@ -49,8 +45,8 @@ final class ConfiguredResources {
 
   private @Nullable Entry entry(Element element) throws Malformed {
     return switch (element.name()) {
-      case "primitive" -> primitive(element);
-      case "group" -> group(element);
+      case "primitive" -> primitive(element, Settings.NONE);
+      case "group" -> group(element, Settings.NONE);
       case "clone", "master" -> clone(element);
       case "template" -> null;
       default -> {
@@ -63,76 +59,73 @@ final class ConfiguredResources {
     };
   }
 
-  private Primitive primitive(Element element) throws Malformed {
-    String id = required(element, "id");
-    builder.about(id);
-    String name = element.get("template");
-    Template template = name == null ? null : templates.get(name);
-    if (name != null && template == null) {
+  /** Reads a primitive. It inherits the parameters of its group and its clone. */
+  private Primitive primitive(Element element, Settings inherited) throws Malformed {
+    String id = element.required("id");
+    String name = element.is("template") ? null : element.get("template");
+    Element shape = name == null ? element : templates.get(name);
+    if (shape == null) {
       throw new Malformed(element.line(), 0, "resource %s: no template %s".formatted(id, name));
     }
-    Agent agent =
-        template != null
-            ? template.agent()
-            : new Agent(
-                required(element, "class"), element.get("provider", ""), required(element, "type"));
+    builder.about(id);
     sets.reportOthers(element, id, "instance_attributes", "meta_attributes", "operations");
+    // The sets of a template compete with the primitive's own by their scores.
+    Element both = new Element(element.name(), element.line(), Map.of());
+    Stream.of(shape, element).distinct().forEach(part -> part.children().forEach(both::add));
     Primitive own =
         new Primitive(
             id,
             element.line(),
-            agent,
-            sets.settings(element, "instance_attributes"),
-            sets.settings(element, "meta_attributes"),
+            new Agent(shape.required("class"), shape.get("provider", ""), shape.required("type")),
+            sets.settings(both, "instance_attributes").orElse(inherited),
+            sets.settings(both, "meta_attributes"),
             operations(element));
-    return template == null ? own : own.with(template);
+    return name == null ? own : own.with(primitive(shape, Settings.NONE));
   }
 
   private List<Operation> operations(Element element) throws Malformed {
     List<Operation> operations = new ArrayList<>();
     for (Element child : element.children("operations")) {
-      for (Element op : ConfiguredSets.resolved(references, child).children("op")) {
-        Map<String, Setting> settings = new LinkedHashMap<>();
-        op.attributes().forEach((name, value) -> settings.put(name, new Setting(value, op.line())));
-        settings.remove("id");
-        settings.remove("name");
-        Settings inner =
-            sets.settings(op, "instance_attributes").orElse(sets.settings(op, "meta_attributes"));
-        operations.add(
-            new Operation(required(op, "name"), op.line(), new Settings(settings).orElse(inner)));
+      for (Element op : references.resolve(child).children("op")) {
+        Settings parameters = sets.settings(op, "instance_attributes");
+        Settings all =
+            op.settings()
+                .without("id", "name")
+                .orElse(parameters)
+                .orElse(sets.settings(op, "meta_attributes"));
+        operations.add(new Operation(op.required("name"), op.line(), all, parameters));
       }
     }
     return operations;
   }
 
-  private Group group(Element element) throws Malformed {
-    String id = required(element, "id");
+  private Group group(Element element, Settings inherited) throws Malformed {
+    String id = element.required("id");
+    Settings parameters = sets.settings(element, "instance_attributes").orElse(inherited);
     List<Primitive> members = new ArrayList<>();
     for (Element child : element.children("primitive")) {
-      members.add(primitive(child));
+      members.add(primitive(child, parameters));
     }
     if (members.isEmpty()) {
       throw new Malformed(element.line(), 0, "group %s has no members".formatted(id));
     }
     builder.about(id);
-    sets.reportOthers(element, id, "primitive", "meta_attributes");
+    sets.reportOthers(element, id, "primitive", "meta_attributes", "instance_attributes");
     return new Group(id, element.line(), sets.settings(element, "meta_attributes"), members);
   }
 
   private Clone clone(Element element) throws Malformed {
-    String id = required(element, "id");
-    Element primitive = element.child("primitive");
-    Element group = element.child("group");
-    Entry of = primitive != null ? primitive(primitive) : group != null ? group(group) : null;
-    if (of == null) {
+    String id = element.required("id");
+    Element child = element.child(element.child("group") == null ? "primitive" : "group");
+    if (child == null) {
       throw new Malformed(element.line(), 0, "clone %s has no primitive or group".formatted(id));
     }
+    Settings parameters = sets.settings(element, "instance_attributes");
+    Entry of = child.is("group") ? group(child, parameters) : primitive(child, parameters);
     builder.about(id);
-    sets.reportOthers(element, id, "primitive", "group", "meta_attributes");
+    sets.reportOthers(element, id, "primitive", "group", "meta_attributes", "instance_attributes");
     Settings meta = sets.settings(element, "meta_attributes");
-    Setting promotable = meta.get("promotable");
-    boolean roles =
-        element.is("master") || (promotable != null && Values.isTrue(promotable.value()));
+    boolean roles = element.is("master") || meta.isTrue("promotable");
     return new Clone(id, element.line(), meta, roles, of);
   }
 }

@@ -1,9 +1,11 @@
 package dev.handoff.pacemaker.cib;
 
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,20 +28,20 @@ final class ConfiguredSets {
   /** Merges all sets with this name. The higher score wins, then the later set. */
   Settings settings(Element parent, String setName) throws Malformed {
     List<Element> sets = new ArrayList<>();
+    Map<Element, Integer> ranks = new LinkedHashMap<>();
     for (Element child : parent.children(setName)) {
-      Element set = resolved(child);
+      Element set = references.resolve(child);
       if (set.child("rule") == null) {
         sets.addFirst(set);
+        ranks.put(set, rank(set));
       } else {
         Map<String, Setting> pairs = new LinkedHashMap<>();
         collect(set, pairs);
-        builder.conditional(child.line(), pairs.keySet());
+        Effect effect = parent.is("op_defaults") ? Effect.OPERATIONS : Effect.PLACEMENT;
+        builder.conditional(effect, child.line(), pairs.keySet());
       }
     }
-    Map<Element, Integer> ranks = new LinkedHashMap<>();
-    for (Element set : sets) {
-      ranks.put(set, rank(set));
-    }
+
     sets.sort(Comparator.comparingInt((Element set) -> -ranks.getOrDefault(set, 0)));
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (Element set : sets) {
@@ -53,17 +55,13 @@ final class ConfiguredSets {
     if ("cib-bootstrap-options".equals(set.get("id"))) {
       return Integer.MAX_VALUE;
     }
-    try {
-      return Values.score(set.name(), set.get("score")).value();
-    } catch (InvalidCib e) {
-      throw new Malformed(set.line(), 0, String.valueOf(e.getMessage()));
-    }
+    return Values.score(set.name(), set.settings().get("score")).value();
   }
 
   private void collect(Element set, Map<String, Setting> into) throws Malformed {
     Element nested = set.child("attributes");
     for (Element pair : (nested == null ? set : nested).children("nvpair")) {
-      Element target = resolved(pair);
+      Element target = references.resolve(pair);
       String name = pair.get("name", target.get("name", ""));
       @Nullable String value = target.get("value");
       if (name.isEmpty()) {
@@ -80,35 +78,18 @@ final class ConfiguredSets {
     Set<String> known = Set.of(read);
     for (Element child : element.children()) {
       if (child.is("utilization")) {
-        builder.unread(
-            child.line(), what + ": utilization", "placement by capacity is not supported");
+        builder.ignored(
+            Effect.OTHER,
+            child.line(),
+            what + ": utilization",
+            "placement by capacity is not supported");
       } else if (!known.contains(child.name())) {
-        builder.unread(child.line(), what + ": <" + child.name() + ">", "unknown element");
+        builder.ignored(
+            Effect.OTHER, child.line(), what + ": <" + child.name() + ">", "unknown element");
       }
     }
     if (element.get("description") != null) {
       builder.notNeeded(element.line(), what + ": its description", "write it as a comment");
     }
-  }
-
-  Element resolved(Element element) throws Malformed {
-    return resolved(references, element);
-  }
-
-  static Element resolved(References references, Element element) throws Malformed {
-    try {
-      return references.resolve(element);
-    } catch (InvalidCib e) {
-      throw new Malformed(element.line(), 0, String.valueOf(e.getMessage()));
-    }
-  }
-
-  /** Returns a required attribute. */
-  static String required(Element element, String attribute) throws Malformed {
-    String value = element.get(attribute);
-    if (value == null || value.isEmpty()) {
-      throw new Malformed(element.line(), 0, "<%s> has no %s".formatted(element.name(), attribute));
-    }
-    return value;
   }
 }

@@ -1,5 +1,8 @@
 package dev.handoff.pacemaker.cib;
 
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +17,6 @@ public final class Element {
   private final int line;
   private final Map<String, String> attributes;
   private final List<Element> children = new ArrayList<>(0);
-
-  public Element(String name, Map<String, String> attributes) {
-    this(name, 0, attributes);
-  }
 
   /**
    * Creates an element read from a file.
@@ -34,7 +33,7 @@ public final class Element {
     return name;
   }
 
-  /** Returns the line number, or 0 if the element is not from a file. */
+  /** Returns the line number. */
   public int line() {
     return line;
   }
@@ -55,13 +54,23 @@ public final class Element {
     return attributes;
   }
 
-  /** Returns the {@code id} attribute, which almost every CIB element needs. */
-  public String id() throws InvalidCib {
-    String id = get("id");
-    if (id == null || id.isEmpty()) {
-      throw new InvalidCib("<%s> has no id".formatted(name));
+  /** Returns the attributes with their line. */
+  public Settings settings() {
+    return Settings.of(attributes, line);
+  }
+
+  /** Returns an attribute that must not be absent or empty. */
+  public String required(String attribute) throws Malformed {
+    String value = get(attribute, "");
+    if (value.isEmpty()) {
+      throw new Malformed(line, 0, "<%s> has no %s".formatted(name, attribute));
     }
-    return id;
+    return value;
+  }
+
+  /** Parses an attribute in seconds since the epoch; null if it is absent. */
+  public @Nullable Instant time(String attribute) throws Malformed {
+    return get(attribute) == null ? null : Instant.ofEpochSecond(settings().integer(attribute, 0));
   }
 
   public void add(Element child) {

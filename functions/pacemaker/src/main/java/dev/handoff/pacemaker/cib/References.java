@@ -1,14 +1,15 @@
 package dev.handoff.pacemaker.cib;
 
+import dev.handoff.pacemaker.model.Malformed;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Resolves {@code id-ref}, which lets a CIB reuse its parts. */
-public final class References {
+final class References {
 
   private final Map<String, Element> byId = new HashMap<>();
 
-  public References(Element cib) {
+  References(Element cib) {
     cib.all()
         .forEach(element -> {
           String id = element.get("id");
@@ -19,14 +20,16 @@ public final class References {
   }
 
   /** Returns the referenced element of the same name, or the element itself. */
-  public Element resolve(Element element) throws InvalidCib {
+  Element resolve(Element element) throws Malformed {
     String reference = element.get("id-ref");
     if (reference == null) {
       return element;
     }
     Element target = byId.get(element.name() + " " + reference);
     if (target == null) {
-      throw new InvalidCib(
+      throw new Malformed(
+          element.line(),
+          0,
           "<%s id-ref=\"%s\"> refers to nothing".formatted(element.name(), reference));
     }
     return target;

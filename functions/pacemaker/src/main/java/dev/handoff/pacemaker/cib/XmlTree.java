@@ -1,5 +1,6 @@
 package dev.handoff.pacemaker.cib;
 
+import dev.handoff.pacemaker.model.Malformed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,18 +31,18 @@ public final class XmlTree {
 
   private XmlTree() {}
 
-  public static Element read(Path file) throws IOException, InvalidCib {
+  public static Element read(Path file) throws IOException, Malformed {
     try (InputStream in = Files.newInputStream(file)) {
       return read(in.readNBytes(MAX_BYTES + 1));
     }
   }
 
-  public static Element read(byte[] document) throws InvalidCib {
+  public static Element read(byte[] document) throws Malformed {
     if (document.length == 0) {
-      throw new InvalidCib("the file is empty");
+      throw new Malformed("the file is empty");
     }
     if (document.length > MAX_BYTES) {
-      throw new InvalidCib("the file is larger than %d MB".formatted(MAX_BYTES >> 20));
+      throw new Malformed("the file is larger than %d MB".formatted(MAX_BYTES >> 20));
     }
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -55,12 +56,12 @@ public final class XmlTree {
     }
   }
 
-  private static InvalidCib notWellFormed(XMLStreamException e) {
+  private static Malformed notWellFormed(XMLStreamException e) {
     Location place = e.getLocation();
-    InvalidCib invalid =
+    Malformed invalid =
         place == null
-            ? new InvalidCib("not well-formed XML")
-            : new InvalidCib(
+            ? new Malformed("not well-formed XML")
+            : new Malformed(
                 Math.max(0, place.getLineNumber()),
                 Math.max(0, place.getColumnNumber()),
                 "not well-formed XML");
@@ -68,7 +69,7 @@ public final class XmlTree {
     return invalid;
   }
 
-  private static Element tree(XMLStreamReader reader) throws XMLStreamException, InvalidCib {
+  private static Element tree(XMLStreamReader reader) throws XMLStreamException, Malformed {
     Deque<Element> open = new ArrayDeque<>();
     Element root = null;
     int elements = 0;
@@ -93,7 +94,7 @@ public final class XmlTree {
       }
     }
     if (root == null) {
-      throw new InvalidCib("the file has no element");
+      throw new Malformed("the file has no element");
     }
     return root;
   }
@@ -112,7 +113,7 @@ public final class XmlTree {
     return attributes;
   }
 
-  private static InvalidCib invalid(XMLStreamReader reader, String message) {
-    return new InvalidCib(reader.getLocation().getLineNumber(), 0, message);
+  private static Malformed invalid(XMLStreamReader reader, String message) {
+    return new Malformed(reader.getLocation().getLineNumber(), 0, message);
   }
 }

@@ -10,7 +10,6 @@ import dev.handoff.pacemaker.model.Entry.Clone;
 import dev.handoff.pacemaker.model.Entry.Group;
 import dev.handoff.pacemaker.model.Entry.Node;
 import dev.handoff.pacemaker.model.Entry.Primitive;
-import dev.handoff.pacemaker.model.Entry.Template;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Texts;
@@ -62,8 +61,8 @@ public final class CrmReader {
   private static final Set<String> SESSION =
       Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
-  private final ConfigurationBuilder builder = new ConfigurationBuilder("crm configure show");
-  private final Map<String, Template> templates = new HashMap<>();
+  private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CRM);
+  private final Map<String, Primitive> templates = new HashMap<>();
   private final List<Holder> holders = new ArrayList<>();
 
   /** A group or clone. It may be declared before its members. */
@@ -123,7 +122,7 @@ public final class CrmReader {
   private void templates(List<Word> words) throws Malformed {
     if (words.getFirst().is("rsc_template")) {
       Primitive shape = primitive(words);
-      templates.put(shape.id(), Template.of(shape));
+      templates.put(shape.id(), shape);
     }
   }
 
@@ -226,7 +225,7 @@ public final class CrmReader {
     if (!templated) {
       return own;
     }
-    Template template = templates.get(agent.text().substring(1));
+    Primitive template = templates.get(agent.text().substring(1));
     if (template == null) {
       throw agent.unexpected("an agent or an existing template");
     }

@@ -3,6 +3,7 @@ package dev.handoff.pacemaker.crm;
 import dev.handoff.pacemaker.crm.CrmLexer.Word;
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
 import dev.handoff.pacemaker.model.Entry.Operation;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
@@ -103,7 +104,7 @@ final class CrmStatement {
       }
     }
     if (conditional) {
-      builder.conditional(body.getFirst().line(), pairs.keySet());
+      builder.conditional(Effect.PLACEMENT, body.getFirst().line(), pairs.keySet());
       return Map.of();
     }
     return pairs;

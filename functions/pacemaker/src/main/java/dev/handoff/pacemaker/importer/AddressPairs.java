@@ -20,7 +20,7 @@ record AddressPairs(Layout layout, Remarks findings) {
     List<Primitive> addresses =
         layout.entries().stream()
             .filter(entry -> !(entry instanceof Clone))
-            .flatMap(TargetCloud::primitives)
+            .flatMap(Entry::primitives)
             .filter(p -> Addresses.movedAddress(p) != null)
             .toList();
     for (Primitive cloud : addresses) {
@@ -51,12 +51,10 @@ record AddressPairs(Layout layout, Remarks findings) {
             "the address " + kept.id() + " covers both the cloud and the interface");
     new ConsumableSettings(dropped.id(), dropped.meta())
         .dismissRest(findings, "those of " + kept.id() + " apply");
-    layout
-        .constraints()
-        .removeIf(c -> Layout.ends(c).containsAll(List.of(dropped.id(), kept.id())));
+    layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
     layout.redirect(dropped.id(), kept.id());
-    List<Primitive> rest = TargetCloud.primitives(home).filter(p -> !p.equals(dropped)).toList();
+    List<Primitive> rest = home.primitives().filter(p -> !p.equals(dropped)).toList();
     if (rest.isEmpty()) {
       layout.entries().remove(home);
       layout.replaced().add(home.id());
@@ -92,16 +90,13 @@ record AddressPairs(Layout layout, Remarks findings) {
 
   private @Nullable Primitive follower(Primitive leader) {
     List<ConfiguredConstraint> needs =
-        layout.constraints().stream()
-            .filter(c -> Layout.ends(c).indexOf(leader.id()) == 1)
-            .toList();
+        layout.constraints().stream().filter(c -> c.ends().indexOf(leader.id()) == 1).toList();
     boolean chained =
         needs.size() == 2
             && needs.stream().allMatch(Layout::isMandatory)
             && needs.stream().filter(Order.class::isInstance).count() == 1
-            && Layout.ends(needs.getFirst()).equals(Layout.ends(needs.getLast()));
-    return chained
-            && layout.rootOf(Layout.ends(needs.getFirst()).getFirst()) instanceof Primitive next
+            && needs.getFirst().ends().equals(needs.getLast().ends());
+    return chained && layout.rootOf(needs.getFirst().ends().getFirst()) instanceof Primitive next
         ? next
         : null;
   }

@@ -11,6 +11,7 @@ import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -62,19 +63,17 @@ final class Clones {
       remarks.about(entry.id());
       List<String> unsupportedReasons =
           entry instanceof Clone clone ? unsupportedReasons(clone) : List.of();
-      if (TargetCloud.primitives(entry).allMatch(p -> p.agent().standard().equals("stonith"))) {
+      if (entry.primitives().allMatch(p -> p.agent().standard().equals("stonith"))) {
         replace(entry, "the controller fences through the cloud, without a device");
       } else if (!unsupportedReasons.isEmpty()) {
         layout.entries().remove(entry);
         String agents =
-            TargetCloud.primitives(entry)
-                .map(p -> p.id() + " " + p.agent())
-                .collect(Collectors.joining(", "));
+            entry.primitives().map(p -> p.id() + " " + p.agent()).collect(Collectors.joining(", "));
         remarks.leftOut(
             entry.line(),
             "clone %s (%s)".formatted(entry.id(), agents),
             String.join("; ", unsupportedReasons));
-      } else if (TargetCloud.primitives(entry).allMatch(Probes::isProbe)) {
+      } else if (entry.primitives().allMatch(Probes::isProbe)) {
         addProbes(entry);
         Probes.dismissMeta(entry, remarks);
         replace(entry, "a probe runs on every node");
@@ -89,7 +88,7 @@ final class Clones {
   }
 
   private void addProbes(Entry entry) throws Malformed {
-    for (Primitive ping : TargetCloud.primitives(entry).filter(Probes::isProbe).toList()) {
+    for (Primitive ping : entry.primitives().filter(Probes::isProbe).toList()) {
       probes.add(ping);
       layout.replaced().add(ping.id());
     }
@@ -102,17 +101,17 @@ final class Clones {
     remarks.changed(entry.line(), entry.id(), why);
     for (ConfiguredConstraint constraint : takeConstraints(ids)) {
       if (constraint instanceof Order
-          || !TargetCloud.primitives(entry).allMatch(Probes::isProbe)
+          || !entry.primitives().allMatch(Probes::isProbe)
           || !constraint.settings().value("score", "").startsWith("-")) {
-        remarks.notNeeded(constraint.line(), Layout.describe(constraint), why);
+        remarks.notNeeded(constraint, why);
       } else {
-        remarks.leftOut(constraint.line(), Layout.describe(constraint), why);
+        remarks.leftOut(constraint, why);
       }
     }
   }
 
   private List<ConfiguredConstraint> takeConstraints(Set<String> ids) {
-    Predicate<ConfiguredConstraint> names = c -> !Collections.disjoint(Layout.ends(c), ids);
+    Predicate<ConfiguredConstraint> names = c -> !Collections.disjoint(c.ends(), ids);
     List<ConfiguredConstraint> taken = layout.constraints().stream().filter(names).toList();
     layout.constraints().removeIf(names);
     return taken;
@@ -130,22 +129,24 @@ final class Clones {
       reasons.add("its instances differ (globally-unique)");
     }
     if (meta.isTrue("notify")
-        && TargetCloud.primitives(clone)
+        && clone
+            .primitives()
             .anyMatch(p -> p.agent().standard().equals("ocf") && !Probes.isProbe(p))) {
       reasons.add("its agent expects notifications");
     }
     if (max != null
-        && SettingValues.score(clone.id() + ": clone-max", max).value()
+        && Values.score(clone.id() + ": clone-max", max).value()
             < (from.nodes().isEmpty() ? 2 : from.nodes().size())) {
       reasons.add("it runs on only some nodes (clone-max)");
     }
-    if (TargetCloud.primitives(clone).anyMatch(Addresses::isAddress)) {
+    if (clone.primitives().anyMatch(Addresses::isAddress)) {
       reasons.add("a cloud routes an address to one node only");
     }
-    if (TargetCloud.primitives(clone).anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
+    if (clone.primitives().anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
       reasons.add("it needs Corosync");
     }
-    if (TargetCloud.primitives(clone)
+    if (clone
+        .primitives()
         .anyMatch(p ->
             inherited(p, clone)
                 .orElse(from.defaults().meta())
@@ -165,10 +166,7 @@ final class Clones {
     Set<String> ids = Layout.ids(clone);
     List<ConfiguredConstraint> constraints = takeConstraints(ids);
     List<Primitive> services =
-        TargetCloud.primitives(clone)
-            .filter(p -> !Probes.isProbe(p))
-            .map(p -> service(p, clone))
-            .toList();
+        clone.primitives().filter(p -> !Probes.isProbe(p)).map(p -> service(p, clone)).toList();
     layout.entries().remove(clone);
     services.forEach(service -> layout.everywhere().add(service.id()));
     Entry host = host(constraints);
@@ -198,18 +196,16 @@ final class Clones {
   }
 
   private void report(ConfiguredConstraint constraint, Set<String> together) {
-    List<String> ends = Layout.ends(constraint);
+    List<String> ends = constraint.ends();
     remarks.about(ends.getFirst());
     boolean apart = constraint.settings().value("score", "").startsWith("-");
     if (apart || (Layout.isMandatory(constraint) && !together.containsAll(ends))) {
       remarks.leftOut(
-          constraint.line(),
-          Layout.describe(constraint),
+          constraint,
           "a service with 'runs: everywhere' runs on every node, and only its own group waits for"
               + " it");
     } else {
-      remarks.notNeeded(
-          constraint.line(), Layout.describe(constraint), "the service runs on every node");
+      remarks.notNeeded(constraint, "the service runs on every node");
     }
   }
 
@@ -240,7 +236,7 @@ final class Clones {
   private @Nullable Entry host(List<ConfiguredConstraint> constraints) {
     return constraints.stream()
         .filter(c -> c instanceof Colocation && Layout.isMandatory(c))
-        .flatMap(c -> Layout.ends(c).stream())
+        .flatMap(c -> c.ends().stream())
         .sorted()
         .flatMap(id -> Stream.ofNullable(layout.rootOf(id)))
         .filter(entry -> !(entry instanceof Clone))
@@ -252,9 +248,8 @@ final class Clones {
   private void join(Entry host, List<Primitive> services, List<ConfiguredConstraint> constraints) {
     boolean needed =
         constraints.stream()
-            .anyMatch(
-                c -> Layout.isMandatory(c) && Layout.ids(host).contains(Layout.ends(c).getFirst()));
-    List<Primitive> members = new ArrayList<>(TargetCloud.primitives(host).toList());
+            .anyMatch(c -> Layout.isMandatory(c) && Layout.ids(host).contains(c.ends().getFirst()));
+    List<Primitive> members = new ArrayList<>(host.primitives().toList());
     members.addAll(needed ? 0 : members.size(), services);
     layout.regroup(host, members);
   }

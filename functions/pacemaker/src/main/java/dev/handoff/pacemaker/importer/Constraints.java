@@ -10,10 +10,13 @@ import dev.handoff.pacemaker.model.ConfiguredConstraint.OfSets;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,6 +32,7 @@ final class Constraints {
   private final CycleDetector ordered = new CycleDetector();
 
   private final Configuration from;
+  private final Set<List<String>> optionalOrders = new HashSet<>();
 
   /**
    * YAML lines, sorted by resource because the tools list constraints differently. Constraints on
@@ -44,18 +48,22 @@ final class Constraints {
   }
 
   void add(ConfiguredConstraint constraint) throws Malformed {
-    remarks.about(Layout.ends(constraint).getFirst());
-    switch (constraint) {
-      case Location location -> {
-        String line = locations.line(location);
-        Named named = names.of(location.resource());
-        if (line != null && named != null) {
-          binding("1 " + named.group()).add(line);
-        }
+    remarks.about(constraint.ends().getFirst());
+    try {
+      if (constraint instanceof Location location) {
+        locations.refuseManual(location);
       }
-      case Colocation colocation -> colocation(colocation);
-      case Order order -> order(order);
-      case OfSets _ -> throw new IllegalArgumentException("the layout has only pairs");
+      Named dependent = named(constraint.ends().getFirst());
+      Named primary = named(constraint.ends().getLast());
+      constraint.requireSupported();
+      switch (constraint) {
+        case Location l -> binding("1 " + dependent.group()).add(locations.line(l, dependent));
+        case Colocation c -> colocation(c, dependent, primary);
+        case Order o -> order(o, primary, dependent);
+        case OfSets _ -> throw new IllegalArgumentException("the layout has only pairs");
+      }
+    } catch (UnsupportedFeature e) {
+      remarks.leftOut(constraint, e.reason());
     }
   }
 
@@ -80,146 +88,77 @@ final class Constraints {
     return lines.values().stream().flatMap(List::stream).toList();
   }
 
-  private void colocation(Colocation c) throws Malformed {
-    String what = Layout.describe(c);
-    ConsumableSettings remaining = new ConsumableSettings(what, c.settings());
-    Setting scoreSetting = remaining.take("score");
-    Score score = scoreSetting == null ? Score.ZERO : SettingValues.score(what, scoreSetting);
-    Named dependent = named(c.resource(), what, c.line());
-    Named primary = dependent == null ? null : named(c.with(), what, c.line());
-    boolean roles =
-        primary != null && hasUnsupportedRole(remaining, what, "rsc-role", "with-rsc-role");
-    Setting attribute = remaining.takeFirst("node-attribute", "rsc-instance", "with-rsc-instance");
-    if (dependent == null || primary == null || roles) {
-      return;
-    }
-    if (attribute != null) {
-      remarks.leftOut(c.line(), what, "only colocation on the same node is supported");
-    } else if (score.equals(Score.ZERO)) {
-      remarks.notNeeded(c.line(), what, "with a score of 0 it has no effect");
+  private void colocation(Colocation c, Named dependent, Named primary) throws Malformed {
+    if (c.score().equals(Score.ZERO)) {
+      remarks.notNeeded(c, "with a score of 0 it has no effect");
     } else if (dependent.group().equals(primary.group())) {
-      withinGroup(c.line(), what, score.value() > 0);
+      withinGroup(c, c.score().value() > 0);
     } else if (colocated.closes(dependent.group(), primary.group())) {
-      remarks.leftOut(c.line(), what, "it forms a cycle with other constraints");
+      remarks.leftOut(c, "it forms a cycle with other constraints");
     } else {
-      Setting influence = remaining.take("influence");
+      Setting influence = c.settings().get("influence");
       influence = influence == null ? criticalOfGroup(c.resource()) : influence;
-      String influenceYaml =
-          influence == null
-              ? ""
-              : ", influence: " + SettingValues.parseBoolean(what + ": influence", influence);
-      remaining.reportRest(remarks, name -> "a colocation has a score and an influence only");
+      String more = influence == null ? "" : ", influence: " + Values.bool("influence", influence);
+      Settings rest = c.settings().without("score", "influence", "rsc-role", "with-rsc-role");
+      new ConsumableSettings(c.describe(), rest)
+          .reportRest(remarks, _ -> "a colocation has a score and an influence only");
       binding("2 " + dependent.group() + " " + primary.group())
           .add(
               "{type: colocation, group: %s, with: %s, score: %s%s}"
                   .formatted(
                       Quoting.yaml(dependent.name()),
                       Quoting.yaml(primary.name()),
-                      score,
-                      influenceYaml));
+                      c.score(),
+                      more));
     }
   }
 
-  private void order(Order o) throws Malformed {
-    String what = Layout.describe(o);
-    ConsumableSettings remaining = new ConsumableSettings(what, o.settings());
-    Kind kind = kind(what, remaining);
-    Named first = named(o.first(), what, o.line());
-    Named then = first == null ? null : named(o.then(), what, o.line());
-    Setting action = remaining.takeFirst("first-action");
-    Setting thenAction = remaining.takeFirst("then-action");
-    if (first == null || then == null) {
-      return;
+  private void order(Order o, Named first, Named then) throws Malformed {
+    String kind = o.settings().value("kind", "Mandatory");
+    if (!kind.matches("(?i)optional|mandatory")) {
+      throw new Malformed(o.line(), 0, o.describe() + ": unknown kind " + Quoting.shortened(kind));
     }
-    if (isUnsupportedAction(action) || isUnsupportedAction(thenAction)) {
-      remarks.leftOut(o.line(), what, "only starts can be ordered; stops run in reverse order");
-    } else if (kind == Kind.SERIALIZE) {
-      remarks.leftOut(o.line(), what, "there is no 'Serialize': use an order, or none");
-    } else if (first.group().equals(then.group())) {
-      boolean forward = first.place() <= then.place() || first.place() < 0 || then.place() < 0;
-      withinGroup(o.line(), what, forward);
+    boolean optional = o.isOptional();
+    if (first.group().equals(then.group())) {
+      withinGroup(o, first.place() <= then.place() || first.place() < 0 || then.place() < 0);
     } else if (ordered.closes(first.group(), then.group())) {
-      remarks.leftOut(o.line(), what, "it forms a cycle with other constraints");
+      remarks.leftOut(o, "it forms a cycle with other constraints");
     } else {
-      Setting symmetrical = remaining.take("symmetrical");
-      boolean oneWay =
-          symmetrical != null && !SettingValues.parseBoolean(what + ": symmetrical", symmetrical);
-      remaining.reportRest(remarks, name -> "an order has no such setting");
-      String mandatory = kind == Kind.OPTIONAL ? ", mandatory: false" : "";
-      List<String> same = binding("3 " + first.name() + " " + then.name());
-      noteIfCancelled(o, what, kind, same);
-      same.add(
-          "{type: order, first: %s, then: %s%s%s}"
-              .formatted(
-                  Quoting.yaml(first.name()),
-                  Quoting.yaml(then.name()),
-                  mandatory,
-                  oneWay ? ", symmetrical: false" : ""));
-    }
-  }
-
-  private enum Kind {
-    MANDATORY,
-    OPTIONAL,
-    SERIALIZE
-  }
-
-  private static Kind kind(String what, ConsumableSettings remaining) throws Malformed {
-    Setting kind = remaining.take("kind");
-    Setting score = remaining.take("score");
-    if (kind != null) {
-      return switch (kind.value().toLowerCase(Locale.ROOT)) {
-        case "optional" -> Kind.OPTIONAL;
-        case "serialize" -> Kind.SERIALIZE;
-        case "mandatory" -> Kind.MANDATORY;
-        default ->
-            throw new Malformed(
-                kind.line(), 0, what + ": unknown kind " + Quoting.shortened(kind.value()));
-      };
-    }
-    boolean zero = score != null && SettingValues.score(what, score).equals(Score.ZERO);
-    return zero ? Kind.OPTIONAL : Kind.MANDATORY;
-  }
-
-  private static boolean isUnsupportedAction(@Nullable Setting action) {
-    return action != null && !action.value().equalsIgnoreCase("start");
-  }
-
-  private boolean hasUnsupportedRole(ConsumableSettings remaining, String what, String... keys) {
-    for (String key : keys) {
-      Setting role = remaining.take(key);
-      if (role != null && !role.value().equalsIgnoreCase("Started")) {
-        remarks.leftOut(
-            role.line(), what, "there are no roles: " + Quoting.shortened(role.value()));
-        return true;
+      Settings rest =
+          o.settings().without("kind", "score", "symmetrical", "first-action", "then-action");
+      new ConsumableSettings(o.describe(), rest)
+          .reportRest(remarks, _ -> "an order has no such setting");
+      if (optional) {
+        optionalOrders.add(o.ends());
+      } else if (optionalOrders.contains(o.ends())) {
+        remarks.note(
+            o.line(),
+            o.describe(),
+            "as in Pacemaker, the optional order before it cancels it: remove that one");
       }
+      String more =
+          (optional ? ", mandatory: false" : "")
+              + (o.settings().bool("symmetrical", true) ? "" : ", symmetrical: false");
+      binding("3 " + first.name() + " " + then.name())
+          .add(
+              "{type: order, first: %s, then: %s%s}"
+                  .formatted(Quoting.yaml(first.name()), Quoting.yaml(then.name()), more));
     }
-    return false;
   }
 
-  private void withinGroup(int line, String what, boolean agrees) {
+  private void withinGroup(ConfiguredConstraint constraint, boolean agrees) {
     if (agrees) {
-      remarks.notNeeded(line, what, "the resources of a group run together and in order");
+      remarks.notNeeded(constraint, "the resources of a group run together and in order");
     } else {
-      remarks.leftOut(line, what, "it contradicts the group that both belong to");
+      remarks.leftOut(constraint, "it contradicts the group that both belong to");
     }
   }
 
-  private @Nullable Named named(String id, String what, int line) {
+  private Named named(String id) throws UnsupportedFeature {
     Named named = names.of(id);
-    if (named == null) {
-      remarks.leftOut(line, what, "the spec has no group or service '" + id + "'");
+    if (named != null) {
+      return named;
     }
-    return named;
-  }
-
-  private void noteIfCancelled(Order o, String what, Kind kind, List<String> same) {
-    if (kind == Kind.MANDATORY
-        && same.stream().anyMatch(line -> line.contains("mandatory: false"))) {
-      remarks.note(
-          o.line(),
-          what,
-          "as in Pacemaker, the optional order before it cancels it: remove that one");
-    }
+    throw new UnsupportedFeature("the spec has no group or service '" + id + "'");
   }
 }

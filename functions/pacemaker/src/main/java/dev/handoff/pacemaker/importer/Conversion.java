@@ -27,11 +27,11 @@ record Conversion(Configuration from, TargetCloud cloud, Names names, Remarks fi
 
   /** Notes that order matters: groups of equal priority are placed in definition order. */
   void noteGroupOrder() {
-    if (!from.source().equals(Configuration.CIB)) {
+    if (from.source() != Configuration.Format.CIB) {
       findings.note(
           0,
           "the order of the groups",
-          from.source() + " sorts them; list them in the order in which they should be placed");
+          "crm and pcs sort them; list them in the order in which they should be placed");
     }
   }
 }

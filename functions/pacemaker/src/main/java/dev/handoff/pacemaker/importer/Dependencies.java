@@ -25,7 +25,7 @@ final class Dependencies {
     List<Need> needs = new ArrayList<>();
     for (ConfiguredConstraint constraint : layout.constraints()) {
       if (Layout.isMandatory(constraint)) {
-        List<String> ends = Layout.ends(constraint);
+        List<String> ends = constraint.ends();
         needs.add(
             new Need(
                 members(layout, ends.getFirst()).getFirst(),
@@ -34,7 +34,7 @@ final class Dependencies {
       }
     }
     for (Entry entry : layout.entries()) {
-      List<Primitive> members = TargetCloud.primitives(entry).toList();
+      List<Primitive> members = entry.primitives().toList();
       for (int i = 1; i < members.size(); i++) {
         needs.add(new Need(members.get(i).id(), members.get(i - 1).id(), members.get(i).line()));
       }
@@ -45,7 +45,7 @@ final class Dependencies {
   private static List<String> members(Layout layout, String id) {
     Entry root = layout.rootOf(id);
     List<String> members =
-        root == null ? List.of(id) : TargetCloud.primitives(root).map(Primitive::id).toList();
+        root == null ? List.of(id) : root.primitives().map(Primitive::id).toList();
     return members.contains(id) ? List.of(id) : members;
   }
 

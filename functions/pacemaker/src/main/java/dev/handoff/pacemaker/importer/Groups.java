@@ -56,7 +56,7 @@ final class Groups {
     String name = names.allocate(entry.id(), entry.line());
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     List<Primitive> kept = new ArrayList<>();
-    for (Primitive member : TargetCloud.primitives(entry).toList()) {
+    for (Primitive member : entry.primitives().toList()) {
       String memberName = member.equals(entry) ? name : names.allocate(member.id(), member.line());
       List<Field> fields = fields(member, memberName);
       if (!fields.isEmpty()) {
@@ -82,9 +82,7 @@ final class Groups {
     }
     groups.put(name, new Converted(options.group(), resources));
     if (groups.size() == 1
-        && layout.entries().stream()
-            .flatMap(TargetCloud::primitives)
-            .noneMatch(Addresses::isAddress)) {
+        && layout.entries().stream().flatMap(Entry::primitives).noneMatch(Addresses::isAddress)) {
       remarks.note(
           0,
           "the cluster has no address",

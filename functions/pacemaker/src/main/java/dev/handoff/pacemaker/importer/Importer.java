@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.importer;
 
 import dev.handoff.pacemaker.cib.ConfigurationReader;
+import dev.handoff.pacemaker.cib.XmlTree;
 import dev.handoff.pacemaker.crm.CrmReader;
 import dev.handoff.pacemaker.keepalived.ConfReader;
 import dev.handoff.pacemaker.keepalived.Source;
@@ -105,7 +106,7 @@ public final class Importer {
       throw new Malformed(0, 0, "empty");
     }
     if (lines.getFirst().startsWith("<")) {
-      return ConfigurationReader.read(text.getBytes(StandardCharsets.UTF_8));
+      return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
     }
     for (String line : lines) {
       if (PcsReader.begins(line)) {

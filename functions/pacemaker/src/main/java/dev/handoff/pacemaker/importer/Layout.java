@@ -13,12 +13,12 @@ import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The resources and constraints during regrouping. Sets are expanded into pairs. */
@@ -34,10 +34,15 @@ final class Layout {
   Layout(Configuration from, Remarks remarks) throws Malformed {
     entries = new ArrayList<>(from.resources());
     for (ConfiguredConstraint constraint : from.constraints()) {
-      constraints.addAll(
-          constraint instanceof OfSets sets
-              ? new Sets(sets, remarks).pairs()
-              : List.of(constraint));
+      try {
+        if (constraint.settings().get("rsc-pattern") != null) {
+          throw new UnsupportedFeature(
+              "name patterns are not supported: write a location for each group");
+        }
+        constraints.addAll(constraint.expanded());
+      } catch (UnsupportedFeature e) {
+        remarks.about(constraint.ends().getLast()).leftOut(constraint, e.reason());
+      }
       if (constraints.size() > MAX_PAIRS) {
         throw new Malformed(
             constraint.line(), 0, "constraints that bind more than " + MAX_PAIRS + " pairs");
@@ -76,21 +81,11 @@ final class Layout {
     if (entry instanceof Clone clone) {
       ids.add(clone.of().id());
     }
-    TargetCloud.primitives(entry).forEach(member -> ids.add(member.id()));
+    entry.primitives().forEach(member -> ids.add(member.id()));
     return ids;
   }
 
-  /** Returns the resources of a constraint, the dependent one first. */
-  static List<String> ends(ConfiguredConstraint constraint) {
-    return switch (constraint) {
-      case Location l -> List.of(l.resource());
-      case Colocation c -> List.of(c.resource(), c.with());
-      case Order o -> List.of(o.then(), o.first());
-      case OfSets s -> s.sets().stream().flatMap(set -> set.members().stream()).toList();
-    };
-  }
-
-  /** Returns whether the first of its {@link #ends} cannot run without the second. */
+  /** Returns whether the first of its ends cannot run without the second. */
   static boolean isMandatory(ConfiguredConstraint constraint) {
     Settings settings = constraint.settings();
     String score = settings.value("score", "");
@@ -105,32 +100,9 @@ final class Layout {
     };
   }
 
-  /** Describes a constraint for messages. */
-  static String describe(ConfiguredConstraint constraint) {
-    String what =
-        switch (constraint) {
-          case Location l -> "location of " + l.resource();
-          case Colocation c -> "colocation of " + c.resource() + " with " + c.with();
-          case Order o -> "order of " + o.first() + " then " + o.then();
-          case OfSets _ -> "constraint of sets";
-        };
-    return constraint.id().isEmpty() ? what : what + " (" + constraint.id() + ")";
-  }
-
   /** Replaces one resource with another in all constraints. */
   void redirect(String from, String to) {
-    UnaryOperator<String> id = name -> name.equals(from) ? to : name;
-    constraints.replaceAll(constraint ->
-        switch (constraint) {
-          case Location l ->
-              new Location(l.id(), l.line(), id.apply(l.resource()), l.where(), l.settings());
-          case Colocation c ->
-              new Colocation(
-                  c.id(), c.line(), id.apply(c.resource()), id.apply(c.with()), c.settings());
-          case Order o ->
-              new Order(o.id(), o.line(), id.apply(o.first()), id.apply(o.then()), o.settings());
-          case OfSets s -> s;
-        });
+    constraints.replaceAll(constraint -> constraint.renamed(id -> id.equals(from) ? to : id));
   }
 
   /**

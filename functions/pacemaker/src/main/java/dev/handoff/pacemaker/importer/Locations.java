@@ -8,7 +8,8 @@ import dev.handoff.pacemaker.model.Configuration;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Location;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Where;
 import dev.handoff.pacemaker.model.Malformed;
-import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.placement.AttributeCondition;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ final class Locations {
   private final Set<String> attributes = new HashSet<>(Set.of("#uname"));
 
   Locations(Conversion conversion, Set<String> published) {
-    fromPcs = conversion.from().source().equals(Configuration.PCS);
+    fromPcs = conversion.from().source() == Configuration.Format.PCS;
     attributes.addAll(published);
     conversion
         .from()
@@ -38,62 +39,61 @@ final class Locations {
     this.remarks = conversion.findings();
   }
 
-  /** Returns one line of YAML, or null if the location is left out. */
-  @Nullable String line(Location location) throws Malformed {
-    String what = Layout.describe(location);
-    Named group = names.of(location.resource());
-    if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
-      reportManual(location, what, group);
-      return null;
-    }
-    if (group == null) {
-      String why = "the spec has no group or service '" + location.resource() + "'";
-      remarks.leftOut(location.line(), what, why);
-      return null;
-    }
-    ConsumableSettings remaining = new ConsumableSettings(what, location.settings());
-    Setting scoreSetting = remaining.take("score");
-    Score score = scoreSetting == null ? Score.ZERO : SettingValues.score(what, scoreSetting);
-    Setting role = remaining.take("role");
-    Setting byAttribute = remaining.takeFirst("score-attribute", "score-attribute-mangled");
-    if (role != null && !role.value().equalsIgnoreCase("Started")) {
-      remarks.leftOut(
-          location.line(), what, "there are no roles: " + Quoting.shortened(role.value()));
-      return null;
-    }
-    if (byAttribute != null) {
-      remarks.leftOut(
-          location.line(),
-          what,
+  /** Returns one line of YAML. */
+  String line(Location location, Named group) throws Malformed, UnsupportedFeature {
+    ConsumableSettings remaining =
+        new ConsumableSettings(location.describe(), location.settings().without("score", "role"));
+    if (remaining.takeFirst("score-attribute", "score-attribute-mangled") != null) {
+      throw new UnsupportedFeature(
           "score-attribute: a score is a number; write one rule for each value of the attribute");
-      return null;
     }
     remaining.reportRest(remarks, name -> "a location has a node or a rule, and a score");
-    String where = where(location, what);
-    return where == null
-        ? null
-        : "{type: location, group: %s, %s, score: %s}"
-            .formatted(Quoting.yaml(group.name()), where, score);
+    Score score = location.score();
+    return "{type: location, group: %s, %s, score: %s}"
+        .formatted(Quoting.yaml(group.name()), where(location), score);
   }
 
-  private @Nullable String where(Location location, String what) {
+  private String where(Location location) throws UnsupportedFeature {
+    switch (location.where()) {
+      case Where.On(String id) -> {
+        String node = names.node(id);
+        if (node != null) {
+          return "node: " + Quoting.yaml(node);
+        }
+        throw new UnsupportedFeature("unknown node " + Quoting.shortened(id));
+      }
+      case Where.By(Rule rule) -> {
+        AttributeCondition.in(rule).forEach(test -> checkAttribute(test.attribute(), location));
+        String text = written(rule);
+        if (text != null) {
+          return "rule: " + Quoting.quoted(text);
+        }
+        throw new UnsupportedFeature("its rule cannot be written in a spec");
+      }
+    }
+  }
+
+  /** Refuses a location that a manual move or ban has left, and names the command for it. */
+  void refuseManual(Location location) throws UnsupportedFeature {
+    if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
+      String verb = location.id().startsWith("cli-prefer-") ? "move" : "ban";
+      Named named = names.of(location.resource());
+      String group = named != null ? named.group() : location.resource();
+      String command =
+          String.join(" ", "handoff", verb, group, nodes(location).findFirst().orElse("")).strip();
+      throw new UnsupportedFeature("left by a manual move or ban; to keep it, run: " + command);
+    }
+  }
+
+  /** Returns the nodes that a location names, directly or in its rule. */
+  static Stream<String> nodes(Location location) {
     return switch (location.where()) {
-      case Where.On on -> {
-        String node = names.node(on.node());
-        if (node == null) {
-          String why = "unknown node " + Quoting.shortened(on.node());
-          remarks.leftOut(location.line(), what, why);
-        }
-        yield node == null ? null : "node: " + Quoting.yaml(node);
-      }
-      case Where.By by -> {
-        String rule = written(by.rule());
-        tests(by.rule()).forEach(test -> checkAttribute(test, location));
-        if (rule == null) {
-          remarks.leftOut(location.line(), what, "its rule cannot be written in a spec");
-        }
-        yield rule == null ? null : "rule: " + Quoting.quoted(rule);
-      }
+      case Where.On(String node) -> Stream.of(node);
+      case Where.By(Rule rule) ->
+          AttributeCondition.in(rule)
+              .filter(test -> test.attribute().equals("#uname"))
+              .flatMap(
+                  t -> t.rule() instanceof Rule.Compare c ? Stream.of(c.value()) : Stream.empty());
     };
   }
 
@@ -110,55 +110,8 @@ final class Locations {
         : null;
   }
 
-  private void reportManual(Location location, String what, @Nullable Named group) {
-    String node =
-        switch (location.where()) {
-          case Where.On on -> on.node();
-          case Where.By by -> nodeOf(by.rule());
-        };
-    String verb = location.id().startsWith("cli-prefer-") ? "move" : "ban";
-    String command =
-        "handoff %s %s %s"
-            .formatted(verb, group == null ? location.resource() : group.group(), node)
-            .strip();
-    remarks.leftOut(
-        location.line(), what, "left by a manual move or ban; to keep it, run: " + command);
-  }
-
-  /** Returns the node of a rule written by {@code crm_resource --lifetime}; empty if none. */
-  private static String nodeOf(Rule rule) {
-    return switch (rule) {
-      case Rule.Compare(var attribute, var operator, var value, var type)
-          when attribute.equals("#uname") ->
-          value;
-      case Rule.All all ->
-          all.rules().stream()
-              .map(Locations::nodeOf)
-              .filter(n -> !n.isEmpty())
-              .findFirst()
-              .orElse("");
-      default -> "";
-    };
-  }
-
-  /** Returns the leaf tests of a rule. */
-  static Stream<Rule> tests(Rule rule) {
-    return switch (rule) {
-      case Rule.All all -> all.rules().stream().flatMap(Locations::tests);
-      case Rule.Any any -> any.rules().stream().flatMap(Locations::tests);
-      default -> Stream.of(rule);
-    };
-  }
-
   /** Reports, once per attribute, that a rule tests it but nothing in the spec sets it. */
-  private void checkAttribute(Rule test, Location location) {
-    String attribute =
-        switch (test) {
-          case Rule.Compare c -> c.attribute();
-          case Rule.Defined d -> d.attribute();
-          case Rule.NotDefined d -> d.attribute();
-          default -> "#uname";
-        };
+  private void checkAttribute(String attribute, Location location) {
     if (attributes.add(attribute)) {
       remarks.leftOut(
           location.line(),

@@ -1,20 +1,18 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.spec.Score;
-import dev.handoff.pacemaker.cib.Values;
 import dev.handoff.pacemaker.importer.SettingValues.Range;
+import dev.handoff.pacemaker.model.EffectiveMeta;
 import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Converts meta-attributes into group fields, and into member fields where a member differs. */
 final class MetaAttributes {
@@ -25,11 +23,13 @@ final class MetaAttributes {
       Set.of("priority", "target-role", "is-managed", "maintenance");
 
   private final Remarks remarks;
-  private final Settings defaults;
+  private final EffectiveMeta defaults;
 
   MetaAttributes(Conversion conversion) {
     this.remarks = conversion.findings();
-    this.defaults = withObsolete(conversion.from().defaults().meta(), conversion);
+    this.defaults =
+        new EffectiveMeta(
+            "rsc_defaults", withObsolete(conversion.from().defaults().meta(), conversion));
   }
 
   /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
@@ -49,12 +49,12 @@ final class MetaAttributes {
 
   /** Returns the fields under {@code defaults} and reports the rest. */
   List<Field> defaults() throws Malformed {
-    ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults);
+    ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults.settings());
     List<Field> fields = new ArrayList<>();
     for (String name : PLACEMENT_OPTIONS) {
       Setting setting = remaining.take(name);
       if (setting != null && !Values.isDefault(setting.value())) {
-        fields.add(Field.of(name, value(name, "rsc_defaults", setting)));
+        fields.add(Field.of(name, value(name, defaults)));
       }
     }
     STATES.forEach(remaining::take);
@@ -81,10 +81,16 @@ final class MetaAttributes {
     Map<String, List<Field>> differing = new LinkedHashMap<>();
     members.forEach(member -> differing.put(member.id(), new ArrayList<>()));
     boolean lone = members.size() == 1 && members.getFirst().id().equals(id);
-    Settings group = lone ? members.getFirst().meta() : own;
-    states(id, group, fields);
+    EffectiveMeta group =
+        lone
+            ? defaults.of(members.getFirst())
+            : new EffectiveMeta(id, own.orElse(defaults.settings()));
+    if (group.score("priority").value() != 0) {
+      fields.add(Field.of("priority", Integer.toString(group.score("priority").value())));
+    }
+    states(group, new EffectiveMeta("", Settings.NONE), fields);
     for (String name : PLACEMENT_OPTIONS) {
-      addPlacementOption(name, id, group, members, fields, differing);
+      addPlacementOption(name, group, members, fields, differing);
     }
     ConsumableSettings rest = new ConsumableSettings(id, own);
     takeKnown(rest);
@@ -94,9 +100,10 @@ final class MetaAttributes {
       ConsumableSettings remaining = new ConsumableSettings(member.id(), member.meta());
       List<Field> ofMember = differing.getOrDefault(member.id(), List.of());
       if (!lone) {
-        memberStates(id, member, group, ofMember);
+        states(group.of(member), group, ofMember);
+        memberScores(group.of(member), group, own, ofMember);
       }
-      if (isFalse(member.id() + ": critical", effective("critical", member.meta(), group))) {
+      if (!group.of(member).isCritical()) {
         ofMember.add(Field.of("critical", "false"));
       }
       takeKnown(remaining);
@@ -125,98 +132,10 @@ final class MetaAttributes {
     };
   }
 
-  private @Nullable Setting effective(String name, Settings... nearest) {
-    for (Settings settings : nearest) {
-      Setting setting = settings.get(name);
-      if (setting != null) {
-        return setting;
-      }
-    }
-    return defaults.get(name);
-  }
-
-  private void states(String id, Settings group, List<Field> fields) throws Malformed {
-    Setting priority = effective("priority", group);
-    if (priority != null && !Values.isDefault(priority.value())) {
-      int value = SettingValues.score(id + ": priority", priority).value();
-      if (value != 0) {
-        fields.add(Field.of("priority", Integer.toString(value)));
-      }
-    }
-    if (isStopped(id, effective("target-role", group))) {
-      fields.add(Field.of("target-role", "stopped"));
-    }
-    if (!isManaged(id, group)) {
-      fields.add(Field.of("managed", "false"));
-    }
-  }
-
-  private boolean isManaged(String id, Settings... nearest) throws Malformed {
-    Setting managed = effective("is-managed", nearest);
-    Setting maintenance = effective("maintenance", nearest);
-    boolean wanted =
-        managed == null
-            || Values.isDefault(managed.value())
-            || SettingValues.parseBoolean(id + ": is-managed", managed);
-    return wanted
-        && (maintenance == null || !SettingValues.parseBoolean(id + ": maintenance", maintenance));
-  }
-
-  private boolean isStopped(String id, @Nullable Setting role) throws Malformed {
-    if (role == null) {
-      return false;
-    }
-    return switch (role.value().toLowerCase(Locale.ROOT)) {
-      case "stopped" -> true;
-      case "started", "#default", "default" -> false;
-      case "promoted", "unpromoted", "master", "slave" -> {
-        remarks.leftOut(role.line(), id + ": target-role=" + role.value(), "there are no roles");
-        yield false;
-      }
-      default ->
-          throw new Malformed(
-              role.line(), 0, id + ": unknown target-role " + Quoting.shortened(role.value()));
-    };
-  }
-
-  /** Adds the states in which a member differs from its group. */
-  private void memberStates(String id, Primitive member, Settings group, List<Field> fields)
-      throws Malformed {
-    boolean stopped = isStopped(member.id(), effective("target-role", member.meta(), group));
-    if (stopped != isStopped(id, effective("target-role", group))) {
-      fields.add(Field.of("target-role", stopped ? "stopped" : "started"));
-    }
-    boolean managed = isManaged(member.id(), member.meta(), group);
-    if (managed != isManaged(id, group)) {
-      fields.add(Field.of("managed", Boolean.toString(managed)));
-      if (managed && (group.get("is-managed") != null || group.isTrue("maintenance"))) {
-        // Pacemaker pins an unmanaged group to its node, including the members that are managed.
-        fields.removeIf(field -> field.key().equals("resource-stickiness"));
-        fields.add(Field.of("resource-stickiness", "INFINITY"));
-      }
-    }
-    Setting priority = member.meta().get("priority");
-    if (priority != null
-        && SettingValues.score(member.id() + ": priority", priority).value() != 0
-        && !priority.value().equals(group.value("priority", ""))) {
-      remarks.leftOut(
-          priority.line(),
-          member.id() + ": priority=" + priority.value(),
-          "only groups have priorities");
-    }
-  }
-
-  private static boolean isFalse(String what, @Nullable Setting setting) throws Malformed {
-    return setting != null
-        && !Values.isDefault(setting.value())
-        && !SettingValues.parseBoolean(what, setting);
-  }
-
   /** Sets a value on the group if all members share it, otherwise on those that differ. */
   private void addPlacementOption(
       String name,
-      String id,
-      Settings group,
+      EffectiveMeta group,
       List<Primitive> members,
       List<Field> fields,
       Map<String, List<Field>> differing)
@@ -228,16 +147,15 @@ final class MetaAttributes {
     List<Primitive> relevant = counted.isEmpty() ? members : counted;
     Set<String> values = new LinkedHashSet<>();
     for (Primitive member : relevant) {
-      values.add(value(name, member.id(), effective(name, member.meta(), group)));
+      values.add(value(name, group.of(member)));
     }
-    String ofGroup =
-        values.size() == 1 ? values.iterator().next() : value(name, id, effective(name, group));
-    if (!ofGroup.equals(value(name, "rsc_defaults", defaults.get(name)))) {
+    String ofGroup = values.size() == 1 ? values.iterator().next() : value(name, group);
+    if (!ofGroup.equals(value(name, defaults))) {
       fields.add(Field.of(name, ofGroup));
     }
     for (Primitive member : members) {
       Setting own = member.meta().get(name);
-      String ofMember = value(name, member.id(), effective(name, member.meta(), group));
+      String ofMember = value(name, group.of(member));
       if (ofMember.equals(ofGroup)) {
         continue;
       }
@@ -252,22 +170,51 @@ final class MetaAttributes {
     }
   }
 
+  /** Adds the states that differ from those that the spec would inherit. */
+  private void states(EffectiveMeta meta, EffectiveMeta inherited, List<Field> fields)
+      throws Malformed {
+    Setting role = meta.get("target-role");
+    if (meta.hasCloneRole() && role != null) {
+      remarks.leftOut(
+          role.line(), meta.id() + ": target-role=" + role.value(), "there are no roles");
+    }
+    if (meta.isStopped() != inherited.isStopped()) {
+      fields.add(Field.of("target-role", meta.isStopped() ? "stopped" : "started"));
+    }
+    if (meta.isManaged() != inherited.isManaged()) {
+      fields.add(Field.of("managed", Boolean.toString(meta.isManaged())));
+    }
+  }
+
+  private void memberScores(
+      EffectiveMeta member, EffectiveMeta group, Settings own, List<Field> fields)
+      throws Malformed {
+    if (member.isManaged() && !new EffectiveMeta(group.id(), own).isManaged()) {
+      // Pacemaker pins an unmanaged group to its node, including the members that are managed.
+      fields.removeIf(field -> field.key().equals("resource-stickiness"));
+      fields.add(Field.of("resource-stickiness", "INFINITY"));
+    }
+    Setting priority = member.get("priority");
+    if (priority != null
+        && member.score("priority").value() != 0
+        && !member.score("priority").equals(group.score("priority"))) {
+      remarks.leftOut(
+          priority.line(),
+          member.id() + ": priority=" + priority.value(),
+          "only groups have priorities");
+    }
+  }
+
   /** Formats a value for the spec. Uses Pacemaker's default if it is not set. */
-  private String value(String name, String owner, @Nullable Setting setting) throws Malformed {
-    boolean absent = setting == null || Values.isDefault(setting.value());
-    String what = owner + ": " + name;
+  private String value(String name, EffectiveMeta meta) throws Malformed {
+    Setting setting = meta.get(name);
     return switch (name) {
-      case "resource-stickiness" ->
-          absent || setting == null ? "0" : SettingValues.score(what, setting).toString();
-      case "migration-threshold" -> {
-        Score threshold =
-            absent || setting == null ? Score.INFINITY : SettingValues.score(what, setting);
-        yield (threshold.value() < 0 ? new Score(1) : threshold).toString();
-      }
+      case "resource-stickiness" -> meta.score(name).toString();
+      case "migration-threshold" -> meta.threshold().toString();
       default ->
-          absent || setting == null
-              ? "0s"
-              : SettingValues.within(Range.OF_FORGIVING, what, setting, remarks);
+          setting != null
+              ? SettingValues.within(Range.OF_FORGIVING, meta.id() + ": " + name, setting, remarks)
+              : "0s";
     };
   }
 }

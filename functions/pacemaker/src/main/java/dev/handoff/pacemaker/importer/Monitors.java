@@ -8,6 +8,7 @@ import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class Monitors {
           "there are no roles");
       return null;
     }
-    if (enabled != null && !SettingValues.parseBoolean(what + " enabled", enabled)) {
+    if (enabled != null && !Values.bool(what + " enabled", enabled)) {
       remarks.operationNotNeeded(primitive.id(), "disabled monitor");
       return null;
     }

@@ -1,20 +1,18 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.spec.Rule;
 import dev.handoff.events.yaml.Forms;
 import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Location;
-import dev.handoff.pacemaker.model.ConfiguredConstraint.Where;
 import dev.handoff.pacemaker.model.Entry.Node;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Converts the nodes. The operator must fill in their machines. */
 final class Nodes {
@@ -54,18 +52,9 @@ final class Nodes {
     Map<String, Node> named = new LinkedHashMap<>();
     for (ConfiguredConstraint constraint : conversion.from().constraints()) {
       if (constraint instanceof Location location) {
-        Stream<String> names =
-            switch (location.where()) {
-              case Where.On on -> Stream.of(on.node());
-              case Where.By by ->
-                  Locations.tests(by.rule())
-                      .flatMap(test ->
-                          test instanceof Rule.Compare c && c.attribute().equals("#uname")
-                              ? Stream.of(c.value())
-                              : Stream.<String>empty());
-            };
-        names.forEach(
-            name -> named.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
+        Locations.nodes(location)
+            .forEach(
+                name -> named.putIfAbsent(name, new Node(name, location.line(), Settings.NONE)));
       }
     }
     for (int i = 1; named.size() < 2; i++) {
@@ -97,7 +86,7 @@ final class Nodes {
   }
 
   private void state(Node node, String name, String what, Setting setting) throws Malformed {
-    if (SettingValues.parseBoolean("node " + node.name() + ": " + name, setting)) {
+    if (Values.bool("node " + node.name() + ": " + name, setting)) {
       remarks.leftOut(
           setting.line(),
           what,

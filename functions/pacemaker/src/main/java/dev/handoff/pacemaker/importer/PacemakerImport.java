@@ -4,6 +4,7 @@ import dev.handoff.pacemaker.model.Configuration;
 import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.IgnoredSetting;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Malformed;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,14 +78,14 @@ final class PacemakerImport {
       remarks
           .about(unread.subject())
           .add(
-              unread.needed() ? Remark.Kind.LEFT_OUT : Remark.Kind.NOT_NEEDED,
+              unread.effect() != Effect.NONE ? Remark.Kind.LEFT_OUT : Remark.Kind.NOT_NEEDED,
               unread.line(),
               unread.what(),
               unread.why());
     }
     remarks.about("");
     from.resources().stream()
-        .flatMap(TargetCloud::primitives)
+        .flatMap(Entry::primitives)
         .filter(p -> p.agent().standard().matches("ocf|stonith"))
         .forEach(p ->
             remarks.unsupportedCloud(p.line(), p.id() + " (" + p.agent() + ")", p.agent().type()));

@@ -9,6 +9,7 @@ import dev.handoff.pacemaker.model.Entry.Operation;
 import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,7 +83,7 @@ final class Probes {
     if (setting == null) {
       return "1";
     }
-    int value = SettingValues.score(ping.id() + ": multiplier", setting).value();
+    int value = Values.score(ping.id() + ": multiplier", setting).value();
     if (value < 1) {
       remarks.changed(setting.line(), ping.id() + ": multiplier=" + setting.value(), "at least 1");
     }
@@ -97,7 +98,7 @@ final class Probes {
       return;
     }
     String what = ping.id() + ": attempts";
-    int requested = SettingValues.score(what, setting).value();
+    int requested = Values.score(what, setting).value();
     int clamped = Math.clamp(requested, 1, MAX_ATTEMPTS);
     if (clamped != requested) {
       remarks.changed(setting.line(), what + "=" + setting.value(), "from 1 to " + MAX_ATTEMPTS);

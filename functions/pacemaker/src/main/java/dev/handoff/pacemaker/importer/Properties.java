@@ -2,9 +2,11 @@ package dev.handoff.pacemaker.importer;
 
 import dev.handoff.events.yaml.Forms;
 import dev.handoff.pacemaker.model.ClusterProperties;
+import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.util.List;
 import java.util.Map;
 
@@ -60,11 +62,11 @@ final class Properties {
       fields.add(Field.of("fence", "stop"));
     }
     Setting symmetric = remaining.take("symmetric-cluster");
-    if (symmetric != null && !SettingValues.parseBoolean("symmetric-cluster", symmetric)) {
+    if (symmetric != null && !Values.bool("symmetric-cluster", symmetric)) {
       fields.add(Field.of("symmetric-cluster", "false"));
     }
     Setting stopAll = remaining.take("stop-all-resources");
-    if (stopAll != null && SettingValues.parseBoolean("stop-all-resources", stopAll)) {
+    if (stopAll != null && Values.bool("stop-all-resources", stopAll)) {
       fields.add(Field.of("stop-all-resources", "true"));
     }
     quorum();
@@ -82,7 +84,7 @@ final class Properties {
   /** Returns the fields for {@code defaults}, which apply to every resource. */
   List<Field> defaults() throws Malformed {
     Setting fatal = remaining.take("start-failure-is-fatal");
-    return fatal != null && !SettingValues.parseBoolean("start-failure-is-fatal", fatal)
+    return fatal != null && !Values.bool("start-failure-is-fatal", fatal)
         ? List.of(Field.of("start-failure-is-fatal", "false"))
         : List.of();
   }
@@ -101,10 +103,10 @@ final class Properties {
     remaining.take("stonith-enabled");
     List<Primitive> devices =
         conversion.from().resources().stream()
-            .flatMap(TargetCloud::primitives)
+            .flatMap(Entry::primitives)
             .filter(p -> p.agent().standard().equalsIgnoreCase("stonith"))
             .toList();
-    boolean wanted = enabled == null || SettingValues.parseBoolean("stonith-enabled", enabled);
+    boolean wanted = enabled == null || Values.bool("stonith-enabled", enabled);
     if (wanted && devices.isEmpty() && enabled != null) {
       remarks.leftOut(
           enabled.line(),
@@ -141,7 +143,7 @@ final class Properties {
 
   private void states() throws Malformed {
     Setting maintenance = remaining.take("maintenance-mode");
-    if (maintenance != null && SettingValues.parseBoolean("maintenance-mode", maintenance)) {
+    if (maintenance != null && Values.bool("maintenance-mode", maintenance)) {
       remarks.leftOut(
           maintenance.line(),
           "property: maintenance-mode=true",

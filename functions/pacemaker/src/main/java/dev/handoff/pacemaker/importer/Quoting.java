@@ -2,16 +2,15 @@ package dev.handoff.pacemaker.importer;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.Yaml;
 
 /** Formats configuration text for messages and YAML. */
 final class Quoting {
 
   private static final int MAX_LENGTH = 80;
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
-  private static final Pattern PLAIN =
-      Pattern.compile("[A-Za-z/][A-Za-z0-9_./@+-]*(:[A-Za-z0-9_./@+-]+)*");
-  private static final Pattern YAML_KEYWORD =
-      Pattern.compile("(?i)(y|n|yes|no|true|false|on|off|null)");
 
   private Quoting() {}
 
@@ -30,32 +29,23 @@ final class Quoting {
 
   /** Returns a YAML scalar, quoted if needed. */
   static String yaml(String text) {
-    boolean plain = PLAIN.matcher(text).matches() && !YAML_KEYWORD.matcher(text).matches();
-    return plain ? text : quoted(text);
+    // SnakeYAML does not know the numbers of YAML 1.2, nor that the result may stand in braces.
+    boolean word = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
+    return word && dump(text, ScalarStyle.PLAIN).equals(text) ? text : quoted(text);
   }
 
-  /** Adds double quotes and escapes all characters that are not plainly visible. */
+  /** Returns a YAML scalar in double quotes, on one line. */
   static String quoted(String text) {
-    StringBuilder quoted = new StringBuilder("\"");
-    text.codePoints()
-        .forEach(c -> {
-          switch (c) {
-            case '"', '\\' -> quoted.append('\\').appendCodePoint(c);
-            case '\n' -> quoted.append("\\n");
-            case '\t' -> quoted.append("\\t");
-            default -> {
-              boolean visible = (c >= ' ' && c < 0x7f) || Character.isLetterOrDigit(c);
-              if (visible) {
-                quoted.appendCodePoint(c);
-              } else if (c <= 0xffff) {
-                quoted.append("\\u%04x".formatted(c));
-              } else {
-                quoted.append("\\U%08x".formatted(c));
-              }
-            }
-          }
-        });
-    return quoted.append('"').toString();
+    return dump(text, ScalarStyle.DOUBLE_QUOTED);
+  }
+
+  private static String dump(String text, ScalarStyle style) {
+    DumperOptions options = new DumperOptions();
+    options.setDefaultScalarStyle(style);
+    options.setSplitLines(false);
+    options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+    options.setAllowUnicode(oneLine(text).equals(text));
+    return new Yaml(options).dump(text).strip();
   }
 
   /** Replaces characters that would end a YAML comment or control a terminal. */

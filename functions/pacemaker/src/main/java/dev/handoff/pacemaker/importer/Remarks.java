@@ -2,6 +2,7 @@ package dev.handoff.pacemaker.importer;
 
 import dev.handoff.pacemaker.importer.Remark.Kind;
 import dev.handoff.pacemaker.keepalived.Directive;
+import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.Malformed;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,12 +51,20 @@ final class Remarks {
     add(Kind.LEFT_OUT, line, what, why);
   }
 
+  void leftOut(ConfiguredConstraint constraint, String why) {
+    leftOut(constraint.line(), constraint.describe(), why);
+  }
+
   void changed(int line, String what, String why) {
     add(Kind.CHANGED, line, what, why);
   }
 
   void notNeeded(int line, String what, String why) {
     add(Kind.NOT_NEEDED, line, what, why);
+  }
+
+  void notNeeded(ConfiguredConstraint constraint, String why) {
+    notNeeded(constraint.line(), constraint.describe(), why);
   }
 
   void note(int line, String what, String why) {

@@ -1,11 +1,9 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.spec.Score;
 import dev.handoff.events.text.Durations;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -14,43 +12,19 @@ final class SettingValues {
 
   private SettingValues() {}
 
-  static Score score(String what, Setting setting) throws Malformed {
-    try {
-      return Values.score(what, setting.value());
-    } catch (InvalidCib e) {
-      throw malformed(setting, e);
-    }
-  }
-
-  static boolean parseBoolean(String what, Setting setting) throws Malformed {
-    try {
-      return Values.bool(what, setting.value(), false);
-    } catch (InvalidCib e) {
-      throw malformed(setting, e);
-    }
-  }
-
   static Duration interval(String what, Setting setting, Remarks remarks) throws Malformed {
-    try {
-      Duration interval = Values.interval(what, setting.value());
-      if (interval.isNegative() || interval.toDays() > 36_500) {
-        throw new Malformed(setting.line(), 0, what + ": must be from 0 to 36500 days");
-      }
-      if (!Values.isExactInterval(setting.value())) {
-        remarks.changed(
-            setting.line(),
-            what + "=" + Quoting.shortened(setting.value()),
-            "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
-                .formatted(Durations.format(interval)));
-      }
-      return interval;
-    } catch (InvalidCib e) {
-      throw malformed(setting, e);
+    Duration interval = Values.interval(what, setting);
+    if (interval.isNegative() || interval.toDays() > 36_500) {
+      throw new Malformed(setting.line(), 0, what + ": must be from 0 to 36500 days");
     }
-  }
-
-  private static Malformed malformed(Setting setting, InvalidCib e) {
-    return new Malformed(setting.line(), 0, Quoting.shortened(String.valueOf(e.getMessage())));
+    if (!Values.isExactInterval(setting.value())) {
+      remarks.changed(
+          setting.line(),
+          what + "=" + Quoting.shortened(setting.value()),
+          "Pacemaker reads this as %s, and so does the import; correct the spec if you meant something else"
+              .formatted(Durations.format(interval)));
+    }
+    return interval;
   }
 
   /** Clamps an interval to the range and formats it for the spec. */

@@ -1,10 +1,8 @@
 package dev.handoff.pacemaker.importer;
 
 import dev.handoff.pacemaker.model.Entry;
-import dev.handoff.pacemaker.model.Entry.Primitive;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cloud that placeholders are written for. */
@@ -16,7 +14,7 @@ public enum TargetCloud {
   static TargetCloud of(List<Entry> resources) {
     boolean oci =
         resources.stream()
-            .flatMap(TargetCloud::primitives)
+            .flatMap(Entry::primitives)
             .anyMatch(p -> p.agent().type().toLowerCase(Locale.ROOT).startsWith("oci"));
     return oci ? OCI : AWS;
   }
@@ -32,14 +30,6 @@ public enum TargetCloud {
       case "hcloud" -> "Hetzner Cloud";
       case "doctl" -> "DigitalOcean";
       default -> null;
-    };
-  }
-
-  static Stream<Primitive> primitives(Entry entry) {
-    return switch (entry) {
-      case Primitive primitive -> Stream.of(primitive);
-      case Entry.Group group -> group.members().stream();
-      case Entry.Clone clone -> primitives(clone.of());
     };
   }
 

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Pacemaker cluster configuration.
  *
- * @param source the input format, for messages: {@code CIB XML}, {@code crm configure show} …
+ * @param source the input format
  * @param clusterName null if the input has none
  * @param unread everything in the input that the other components do not hold
  */
 public record Configuration(
-    String source,
+    Format source,
     @Nullable String clusterName,
     List<Node> nodes,
     List<Entry> resources,
@@ -20,11 +20,14 @@ public record Configuration(
     List<ConfiguredConstraint> constraints,
     List<IgnoredSetting> unread) {
 
-  /** The source that preserves definition order. */
-  public static final String CIB = "CIB XML";
-
-  /** The source that may lack node attributes. */
-  public static final String PCS = "pcs config";
+  /**
+   * An input format. Only a CIB keeps the order of definition, and pcs may omit node attributes.
+   */
+  public enum Format {
+    CIB,
+    CRM,
+    PCS
+  }
 
   /**
    * Cluster-wide defaults.

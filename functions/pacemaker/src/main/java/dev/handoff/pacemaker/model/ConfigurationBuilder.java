@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.model;
 
 import dev.handoff.pacemaker.model.Entry.Node;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +17,7 @@ public final class ConfigurationBuilder {
   /** No real cluster has more items of one kind. More means an attack or the wrong file. */
   private static final int MAX_ITEMS = 2_000;
 
-  private final String source;
+  private final Configuration.Format source;
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<String, Entry> resources = new LinkedHashMap<>();
   private final List<ConfiguredConstraint> constraints = new ArrayList<>();
@@ -32,7 +33,7 @@ public final class ConfigurationBuilder {
     PROPERTIES
   }
 
-  public ConfigurationBuilder(String source) {
+  public ConfigurationBuilder(Configuration.Format source) {
     this.source = source;
   }
 
@@ -74,29 +75,31 @@ public final class ConfigurationBuilder {
     subject = id;
   }
 
-  /** Records a part that is lost. */
+  /** Records a lost part that may affect placement. */
   public void unread(int line, String what, String why) throws Malformed {
-    add(new IgnoredSetting(line, what, why, subject, true));
+    ignored(Effect.PLACEMENT, line, what, why);
   }
 
   /** Records a part that has no effect on the imported cluster. */
   public void notNeeded(int line, String what, String why) throws Malformed {
-    add(new IgnoredSetting(line, what, why, subject, false));
+    ignored(Effect.NONE, line, what, why);
   }
 
   /**
    * Records settings that apply only where a rule holds. Values may be secret and are not named.
    */
-  public void conditional(int line, Collection<String> names) throws Malformed {
-    unread(
+  public void conditional(Effect effect, int line, Collection<String> names) throws Malformed {
+    ignored(
+        effect,
         line,
         (subject.isEmpty() ? "" : subject + ": ") + String.join(", ", new TreeSet<>(names)),
         "set by a rule, but the settings of a spec apply always and on every node");
   }
 
-  private void add(IgnoredSetting part) throws Malformed {
-    unread.add(part);
-    refuseTooMany(unread.size(), "unsupported settings", part.line());
+  /** Records a part that the model does not hold. */
+  public void ignored(Effect effect, int line, String what, String why) throws Malformed {
+    unread.add(new IgnoredSetting(line, what, why, subject, effect));
+    refuseTooMany(unread.size(), "unsupported settings", line);
   }
 
   /** Adds cluster-wide settings. The first value for a name wins. */

@@ -1,7 +1,7 @@
 package dev.handoff.pacemaker.model;
 
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** An entry in the resources section. */
 public sealed interface Entry {
@@ -11,6 +11,15 @@ public sealed interface Entry {
   int line();
 
   Settings meta();
+
+  /** Returns the primitives in this entry, in order. */
+  default Stream<Primitive> primitives() {
+    return switch (this) {
+      case Primitive primitive -> Stream.of(primitive);
+      case Group group -> group.members().stream();
+      case Clone clone -> clone.of().primitives();
+    };
+  }
 
   /** A single resource. */
   record Primitive(
@@ -26,7 +35,7 @@ public sealed interface Entry {
     }
 
     /** Returns this primitive merged with its template. */
-    public Primitive with(Template template) {
+    public Primitive with(Primitive template) {
       List<Operation> all = new java.util.ArrayList<>(operations);
       template.operations().stream()
           .filter(op -> operations.stream().noneMatch(op::isReplacedBy))
@@ -38,18 +47,6 @@ public sealed interface Entry {
           parameters.orElse(template.parameters()),
           meta.orElse(template.meta()),
           all);
-    }
-  }
-
-  /** Settings that primitives can share. */
-  record Template(Agent agent, Settings parameters, Settings meta, List<Operation> operations) {
-    public Template {
-      operations = List.copyOf(operations);
-    }
-
-    /** Creates a template from a primitive. */
-    public static Template of(Primitive shape) {
-      return new Template(shape.agent(), shape.parameters(), shape.meta(), shape.operations());
     }
   }
 
@@ -71,8 +68,13 @@ public sealed interface Entry {
    * An operation of a primitive.
    *
    * @param name {@code start}, {@code stop}, {@code monitor} …
+   * @param settings all its attributes, including its parameters
+   * @param parameters its instance attributes; only a CIB tells them apart
    */
-  record Operation(String name, int line, Settings settings) {
+  record Operation(String name, int line, Settings settings, Settings parameters) {
+    public Operation(String name, int line, Settings settings) {
+      this(name, line, settings, Settings.NONE);
+    }
 
     /** Returns whether a primitive's operation overrides this template operation. */
     boolean isReplacedBy(Operation own) {
@@ -80,18 +82,10 @@ public sealed interface Entry {
     }
 
     private String role() {
-      Settings.Setting role = settings.get("role");
-      return role == null ? "Started" : role.value();
+      return settings.value("role", "Started");
     }
   }
 
   /** A node of the cluster. */
   record Node(String name, int line, Settings attributes) {}
-
-  /** Indexes the entries by id. */
-  static Map<String, Entry> byId(List<Entry> entries) {
-    Map<String, Entry> byId = new java.util.LinkedHashMap<>();
-    entries.forEach(entry -> byId.putIfAbsent(entry.id(), entry));
-    return byId;
-  }
 }

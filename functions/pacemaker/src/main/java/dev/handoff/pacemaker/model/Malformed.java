@@ -20,6 +20,11 @@ public final class Malformed extends Exception {
     this("", line, column, message);
   }
 
+  /** Creates an error without a position. */
+  public Malformed(String message) {
+    this(0, 0, message);
+  }
+
   /** Creates an error in one of several files. An empty name means the imported file. */
   public Malformed(String file, int line, int column, String message) {
     super(message);
@@ -32,5 +37,11 @@ public final class Malformed extends Exception {
   public String describe(String file) {
     String place = line == 0 ? "" : column == 0 ? line + ":" : line + ":" + column + ":";
     return (otherFile.isEmpty() ? file : otherFile) + ":" + place + " " + getMessage();
+  }
+
+  /** Returns the message, after the position if that is known. */
+  public String describe() {
+    String place = "line " + line + (column == 0 ? "" : ", column " + column) + ": ";
+    return (line == 0 ? "" : place) + getMessage();
   }
 }

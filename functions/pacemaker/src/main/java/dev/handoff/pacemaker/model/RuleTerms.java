@@ -1,24 +1,38 @@
 package dev.handoff.pacemaker.model;
 
+import static dev.handoff.events.spec.Rule.Operator.GT;
+import static dev.handoff.events.spec.Rule.Operator.GTE;
+import static dev.handoff.events.spec.Rule.Operator.LT;
+import static dev.handoff.events.spec.Rule.Operator.LTE;
+
 import dev.handoff.events.spec.Rule;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the tests in Pacemaker's rules and applies its defaults. */
 public final class RuleTerms {
 
   private final int line;
+  private final @Nullable ZoneId zone;
 
   /** Creates a parser for the tests on this line. */
   public RuleTerms(int line) {
+    this(line, null);
+  }
+
+  /**
+   * Creates a parser that reads dates without an offset in this zone. With null it refuses them.
+   */
+  public RuleTerms(int line, @Nullable ZoneId zone) {
     this.line = line;
+    this.zone = zone;
   }
 
   /** Parses {@code defined} and {@code not_defined}; returns null for other operations. */
@@ -52,7 +66,31 @@ public final class RuleTerms {
     if (value.isEmpty()) {
       throw new UnsupportedFeature("a comparison of " + attribute + " with an empty value");
     }
-    return new Rule.Compare(attribute, operator, value, valueType);
+    Matcher whole = Values.INTEGER.matcher(value);
+    return named.equals("integer") && whole.matches()
+        ? truncated(attribute, operator, Long.parseLong(whole.group(1)))
+        : new Rule.Compare(attribute, operator, value, valueType);
+  }
+
+  /** The type {@code integer} drops fractions, so each whole number stands for a range. */
+  private static Rule truncated(String name, Rule.Operator operator, long value) {
+    return switch (operator) {
+      case LT -> value > 0 ? number(name, LT, value) : number(name, LTE, value - 1);
+      case GTE -> value > 0 ? number(name, GTE, value) : number(name, GT, value - 1);
+      case LTE -> truncated(name, LT, value + 1);
+      case GT -> truncated(name, GTE, value + 1);
+      case EQ -> new Rule.All(List.of(truncated(name, GTE, value), truncated(name, LTE, value)));
+      case NE ->
+          new Rule.Any(
+              List.of(
+                  new Rule.NotDefined(name),
+                  truncated(name, LT, value),
+                  truncated(name, GT, value)));
+    };
+  }
+
+  private static Rule number(String attribute, Rule.Operator operator, long value) {
+    return new Rule.Compare(attribute, operator, Long.toString(value), Rule.Type.NUMBER);
   }
 
   private Rule.Operator operator(String operation) throws Malformed {
@@ -83,19 +121,17 @@ public final class RuleTerms {
   private Instant instant(String text) throws Malformed, UnsupportedFeature {
     String iso = text.strip().replaceFirst(" +", "T").replace(" ", "");
     try {
-      if (!iso.contains("T")) {
-        LocalDate.parse(iso);
-      } else if (!iso.endsWith("Z") && !iso.substring(iso.indexOf('T')).matches(".*[+-].*")) {
-        LocalDateTime.parse(iso);
-      } else {
-        return OffsetDateTime.parse(withColon(iso))
-            .withOffsetSameInstant(ZoneOffset.UTC)
-            .toInstant();
+      if (iso.matches("[^T]*T.*[Z+-].*")) {
+        return OffsetDateTime.parse(withColon(iso)).toInstant();
       }
+      LocalDateTime local = LocalDateTime.parse(iso.contains("T") ? iso : iso + "T00:00");
+      if (zone == null) {
+        throw new UnsupportedFeature("a date without a time zone: " + text);
+      }
+      return local.atZone(zone).toInstant();
     } catch (DateTimeException e) {
       throw new Malformed(line, 0, "'" + text + "' is not a date");
     }
-    throw new UnsupportedFeature("a date without a time zone: " + text);
   }
 
   /** Pacemaker writes {@code +0900} as well as {@code +09:00}. */

@@ -1,7 +1,9 @@
 package dev.handoff.pacemaker.model;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Name/value pairs with their line numbers, in input order. */
@@ -14,6 +16,13 @@ public record Settings(Map<String, Setting> byName) {
 
   public Settings {
     byName = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(byName));
+  }
+
+  /** Creates settings that are all on one line. */
+  public static Settings of(Map<String, String> values, int line) {
+    Map<String, Setting> byName = new LinkedHashMap<>();
+    values.forEach((name, value) -> byName.put(name, new Setting(value, line)));
+    return new Settings(byName);
   }
 
   public @Nullable Setting get(String name) {
@@ -39,6 +48,32 @@ public record Settings(Map<String, Setting> byName) {
 
   /** Returns whether a setting is one of Pacemaker's spellings of true. */
   public boolean isTrue(String name) {
-    return value(name, "").matches("(?i)true|on|yes|y|1");
+    return Values.isTrue(value(name, ""));
+  }
+
+  /** Parses a boolean setting. */
+  public boolean bool(String name, boolean otherwise) throws Malformed {
+    Setting setting = get(name);
+    return setting != null ? Values.bool(name, setting) : otherwise;
+  }
+
+  /** Parses a whole number. */
+  public long integer(String name, long otherwise) throws Malformed {
+    Setting s = get(name);
+    return s != null ? Values.integer(name, s, "not a number") : otherwise;
+  }
+
+  /** Returns these settings except the named ones. */
+  public Settings without(String... names) {
+    Map<String, Setting> rest = new LinkedHashMap<>(byName);
+    List.of(names).forEach(rest::remove);
+    return new Settings(rest);
+  }
+
+  /** Returns the values in a new, mutable map that is sorted by name. */
+  public Map<String, String> values() {
+    Map<String, String> values = new TreeMap<>();
+    byName.forEach((name, setting) -> values.put(name, setting.value()));
+    return values;
   }
 }

@@ -8,4 +8,9 @@ public final class UnsupportedFeature extends Exception {
   public UnsupportedFeature(String what) {
     super(what);
   }
+
+  /** Returns the message, which is never null. */
+  public String reason() {
+    return String.valueOf(getMessage());
+  }
 }

@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.pcs;
 
 import dev.handoff.pacemaker.model.ConfigurationBuilder;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
 import dev.handoff.pacemaker.model.Malformed;
 import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
@@ -132,7 +133,7 @@ final class PcsPairs {
       }
     }
     if (conditional) {
-      builder.conditional(line.line(), settings.keySet());
+      builder.conditional(Effect.PLACEMENT, line.line(), settings.keySet());
       return Settings.NONE;
     }
     return new Settings(settings);

@@ -44,7 +44,7 @@ public final class PcsReader {
           "Node Utilization", "placement by capacity is not supported",
           "Quorum", "nodes do not vote: the controller decides alone");
 
-  private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.PCS);
+  private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.PCS);
   private final PcsResources resources = new PcsResources(builder);
   private final PcsConstraints constraints = new PcsConstraints(builder);
   private boolean pacemakerNodes;

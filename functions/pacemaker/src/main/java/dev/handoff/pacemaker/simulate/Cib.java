@@ -1,75 +1,71 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.References;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.ClusterProperties;
+import dev.handoff.pacemaker.model.Configuration;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import java.time.Instant;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The document and the state that its readers share. */
-final class Cib {
+/** A document, its configuration, and the reasons why it cannot be placed. */
+record Cib(Element root, Configuration configuration, Instant now, Set<String> refusals) {
 
-  private final Element root;
-  private final Element configuration;
-  private final Instant now;
-  private final References references;
-  private final Attributes attributes;
-  private final Options options;
-  private final Set<String> refusals;
-
-  Cib(Element root, Element configuration, Instant now, Set<String> refusals) throws InvalidCib {
-    this.refusals = refusals;
-    this.root = root;
-    this.configuration = configuration;
-    this.now = now;
-    this.references = new References(root);
-    this.attributes = new Attributes(references, refusals);
-    this.options = new Options(this);
+  /** Returns the cluster properties. */
+  Settings options() {
+    return configuration.defaults().properties();
   }
 
-  Element root() {
-    return root;
+  /** Returns a boolean property that is true by default, and that Pacemaker 3.0 renamed. */
+  boolean isOn(String newName) {
+    String old = options().value(ClusterProperties.oldName(newName), "true");
+    return Values.isTrue(options().value(newName, old));
   }
 
-  /** Returns a configuration section; empty if it is missing. */
-  Element section(String name) {
-    Element section = configuration.child(name);
-    return section == null ? new Element(name, java.util.Map.of()) : section;
+  boolean fencing() {
+    return isOn("fencing-enabled");
   }
 
-  @Nullable Element status() {
-    return root.child("status");
+  Stream<Entry.Primitive> primitives() {
+    return configuration.resources().stream().flatMap(Entry::primitives);
   }
 
-  Instant now() {
-    return now;
+  boolean hasFenceDevice() {
+    return primitives().anyMatch(p -> p.agent().standard().equalsIgnoreCase("stonith"));
   }
 
-  References references() {
-    return references;
+  /** Returns whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
+  boolean fencesLostNodes() {
+    return fencing()
+        && (Values.isTrue(root.get("have-quorum"))
+            || options().value("no-quorum-policy", "").equals("ignore"))
+        && hasFenceDevice();
   }
 
-  Attributes attributes() {
-    return attributes;
-  }
-
-  Options options() {
-    return options;
+  /** Returns an operation's settings with their defaults; only the defaults for null. */
+  Settings settings(Entry.@Nullable Operation operation) {
+    refuseIgnored(Effect.OPERATIONS);
+    Settings defaults = configuration.defaults().operations();
+    return operation == null ? defaults : operation.settings().orElse(defaults);
   }
 
   /** Reads one part of the document. */
   interface Part {
-    void read() throws InvalidCib, UnsupportedCib;
+    void read() throws Malformed, UnsupportedFeature;
   }
 
   /** Reads a part. If it is unsupported, records why, so that all reasons are reported at once. */
-  void attempt(Part part) throws InvalidCib {
+  void attempt(Part part) throws Malformed {
     try {
       part.read();
-    } catch (UnsupportedCib e) {
-      refuse(String.valueOf(e.getMessage()));
+    } catch (UnsupportedFeature e) {
+      refuse(e.reason());
     }
   }
 
@@ -77,11 +73,10 @@ final class Cib {
     refusals.add(reason);
   }
 
-  /** Returns whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
-  boolean fencesLostNodes() {
-    return options.fencing()
-        && (Values.isTrue(root.get("have-quorum"))
-            || options.get("no-quorum-policy", "").equals("ignore"))
-        && section("resources").all().anyMatch(e -> e.get("class", "").equals("stonith"));
+  /** Refuses the parts with this effect that the configuration does not hold. */
+  void refuseIgnored(Effect effect) {
+    configuration.unread().stream()
+        .filter(part -> part.effect() == effect)
+        .forEach(part -> refuse(part.what() + " (" + part.why() + ")"));
   }
 }

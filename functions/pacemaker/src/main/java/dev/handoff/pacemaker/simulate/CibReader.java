@@ -1,9 +1,14 @@
 package dev.handoff.pacemaker.simulate;
 
+import dev.handoff.pacemaker.cib.ConfigurationReader;
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
 import dev.handoff.pacemaker.cib.XmlTree;
+import dev.handoff.pacemaker.model.ClusterProperties;
+import dev.handoff.pacemaker.model.Configuration;
+import dev.handoff.pacemaker.model.IgnoredSetting.Effect;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Policy;
@@ -12,6 +17,7 @@ import dev.handoff.placement.Unit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,8 +40,8 @@ public final class CibReader {
   public static Reading read(Path file, Instant now) {
     try {
       return read(XmlTree.read(file), now);
-    } catch (InvalidCib e) {
-      return new Reading.Invalid(String.valueOf(e.getMessage()));
+    } catch (Malformed e) {
+      return new Reading.Invalid(e.describe());
     } catch (IOException e) {
       return new Reading.Invalid("cannot be read: " + e);
     }
@@ -45,8 +51,8 @@ public final class CibReader {
   public static Reading read(byte[] document, Instant now) {
     try {
       return read(XmlTree.read(document), now);
-    } catch (InvalidCib e) {
-      return new Reading.Invalid(String.valueOf(e.getMessage()));
+    } catch (Malformed e) {
+      return new Reading.Invalid(e.describe());
     }
   }
 
@@ -55,22 +61,20 @@ public final class CibReader {
     Reading reading;
     try {
       reading = parse(root, now, refusals);
-    } catch (InvalidCib e) {
-      reading = new Reading.Invalid(String.valueOf(e.getMessage()));
+    } catch (Malformed e) {
+      reading = new Reading.Invalid(e.describe());
     }
     return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
   }
 
-  private static Reading parse(Element root, Instant now, Set<String> refusals) throws InvalidCib {
+  private static Reading parse(Element root, Instant now, Set<String> refusals) throws Malformed {
     if (!root.is("cib")) {
-      throw new InvalidCib("the root element is <%s>, not <cib>".formatted(root.name()));
+      throw new Malformed("the root element is <%s>, not <cib>".formatted(root.name()));
     }
-    Element configuration = root.child("configuration");
-    if (configuration == null) {
-      throw new InvalidCib("there is no <configuration>");
-    }
-    Instant date = Values.epoch("execution-date", root.get("execution-date"));
+    Configuration configuration = ConfigurationReader.read(root, ZoneId.systemDefault());
+    Instant date = root.time("execution-date");
     Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
+    cib.refuseIgnored(Effect.PLACEMENT);
     Nodes nodes = new Nodes(cib);
     Resources resources = new Resources(cib);
     List<Unit> units = new Observations(cib, nodes, resources).units();
@@ -79,30 +83,32 @@ public final class CibReader {
     constraints.addAll(new Constraints(cib, nodes, resources).placementConstraints());
     constraints.addAll(resources.clones().all());
     return new Reading.Understood(
-        new PlacementProblem(
-            cib.now(), policy(cib, resources), nodes.candidates(), units, constraints),
-        cib.options().unknown());
+        new PlacementProblem(cib.now(), policy(cib), nodes.candidates(), units, constraints),
+        cib.options().values().keySet().stream()
+            .filter(name -> !ClusterProperties.isKnown(name))
+            .toList());
   }
 
-  private static Policy policy(Cib cib, Resources resources) throws InvalidCib {
-    Options options = cib.options();
-    if (!options.get("placement-strategy", "default").equals("default")) {
-      cib.refuse("placement-strategy " + options.get("placement-strategy", ""));
+  private static Policy policy(Cib cib) throws Malformed {
+    Settings options = cib.options();
+    if (!options.value("placement-strategy", "default").equals("default")) {
+      cib.refuse("placement-strategy " + options.value("placement-strategy", ""));
     }
-    if (options.isOn("shutdown-lock", false)) {
+    if (options.bool("shutdown-lock", false)) {
       cib.refuse("shutdown-lock");
     }
     // If fencing is enabled but nothing can fence, Pacemaker manages nothing.
-    boolean fencingUnavailable = options.fencing() && !resources.canFence();
+    boolean fencingUnavailable =
+        cib.fencing() && !cib.hasFenceDevice() && !options.isTrue("have-watchdog");
     return new Policy(
-        options.isOn("symmetric-cluster", true),
-        fencingUnavailable || options.isOn("maintenance-mode", false),
-        options.isOn("stop-all-resources", false),
+        options.bool("symmetric-cluster", true),
+        fencingUnavailable || options.bool("maintenance-mode", false),
+        options.bool("stop-all-resources", false),
         quorum(cib));
   }
 
   private static Quorum quorum(Cib cib) {
-    String policy = cib.options().get("no-quorum-policy", "stop").toLowerCase(Locale.ROOT);
+    String policy = cib.options().value("no-quorum-policy", "stop").toLowerCase(Locale.ROOT);
     if (Values.isTrue(cib.root().get("have-quorum"))) {
       return Quorum.HELD;
     }
@@ -110,7 +116,7 @@ public final class CibReader {
       case "ignore" -> Quorum.HELD;
       case "freeze" -> Quorum.LOST_FREEZE;
       case "suicide", "fence" -> {
-        if (cib.options().fencing()) {
+        if (cib.fencing()) {
           cib.refuse("no-quorum-policy " + policy);
         }
         yield Quorum.LOST_STOP;

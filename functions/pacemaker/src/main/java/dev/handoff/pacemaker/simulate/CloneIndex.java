@@ -1,8 +1,10 @@
 package dev.handoff.pacemaker.simulate;
 
-import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.PlacementConstraint;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,48 +26,42 @@ final class CloneIndex {
     this.cib = cib;
   }
 
-  /** Adds a clone and returns the primitive or group in it. */
-  Element add(Element clone, Map<String, String> meta) throws InvalidCib, UnsupportedCib {
+  /** Adds a clone with the meta-attributes in force for it. */
+  void add(Entry.Clone clone, Settings meta) throws Malformed, UnsupportedFeature {
     String id = clone.id();
-    if (Values.isTrue(meta.get("promotable"))) {
-      throw new UnsupportedCib("promotable clone " + id);
+    if (clone.promotable() || meta.isTrue("promotable")) {
+      throw new UnsupportedFeature("promotable clone " + id);
     }
-    Element child = clone.child(clone.child("group") == null ? "primitive" : "group");
-    if (child == null) {
-      throw new InvalidCib("clone %s has no primitive or group".formatted(id));
-    }
-    boolean unique = Values.isTrue(meta.get("globally-unique"));
+    boolean unique = meta.isTrue("globally-unique");
     byId.put(
         id,
         new PlacementConstraint.Clone(
             id,
-            count(meta, "clone-max", Math.max(1, cib.section("nodes").children().size())),
+            count(meta, "clone-max", Math.max(1, cib.configuration().nodes().size())),
             Math.min(count(meta, "clone-node-max", 1), unique ? MAX_INSTANCES : 1),
             count(meta, "clone-min", 0),
-            Values.isTrue(meta.get("interleave")),
+            meta.isTrue("interleave"),
             unique,
             anyInstanceOrders()));
-    for (Element member : child.is("group") ? child.children("primitive") : List.of(child)) {
-      String name = member.id();
+    for (String name : clone.primitives().map(Entry::id).toList()) {
       if (cib.root().all().anyMatch(e -> e.is("lrm_resource") && name.equals(e.get("id")))) {
         cloneOfMember.put(name, id);
       }
     }
-    return child;
   }
 
   private Set<String> anyInstanceOrders() {
-    return cib.section("constraints").children("rsc_order").stream()
-        .filter(order -> !Values.isTrue(order.get("require-all", "true")))
-        .map(order -> order.get("id", ""))
+    return cib.configuration().constraints().stream()
+        .filter(order -> !Values.isTrue(order.settings().value("require-all", "true")))
+        .map(order -> order.id())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private static int count(Map<String, String> meta, String name, int otherwise)
-      throws InvalidCib, UnsupportedCib {
-    long count = Values.integer(name, meta.get(name), otherwise);
+  private static int count(Settings meta, String name, int otherwise)
+      throws Malformed, UnsupportedFeature {
+    long count = meta.integer(name, otherwise);
     if (count > MAX_INSTANCES) {
-      throw new UnsupportedCib(name + " above " + MAX_INSTANCES);
+      throw new UnsupportedFeature(name + " above " + MAX_INSTANCES);
     }
     return (int) Math.max(0, count);
   }
@@ -81,16 +77,8 @@ final class CloneIndex {
   /**
    * Pacemaker applies a constraint on a clone's member to the clone, once the member has a history.
    */
-  Element redirected(Element constraint) {
-    Element copy = new Element(constraint.name(), constraint.line(), constraint.attributes());
-    for (String key :
-        constraint.is("resource_ref")
-            ? List.of("id")
-            : List.of("rsc", "with-rsc", "first", "then")) {
-      copy.attributes().computeIfPresent(key, (_, id) -> cloneOfMember.getOrDefault(id, id));
-    }
-    constraint.children().forEach(child -> copy.add(redirected(child)));
-    return copy;
+  String redirected(String id) {
+    return cloneOfMember.getOrDefault(id, id);
   }
 
   /** Returns {@code ping} for the instance {@code ping:1}. */

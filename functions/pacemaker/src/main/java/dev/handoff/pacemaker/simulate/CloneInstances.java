@@ -3,7 +3,8 @@ package dev.handoff.pacemaker.simulate;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.PlacementConstraint;
@@ -17,7 +18,7 @@ import java.util.List;
 /** Builds the units of a clone: one for the clone, then one per instance. */
 record CloneInstances(
     Observations observations, Resources.Root root, PlacementConstraint.Clone options) {
-  List<Unit> units(Nodes nodes) throws InvalidCib, UnsupportedCib {
+  List<Unit> units(Nodes nodes) throws Malformed, UnsupportedFeature {
     Meta meta = new Meta(root.priority(), Score.ZERO, Score.INFINITY, Duration.ZERO);
     List<Unit> units = new ArrayList<>();
     units.add(
@@ -31,7 +32,8 @@ record CloneInstances(
   }
 
   /** An anonymous instance takes the history of the next nodes, up to one where the clone runs. */
-  private Unit anonymous(String suffix, Deque<Candidate> unseen) throws InvalidCib, UnsupportedCib {
+  private Unit anonymous(String suffix, Deque<Candidate> unseen)
+      throws Malformed, UnsupportedFeature {
     List<Member> members = new ArrayList<>();
     for (Resource resource : root.members()) {
       Member stopped = observations.member(resource, List.of());
@@ -47,13 +49,14 @@ record CloneInstances(
   }
 
   private Member withHistory(Member member, Resource resource, Candidate node)
-      throws InvalidCib, UnsupportedCib {
+      throws Malformed, UnsupportedFeature {
     List<String> activeOn = List.of();
     List<Member.Failure> failures = new ArrayList<>(member.observed().failures());
     for (Element entry : observations.entries(node.name())) {
-      if (activeOn.isEmpty() && CloneIndex.withoutNumber(entry.id()).equals(resource.id())) {
+      if (activeOn.isEmpty()
+          && CloneIndex.withoutNumber(entry.required("id")).equals(resource.id())) {
         Member.Observed seen =
-            observations.member(resource.named(entry.id()), List.of(node)).observed();
+            observations.member(resource.named(entry.required("id")), List.of(node)).observed();
         activeOn = seen.activeOn();
         failures.addAll(seen.failures());
       }

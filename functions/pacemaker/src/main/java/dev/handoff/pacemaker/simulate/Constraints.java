@@ -1,104 +1,55 @@
 package dev.handoff.pacemaker.simulate;
 
-import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
+import dev.handoff.pacemaker.model.ConfiguredConstraint;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Location;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
 import dev.handoff.placement.PlacementConstraint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Reads the constraints. As in Pacemaker, those that name something unknown have no effect. */
-final class Constraints {
+/** Converts the constraints. As in Pacemaker, those that name something unknown have no effect. */
+record Constraints(Cib cib, Nodes nodes, Resources resources) {
 
-  private final Cib cib;
-  private final Locations locations;
-  private final Resources resources;
-  private final Set<String> tags;
-  private final List<PlacementConstraint> placementConstraints = new ArrayList<>();
-
-  Constraints(Cib cib, Nodes nodes, Resources resources) {
-    this.cib = cib;
-    this.resources = resources;
-    this.locations = new Locations(cib, nodes, resources);
-    this.tags =
-        cib.section("tags").children("tag").stream()
-            .map(tag -> tag.get("id", ""))
-            .collect(Collectors.toSet());
-  }
-
-  List<PlacementConstraint> placementConstraints() throws InvalidCib {
-    for (Element constraint : cib.section("constraints").children()) {
-      cib.attempt(() -> read(resources.clones().redirected(constraint)));
-    }
-    return placementConstraints;
-  }
-
-  private void read(Element constraint) throws InvalidCib, UnsupportedCib {
-    // A constraint may have its own lifetime rule, which is long obsolete.
-    if (constraint.child("lifetime") != null) {
-      throw new UnsupportedCib("<lifetime> in constraint " + constraint.id());
-    }
-    refuseTags(constraint);
-    switch (constraint.name()) {
-      case "rsc_location" -> placementConstraints.addAll(locations.read(constraint));
-      case "rsc_colocation" -> colocation(constraint);
-      case "rsc_order" -> order(constraint);
-      default ->
-          throw new UnsupportedCib("<%s id=\"%s\">".formatted(constraint.name(), constraint.id()));
-    }
-  }
-
-  private void refuseTags(Element constraint) throws InvalidCib, UnsupportedCib {
-    for (Element part : constraint.all().toList()) {
-      String name = part.get("rsc", part.is("resource_ref") ? part.get("id", "") : "");
-      for (String id :
-          new String[] {
-            name, part.get("with-rsc", ""), part.get("first", ""), part.get("then", "")
-          }) {
-        if (tags.contains(id) || isTemplate(id)) {
-          throw new UnsupportedCib("tag or template %s in a constraint".formatted(id));
+  List<PlacementConstraint> placementConstraints() throws Malformed {
+    List<String> tags =
+        cib.root()
+            .all()
+            .filter(e -> e.is("tag") || e.is("template"))
+            .map(e -> e.get("id", ""))
+            .toList();
+    List<PlacementConstraint> all = new ArrayList<>();
+    for (ConfiguredConstraint constraint : cib.configuration().constraints()) {
+      try {
+        if (constraint.ends().stream().anyMatch(tags::contains)) {
+          throw new UnsupportedFeature("it names a tag or a template");
         }
+        for (ConfiguredConstraint pair : constraint.expanded()) {
+          add(pair.renamed(resources.clones()::redirected), all);
+        }
+      } catch (UnsupportedFeature e) {
+        cib.refuse(constraint.describe() + ": " + e.reason());
       }
     }
+    return all;
   }
 
-  private boolean isTemplate(String id) {
-    return !id.isEmpty()
-        && !resources.has(id)
-        && cib.section("resources").children("template").stream()
-            .anyMatch(template -> id.equals(template.get("id")));
-  }
-
-  private void colocation(Element constraint) throws InvalidCib, UnsupportedCib {
-    Colocations colocations = new Colocations(cib, resources, constraint);
-    placementConstraints.addAll(colocations.read());
-  }
-
-  private void order(Element constraint) throws InvalidCib, UnsupportedCib {
-    placementConstraints.addAll(new Orders(cib, resources, constraint).read());
-  }
-
-  /** Returns the resources of a set in order, or null if one does not exist. */
-  static @Nullable List<String> members(Resources resources, Element set) throws InvalidCib {
-    List<String> members = new ArrayList<>();
-    for (Element reference : set.children("resource_ref")) {
-      if (!resources.has(reference.id())) {
-        return null;
-      }
-      members.add(reference.id());
-    }
-    return members;
-  }
-
-  static void refuseRole(Element element, String... attributes) throws UnsupportedCib {
-    for (String attribute : attributes) {
-      String role = element.get(attribute, "started").toLowerCase(Locale.ROOT);
-      if (!role.equals("started")) {
-        throw new UnsupportedCib("constraint on role %s".formatted(role));
-      }
+  private void add(ConfiguredConstraint constraint, List<PlacementConstraint> all)
+      throws Malformed, UnsupportedFeature {
+    constraint.requireSupported();
+    boolean known = constraint.ends().stream().allMatch(resources::has);
+    if (constraint instanceof Location location) {
+      all.addAll(new Locations(nodes, resources).read(location));
+    } else if (known && constraint instanceof Colocation c && c.score().value() != 0) {
+      boolean influence = c.settings().bool("influence", resources.meta(c.resource()).isCritical());
+      all.add(
+          new PlacementConstraint.Colocation(c.id(), c.resource(), c.with(), c.score(), influence));
+    } else if (known && constraint instanceof Order o) {
+      boolean symmetrical = o.settings().bool("symmetrical", true);
+      all.add(
+          new PlacementConstraint.Order(o.id(), o.first(), o.then(), !o.isOptional(), symmetrical));
     }
   }
 }

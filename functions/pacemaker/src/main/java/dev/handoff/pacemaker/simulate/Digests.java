@@ -1,19 +1,21 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether a recorded operation ran with the current parameters. Pacemaker stores their MD5
@@ -41,16 +43,17 @@ final class Digests {
     UNKNOWN
   }
 
-  Change since(Resource resource, Element entry) throws InvalidCib, UnsupportedCib {
-    Map<String, String> parameters = new TreeMap<>(resource.parameters());
-    Element op = OnFail.configured(resource, key(resource, entry));
-    Map<String, String> extra = new HashMap<>();
-    cib.attributes().collect(op, "instance_attributes", false, extra);
-    extra.forEach(parameters::putIfAbsent);
+  Change since(Resource resource, Element entry) throws Malformed, UnsupportedFeature {
+    Entry.Operation op = resource.operation(resource.key(entry));
+    Settings extra = op == null ? Settings.NONE : op.parameters();
+    Map<String, String> parameters = resource.primitive().parameters().orElse(extra).values();
     parameters.keySet().removeIf(n -> LEFT_OUT.contains(n) || n.startsWith("CRM_meta_"));
-    boolean recurring = Values.integer("interval", entry.get("interval"), 0) > 0;
+    boolean recurring = entry.settings().integer("interval", 0) > 0;
     if (recurring) {
-      parameters.put("CRM_meta_timeout", timeout(op));
+      // The digest of a recurring operation covers its timeout.
+      Setting timeout = cib.settings(op).get("timeout");
+      long millis = timeout == null ? 20_000 : Values.interval("timeout", timeout).toMillis();
+      parameters.put("CRM_meta_timeout", Long.toString(millis));
     }
     String restart = entry.get("op-restart-digest");
     if (restart != null && !restart.equals(digest(forced(parameters, entry)))) {
@@ -66,23 +69,6 @@ final class Digests {
     return !recurring && !extra.isEmpty() ? Change.RESTART : Change.OTHER;
   }
 
-  private static String key(Resource resource, Element entry) throws InvalidCib {
-    long interval = Values.integer("interval", entry.get("interval"), 0);
-    return "%s_%s_%d".formatted(resource.id(), entry.get("operation", ""), interval);
-  }
-
-  /** The digest of a recurring operation covers its timeout. */
-  private String timeout(@Nullable Element op) throws InvalidCib, UnsupportedCib {
-    Map<String, String> meta = new HashMap<>();
-    if (op != null) {
-      meta.putAll(op.attributes());
-      cib.attributes().collect(op, "meta_attributes", false, meta);
-    }
-    cib.attributes().collect(cib.section("op_defaults"), "meta_attributes", false, meta);
-    String value = meta.getOrDefault("timeout", "20s");
-    return String.valueOf(Values.interval("timeout", value).toMillis());
-  }
-
   private static Map<String, String> forced(Map<String, String> parameters, Element entry) {
     String list = entry.get("op-force-restart");
     if (list == null) {
@@ -94,7 +80,7 @@ final class Digests {
     return forced;
   }
 
-  private static String digest(Map<String, String> parameters) throws UnsupportedCib {
+  private static String digest(Map<String, String> parameters) throws UnsupportedFeature {
     StringBuilder xml = new StringBuilder(" <parameters");
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       xml.append(' ').append(parameter.getKey()).append("=\"");
@@ -109,7 +95,7 @@ final class Digests {
     }
   }
 
-  private static void escape(String value, StringBuilder into) throws UnsupportedCib {
+  private static void escape(String value, StringBuilder into) throws UnsupportedFeature {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
       switch (c) {
@@ -123,7 +109,7 @@ final class Digests {
         case '\r' -> into.append("\\r");
         default -> {
           if (c > '~') {
-            throw new UnsupportedCib("a non-ASCII resource parameter: " + value);
+            throw new UnsupportedFeature("a non-ASCII resource parameter: " + value);
           }
           into.append(c < ' ' ? "\\%03o".formatted((int) c) : String.valueOf(c));
         }

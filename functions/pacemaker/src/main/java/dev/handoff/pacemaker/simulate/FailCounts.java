@@ -1,14 +1,14 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member.FailCount;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ final class FailCounts {
     return parts[0] < 3 || (parts[0] == 3 && parts[1] == 0 && parts[2] < 13);
   }
 
-  List<FailCount> of(String resource) throws InvalidCib {
+  List<FailCount> of(String resource) throws Malformed {
     Pattern count =
         Pattern.compile("fail-count-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
     Pattern lastFailure =
@@ -51,12 +51,12 @@ final class FailCounts {
     for (Candidate node : nodes.candidates()) {
       Score sum = Score.ZERO;
       long last = 0;
-      for (Map.Entry<String, String> attribute : node.attributes().entrySet()) {
-        String name = attribute.getKey();
+      Settings attributes = Settings.of(node.attributes(), 0);
+      for (String name : node.attributes().keySet()) {
         if (count.matcher(name).matches()) {
-          sum = sum.plus(Values.score(name, attribute.getValue()));
+          sum = sum.plus(Values.score(name, attributes.get(name)));
         } else if (lastFailure.matcher(name).matches()) {
-          last = Math.max(last, Values.integer(name, attribute.getValue(), 0));
+          last = Math.max(last, attributes.integer(name, 0));
         }
       }
       if (sum.value() > 0) {

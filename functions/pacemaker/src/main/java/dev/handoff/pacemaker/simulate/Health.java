@@ -1,8 +1,9 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings.Setting;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.PlacementConstraint;
 import java.util.ArrayList;
@@ -23,8 +24,8 @@ final class Health {
     this.resources = resources;
   }
 
-  List<PlacementConstraint> constraints() throws InvalidCib {
-    String strategy = cib.options().get("node-health-strategy", "none").toLowerCase(Locale.ROOT);
+  List<PlacementConstraint> constraints() throws Malformed {
+    String strategy = cib.options().value("node-health-strategy", "none").toLowerCase(Locale.ROOT);
     Score red = score("node-health-red", Score.MINUS_INFINITY);
     Score yellow = score("node-health-yellow", Score.ZERO);
     Score green = score("node-health-green", Score.ZERO);
@@ -45,14 +46,15 @@ final class Health {
       }
       case "progressive" -> base = score("node-health-base", Score.ZERO);
       case "custom" -> {}
-      default -> throw new InvalidCib("unknown node-health-strategy '%s'".formatted(strategy));
+      default -> throw new Malformed("unknown node-health-strategy '%s'".formatted(strategy));
     }
     Map<String, Score> colors = Map.of("red", red, "yellow", yellow, "green", green);
     List<PlacementConstraint> constraints = new ArrayList<>();
     for (Candidate node : nodes.candidates()) {
       Score health = health(node, base, colors);
       for (Resources.Root root : resources.roots()) {
-        if (health.value() != 0 && !(health.value() < 0 && resources.runsOnUnhealthy(root.id()))) {
+        boolean exempt = resources.meta(root.id()).settings().isTrue("allow-unhealthy-nodes");
+        if (health.value() > 0 || (health.value() < 0 && !exempt)) {
           constraints.add(new PlacementConstraint.OnNode(strategy, root.id(), node.name(), health));
         }
       }
@@ -60,20 +62,19 @@ final class Health {
     return constraints;
   }
 
-  private Score score(String option, Score otherwise) throws InvalidCib {
-    String value = cib.options().get(option);
+  private Score score(String option, Score otherwise) throws Malformed {
+    Setting value = cib.options().get(option);
     return value == null ? otherwise : Values.score(option, value);
   }
 
   private static Score health(Candidate node, Score base, Map<String, Score> colors)
-      throws InvalidCib {
+      throws Malformed {
     Score sum = base;
     for (Map.Entry<String, String> attribute : node.attributes().entrySet()) {
       if (attribute.getKey().startsWith("#health")) {
         Score color = colors.get(attribute.getValue().toLowerCase(Locale.ROOT));
-        Score value =
-            color == null ? Values.score(attribute.getKey(), attribute.getValue()) : color;
-        sum = sum.plus(value);
+        Setting number = new Setting(attribute.getValue(), 0);
+        sum = sum.plus(color == null ? Values.score(attribute.getKey(), number) : color);
       }
     }
     return sum;

@@ -1,7 +1,8 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
 import dev.handoff.pacemaker.simulate.Operation.Status;
 import dev.handoff.placement.Member.FailCount;
 import dev.handoff.placement.Member.Reaction;
@@ -54,7 +55,7 @@ final class History {
     this.digests = new Digests(cib);
   }
 
-  void replay(List<Element> entries) throws InvalidCib, UnsupportedCib {
+  void replay(List<Element> entries) throws Malformed, UnsupportedFeature {
     for (Element entry : entries) {
       Operation operation = Operation.read(entry);
       if (operation.status() == Status.PENDING) {
@@ -74,9 +75,9 @@ final class History {
     }
   }
 
-  private void refusePending(Operation operation) throws UnsupportedCib {
+  private void refusePending(Operation operation) throws UnsupportedFeature {
     if (!operation.task().equals("monitor")) {
-      throw new UnsupportedCib(
+      throw new UnsupportedFeature(
           "a %s of resource %s is under way".formatted(operation.task(), resource.id()));
     }
   }
@@ -91,7 +92,7 @@ final class History {
   }
 
   /** Returns whether a configuration change requires a restart of the running resource. */
-  boolean needsRestart() throws InvalidCib, UnsupportedCib {
+  boolean needsRestart() throws Malformed, UnsupportedFeature {
     for (Operation operation : operations.subList(lastStart(), operations.size())) {
       boolean comparable =
           operation.interval() > 0
@@ -104,8 +105,8 @@ final class History {
     return false;
   }
 
-  private boolean isRestart(Operation operation) throws InvalidCib, UnsupportedCib {
-    if (operation.interval() > 0 && OnFail.configured(resource, operation.key()) == null) {
+  private boolean isRestart(Operation operation) throws Malformed, UnsupportedFeature {
+    if (operation.interval() > 0 && resource.operation(operation.key()) == null) {
       return false;
     }
     return switch (digests.since(resource, operation.entry())) {
@@ -156,17 +157,17 @@ final class History {
     return onFail != OnFail.IGNORE && onFail != OnFail.BLOCK;
   }
 
-  private void replay(Operation op) throws InvalidCib, UnsupportedCib {
+  private void replay(Operation op) throws Malformed, UnsupportedFeature {
     switch (op.task()) {
       case "notify", "meta-data" -> {
         return;
       }
       case "promote", "demote", "migrate_to", "migrate_from" ->
-          throw new UnsupportedCib("a %s of resource %s".formatted(op.task(), resource.id()));
+          throw new UnsupportedFeature("a %s of resource %s".formatted(op.task(), resource.id()));
       default -> {}
     }
     if (op.rc() == 8 || op.rc() == 9 || op.rc() == DEGRADED + 1) {
-      throw new UnsupportedCib("resource %s was promoted".formatted(resource.id()));
+      throw new UnsupportedFeature("resource %s was promoted".formatted(resource.id()));
     }
     boolean expired = op.status() != Status.NOT_INSTALLED && hasExpired(op);
     if (!expired && op.lastFailure() && clearsFailCount(op)) {
@@ -192,7 +193,7 @@ final class History {
     }
   }
 
-  private boolean clearsFailCount(Operation op) throws InvalidCib, UnsupportedCib {
+  private boolean clearsFailCount(Operation op) throws Malformed, UnsupportedFeature {
     if (!op.task().equals("start") && !op.task().equals("monitor")) {
       return false;
     }
@@ -205,7 +206,7 @@ final class History {
   private record Outcome(int rc, Status status) {}
 
   /** Interprets the result against the expected one. */
-  private Outcome interpret(Operation op) throws UnsupportedCib {
+  private Outcome interpret(Operation op) throws UnsupportedFeature {
     int rc = op.task().equals("monitor") && op.rc() == DEGRADED ? OK : op.rc();
     if (op.isMaskable()) {
       return new Outcome(NOT_RUNNING, Status.DONE);
@@ -236,7 +237,7 @@ final class History {
   }
 
   /** A stop that can never succeed pins the resource, regardless of later operations. */
-  private Status hard(Operation op) throws UnsupportedCib {
+  private Status hard(Operation op) throws UnsupportedFeature {
     if (op.task().equals("stop")) {
       refuseFencing();
       persistent.add(Reaction.STUCK);
@@ -244,9 +245,9 @@ final class History {
     return Status.ERROR_HARD;
   }
 
-  private void refuseFencing() throws UnsupportedCib {
-    if (cib.options().fencing()) {
-      throw new UnsupportedCib("a failed stop of resource %s".formatted(resource.id()));
+  private void refuseFencing() throws UnsupportedFeature {
+    if (cib.fencing()) {
+      throw new UnsupportedFeature("a failed stop of resource %s".formatted(resource.id()));
     }
   }
 
@@ -271,7 +272,7 @@ final class History {
     }
   }
 
-  private void fail(Operation op, Outcome outcome) throws InvalidCib, UnsupportedCib {
+  private void fail(Operation op, Outcome outcome) throws Malformed, UnsupportedFeature {
     OnFail wanted = OnFail.of(cib, resource, op);
     boolean absent = outcome.status() == Status.NOT_INSTALLED;
     if (wanted == OnFail.IGNORE && !absent) {
@@ -308,7 +309,7 @@ final class History {
    * Returns whether the entry has expired and no newer failure keeps it. An expired entry also
    * clears an expired fail-count, even if a later entry blocks.
    */
-  private boolean hasExpired(Operation op) throws InvalidCib {
+  private boolean hasExpired(Operation op) throws Malformed {
     if (!failureTimeout.isPositive() || op.lastChange() == null) {
       return false;
     }

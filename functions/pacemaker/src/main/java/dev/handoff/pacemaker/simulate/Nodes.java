@@ -1,12 +1,13 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Candidate.Availability;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +21,9 @@ final class Nodes {
   private final Map<String, Candidate> byName = new LinkedHashMap<>();
   private final Map<String, Element> states = new LinkedHashMap<>();
 
-  Nodes(Cib cib) throws InvalidCib {
+  Nodes(Cib cib) throws Malformed {
     this.cib = cib;
-    Element status = cib.status();
+    Element status = cib.root().child("status");
     if (status != null) {
       for (Element state : status.children("node_state")) {
         String name = state.get("uname");
@@ -31,48 +32,37 @@ final class Nodes {
         }
       }
     }
-    for (Element node : cib.section("nodes").children("node")) {
+    for (Entry.Node node : cib.configuration().nodes()) {
       cib.attempt(() -> add(node));
     }
   }
 
-  private void add(Element node) throws InvalidCib, UnsupportedCib {
-    String name = node.get("uname");
-    if (name == null) {
-      throw new InvalidCib("<node id=\"%s\"> has no uname".formatted(node.id()));
-    }
-    String type = node.get("type", "member");
-    if (!type.equalsIgnoreCase("member")) {
-      throw new UnsupportedCib("node %s of type %s".formatted(name, type));
-    }
-    if (Values.score("score of node " + name, node.get("score")).value() != 0) {
-      throw new UnsupportedCib("node %s with a score".formatted(name));
-    }
+  private void add(Entry.Node node) throws UnsupportedFeature {
+    String name = node.name();
     Element state = states.get(name);
-    Map<String, String> attributes = attributes(node, name, state);
-    Availability availability = availability(name, state, attributes);
-    if (byName.put(name, new Candidate(name, availability, attributes)) != null) {
-      throw new InvalidCib("two nodes are called " + name);
-    }
+    Map<String, String> attributes = attributes(node, state);
+    byName.put(name, new Candidate(name, availability(name, state, attributes), attributes));
   }
 
-  private Map<String, String> attributes(Element node, String name, @Nullable Element state)
-      throws InvalidCib, UnsupportedCib {
-    Map<String, String> attributes = new HashMap<>();
-    attributes.put("#uname", name);
-    attributes.put("#id", node.id());
+  private Map<String, String> attributes(Entry.Node node, @Nullable Element state) {
+    Map<String, String> attributes = node.attributes().values();
+    attributes.put("#uname", node.name());
     attributes.put("#kind", "cluster");
-    attributes.put("#is_dc", String.valueOf(node.id().equals(cib.root().get("dc-uuid"))));
-    String cluster = cib.options().get("cluster-name");
-    if (cluster != null) {
+    String cluster = cib.options().value("cluster-name", "");
+    if (!cluster.isEmpty()) {
       attributes.put("#cluster-name", cluster);
     }
-    cib.attributes().collect(node, "instance_attributes", false, attributes);
     if (state != null) {
-      Element transientAttributes = state.child("transient_attributes");
-      cib.attributes().collect(transientAttributes, "instance_attributes", true, attributes);
+      String id = state.get("id", "");
+      attributes.put("#id", id);
+      attributes.put("#is_dc", String.valueOf(id.equals(cib.root().get("dc-uuid"))));
+      state.children("transient_attributes").stream()
+          .flatMap(sets -> sets.children().reversed().stream())
+          .flatMap(Element::all)
+          .filter(pair -> pair.get("value") != null)
+          .forEach(pair -> attributes.put(pair.get("name", ""), pair.get("value", "")));
     }
-    String site = attributes.getOrDefault("site-name", cluster == null ? "" : cluster);
+    String site = attributes.getOrDefault("site-name", cluster);
     if (!site.isEmpty()) {
       attributes.putIfAbsent("#site-name", site);
     }
@@ -80,9 +70,10 @@ final class Nodes {
   }
 
   private Availability availability(
-      String name, @Nullable Element state, Map<String, String> attributes) throws UnsupportedCib {
+      String name, @Nullable Element state, Map<String, String> attributes)
+      throws UnsupportedFeature {
     boolean leaving = isSet(attributes.get("shutdown"));
-    if (!(cib.options().fencing()
+    if (!(cib.fencing()
         ? isOnlineFenced(name, state, leaving, attributes)
         : isOnline(name, state, leaving))) {
       return Availability.OFFLINE;
@@ -95,11 +86,11 @@ final class Nodes {
       return Availability.LEAVING;
     }
     boolean joining =
-        cib.options().fencing()
+        cib.fencing()
             && state != null
             && !(state.get("join", "").equalsIgnoreCase("member") && isExpected(state));
     if (joining) {
-      throw new UnsupportedCib("node %s is still joining".formatted(name));
+      throw new UnsupportedFeature("node %s is still joining".formatted(name));
     }
     return Values.isTrue(attributes.get("standby")) ? Availability.STANDBY : Availability.ONLINE;
   }
@@ -109,7 +100,7 @@ final class Nodes {
   }
 
   private static boolean isOnline(String name, @Nullable Element state, boolean leaving)
-      throws UnsupportedCib {
+      throws UnsupportedFeature {
     if (state == null || !isUp(state.get("in_ccm", ""))) {
       return false;
     }
@@ -117,7 +108,7 @@ final class Nodes {
       return "member".equalsIgnoreCase(state.get("join"));
     }
     if (!leaving && "member".equalsIgnoreCase(state.get("expected"))) {
-      throw new UnsupportedCib("node %s is unclean".formatted(name));
+      throw new UnsupportedFeature("node %s is unclean".formatted(name));
     }
     return false;
   }
@@ -125,7 +116,7 @@ final class Nodes {
   /** With fencing, a node that is neither clearly online nor offline is fenced. */
   private boolean isOnlineFenced(
       String name, @Nullable Element state, boolean leaving, Map<String, String> attributes)
-      throws UnsupportedCib {
+      throws UnsupportedFeature {
     String terminate = attributes.getOrDefault("terminate", "");
     if (state != null && state.get("in_ccm") != null && !isUp(terminate)) {
       boolean member = isUp(state.get("in_ccm", ""));
@@ -141,7 +132,7 @@ final class Nodes {
       }
     }
     if (!cib.fencesLostNodes()) {
-      throw new UnsupportedCib("node %s would have to be fenced".formatted(name));
+      throw new UnsupportedFeature("node %s would have to be fenced".formatted(name));
     }
     return false;
   }

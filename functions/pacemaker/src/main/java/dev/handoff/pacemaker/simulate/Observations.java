@@ -2,8 +2,9 @@ package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.events.spec.Meta;
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Member;
@@ -11,13 +12,11 @@ import dev.handoff.placement.Member.FailCount;
 import dev.handoff.placement.Member.Failure;
 import dev.handoff.placement.Member.Observed;
 import dev.handoff.placement.Member.Reaction;
-import dev.handoff.placement.Member.Settings;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.Unit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Joins the configured resources with their state from the status section. */
 final class Observations {
@@ -27,7 +26,7 @@ final class Observations {
   private final Resources resources;
   private final FailCounts failCounts;
 
-  Observations(Cib cib, Nodes nodes, Resources resources) throws InvalidCib {
+  Observations(Cib cib, Nodes nodes, Resources resources) throws Malformed {
     this.cib = cib;
     this.nodes = nodes;
     this.resources = resources;
@@ -35,7 +34,7 @@ final class Observations {
     cib.attempt(this::refuseOrphans);
   }
 
-  List<Unit> units() throws InvalidCib {
+  List<Unit> units() throws Malformed {
     List<Unit> units = new ArrayList<>();
     for (Resources.Root root : resources.roots()) {
       PlacementConstraint.Clone clone = resources.clones().get(root.id());
@@ -51,7 +50,7 @@ final class Observations {
   /**
    * Builds the unit of a root or, with a suffix such as {@code :0}, of a unique clone's instance.
    */
-  Unit unit(Resources.Root root, String suffix) throws InvalidCib, UnsupportedCib {
+  Unit unit(Resources.Root root, String suffix) throws Malformed, UnsupportedFeature {
     List<Member> members = new ArrayList<>();
     for (Resource resource : root.members()) {
       members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
@@ -60,13 +59,13 @@ final class Observations {
   }
 
   /** Returns a resource with its history on the given nodes. */
-  Member member(Resource resource, List<Candidate> on) throws InvalidCib, UnsupportedCib {
-    Settings settings = resource.settings();
+  Member member(Resource resource, List<Candidate> on) throws Malformed, UnsupportedFeature {
+    Member.Settings settings = resource.settings();
     Duration timeout = settings.meta().failureTimeout();
     List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
     List<String> activeOn = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
-    boolean managed = settings.managed() && !cib.options().isOn("maintenance-mode", false);
+    boolean managed = settings.managed() && !cib.options().bool("maintenance-mode", false);
     for (Candidate node : on) {
       List<Element> operations = operations(node.name(), resource.id());
       if (operations.isEmpty() || isSafelyDown(node, managed)) {
@@ -77,7 +76,7 @@ final class Observations {
       history.replay(operations);
       timeout = history.failureTimeout();
       if (history.isActive() && node.availability() == Availability.OFFLINE) {
-        throw new UnsupportedCib("node %s would have to be fenced".formatted(node.name()));
+        throw new UnsupportedFeature("node %s would have to be fenced".formatted(node.name()));
       }
       if (history.isActive()) {
         activeOn.add(node.name());
@@ -88,7 +87,7 @@ final class Observations {
       failures.addAll(failures(resource, node, history, managed));
     }
     if (activeOn.size() > 1) {
-      throw new UnsupportedCib(
+      throw new UnsupportedFeature(
           "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
     }
     if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
@@ -103,7 +102,7 @@ final class Observations {
   }
 
   /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
-  private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws InvalidCib {
+  private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws Malformed {
     if (!resource.settings().meta().failureTimeout().isPositive()) {
       return false;
     }
@@ -123,10 +122,10 @@ final class Observations {
    * A failed resource is recovered when maintenance ends, and resources ordered after it wait. They
    * do not wait for a permanently unmanaged one.
    */
-  private boolean isInMaintenance(Resource resource, Candidate node) throws InvalidCib {
+  private boolean isInMaintenance(Resource resource, Candidate node) throws Malformed {
     return resource.maintenance()
         || node.availability() == Availability.MAINTENANCE
-        || cib.options().isOn("maintenance-mode", false);
+        || cib.options().bool("maintenance-mode", false);
   }
 
   private boolean isOtherAgent(Resource resource, Candidate node) {
@@ -154,18 +153,17 @@ final class Observations {
    * Orphans (running but no longer configured) are stopped without side effects. If left running,
    * they would count as load.
    */
-  private void refuseOrphans() throws InvalidCib, UnsupportedCib {
+  private void refuseOrphans() throws Malformed, UnsupportedFeature {
     boolean stopped =
-        cib.options().isOn("stop-orphan-resources", true)
-            && !cib.options().isOn("maintenance-mode", false);
+        cib.isOn("stop-removed-resources") && !cib.options().bool("maintenance-mode", false);
     for (Candidate node : nodes.candidates()) {
       for (Element entry : entries(node.name())) {
-        @Nullable String id = entry.get("id");
-        boolean orphan =
-            id != null && resources.get(id) == null && !isConfigured(CloneIndex.withoutNumber(id));
+        String id = entry.get("id", "");
+        String name = CloneIndex.withoutNumber(id);
+        boolean orphan = cib.primitives().noneMatch(p -> p.id().equals(id) || p.id().equals(name));
         if (orphan && !entry.children("lrm_rsc_op").isEmpty()) {
-          if (!stopped || (cib.options().fencing() && isFailed(entry))) {
-            throw new UnsupportedCib(
+          if (!stopped || (cib.fencing() && isFailed(entry))) {
+            throw new UnsupportedFeature(
                 "resource %s has a history but is not configured".formatted(id));
           }
         }
@@ -173,7 +171,7 @@ final class Observations {
     }
   }
 
-  private static boolean isFailed(Element entry) throws InvalidCib {
+  private static boolean isFailed(Element entry) throws Malformed {
     for (Element operation : entry.children("lrm_rsc_op")) {
       if (Operation.targetRc(operation) != Operation.rc(operation)) {
         return true;
@@ -184,7 +182,7 @@ final class Observations {
 
   private List<Failure> failures(
       Resource resource, Candidate node, History history, boolean managed)
-      throws InvalidCib, UnsupportedCib {
+      throws Malformed, UnsupportedFeature {
     List<Failure> failures = new ArrayList<>();
     if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
       failures.add(new Failure(node.name(), Reaction.RESTART));
@@ -200,13 +198,9 @@ final class Observations {
 
   private boolean isSafelyDown(Candidate node, boolean managed) {
     return node.availability() == Availability.OFFLINE
-        && (!cib.options().fencing()
+        && (!cib.fencing()
             || (managed
                 && cib.fencesLostNodes()
                 && !Values.isTrue(node.attributes().get("maintenance"))));
-  }
-
-  private boolean isConfigured(String id) {
-    return cib.section("resources").all().anyMatch(e -> id.equals(e.get("id")));
   }
 }

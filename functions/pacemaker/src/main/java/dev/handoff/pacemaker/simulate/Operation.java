@@ -2,8 +2,8 @@ package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.events.spec.Score;
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.UnsupportedFeature;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,28 +35,24 @@ record Operation(
     OTHER_ERROR
   }
 
-  static Operation read(Element element) throws InvalidCib, UnsupportedCib {
-    String id = element.id();
-    String task = element.get("operation");
-    if (task == null) {
-      throw new InvalidCib("<lrm_rsc_op id=\"%s\"> has no operation".formatted(id));
-    }
-    String timestamp = element.get("last-rc-change");
+  static Operation read(Element element) throws Malformed, UnsupportedFeature {
+    String id = element.required("id");
+
     return new Operation(
         element,
-        task,
+        element.required("operation"),
         element.get("operation_key", id),
         id.endsWith("_last_failure_0"),
-        Values.integer(id + ": interval", element.get("interval"), 0),
+        element.settings().integer("interval", 0),
         rc(element),
         targetRc(element),
         status(element),
-        Values.integer(id + ": call-id", element.get("call-id"), -1),
-        Values.epoch(id + ": last-rc-change", timestamp));
+        element.settings().integer("call-id", -1),
+        element.time("last-rc-change"));
   }
 
-  static int rc(Element element) throws InvalidCib {
-    return (int) Values.integer("rc-code", element.get("rc-code"), 0);
+  static int rc(Element element) throws Malformed {
+    return (int) element.settings().integer("rc-code", 0);
   }
 
   /** Returns the expected return code, or -1 if unknown. */
@@ -69,8 +65,8 @@ record Operation(
     return matcher.matches() ? Score.of(Long.parseLong(matcher.group(1))).value() : -1;
   }
 
-  private static Status status(Element element) throws InvalidCib, UnsupportedCib {
-    long status = Values.integer("op-status", element.get("op-status"), -2);
+  private static Status status(Element element) throws Malformed, UnsupportedFeature {
+    long status = element.settings().integer("op-status", -2);
     return switch ((int) status) {
       case -1 -> Status.PENDING;
       case 0 -> Status.DONE;
@@ -80,7 +76,8 @@ record Operation(
       case 7 -> Status.NOT_INSTALLED;
       case 2, 3, 8, 9 -> Status.OTHER_ERROR;
       default ->
-          throw new UnsupportedCib("op-status %s".formatted(element.get("op-status", "missing")));
+          throw new UnsupportedFeature(
+              "op-status %s".formatted(element.get("op-status", "missing")));
     };
   }
 

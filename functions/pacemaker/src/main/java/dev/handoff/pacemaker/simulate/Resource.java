@@ -1,38 +1,46 @@
 package dev.handoff.pacemaker.simulate;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.placement.Member.Settings;
-import java.util.List;
-import java.util.Map;
+import dev.handoff.pacemaker.model.Agent;
+import dev.handoff.pacemaker.model.Entry;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Values;
+import dev.handoff.placement.Member;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A configured primitive.
+ * A primitive, or one instance of it in a clone.
  *
- * @param maintenance whether it is unmanaged through {@code maintenance} rather than {@code
- *     is-managed}
- * @param agent its class, provider and type, as in the history
- * @param parameters its resolved instance attributes
- * @param operations its {@code op} elements, including its template's
+ * @param maintenance whether it is unmanaged through {@code maintenance}
  */
 record Resource(
-    String id,
-    Settings settings,
-    boolean maintenance,
-    List<String> agent,
-    Map<String, String> parameters,
-    List<Element> operations) {
+    String id, Entry.Primitive primitive, Member.Settings settings, boolean maintenance) {
 
   /** Returns whether a history has the same agent. */
   boolean hasAgentOf(Element entry) {
-    return agent.equals(agentOf(entry));
-  }
-
-  static List<String> agentOf(Element element) {
-    return List.of(element.get("class", ""), element.get("provider", ""), element.get("type", ""));
+    Agent agent =
+        new Agent(entry.get("class", ""), entry.get("provider", ""), entry.get("type", ""));
+    return agent.equals(primitive.agent());
   }
 
   /** Returns a copy with the name of a clone instance. */
   Resource named(String name) {
-    return new Resource(name, settings, maintenance, agent, parameters, operations);
+    return new Resource(name, primitive, settings, maintenance);
+  }
+
+  /** Returns the configured operation for a key such as {@code web_monitor_10000}, or null. */
+  Entry.@Nullable Operation operation(String key) throws Malformed {
+    for (Entry.Operation op : primitive.operations()) {
+      long interval = Values.interval("interval", op.settings().get("interval")).toMillis();
+      if (key.equalsIgnoreCase(id + "_" + op.name() + "_" + interval)) {
+        return op;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the operation key of a history entry. */
+  String key(Element entry) throws Malformed {
+    return id + "_" + entry.get("operation", "") + "_" + entry.settings().integer("interval", 0);
   }
 }

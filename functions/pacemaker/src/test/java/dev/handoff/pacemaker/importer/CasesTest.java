@@ -107,8 +107,8 @@ final class CasesTest {
           fencing-enabled | fencing-enabled | web on n1
           in_ccm="true" crmd="online" | in_ccm="1750000000" crmd="1750000001" | web on n1
           fencing-enabled | fencing-on | web stopped; unknown properties, ignored: fencing-on
-          </resources> | <clone id="c"><primitive id="p"/></clone></resources> | web on n1, p:0 on n2, p:1 on n1
-          </resources> | <bundle id="a"/><master id="b"/></resources> | unsupported: <bundle id="a">; <master id="b">
+          </resources> | <clone id="c"><primitive id="p" class="lsb" type="p"/></clone></resources> | web on n1, p:0 on n2, p:1 on n1
+          </resources> | <bundle id="a"/><master id="b"><primitive id="p" class="lsb" type="p"/></master></resources> | unsupported: bundle a (containers are not managed; a service may run one); promotable clone b
           """)
   void simulatesACibOfPacemakerThree(
       String part, String replacement, String expected, @TempDir Path folder) throws IOException {

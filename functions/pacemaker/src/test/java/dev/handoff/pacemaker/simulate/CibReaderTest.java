@@ -76,7 +76,7 @@ class CibReaderTest {
   @Test
   void anotherKindOfXmlIsRefused() {
     assertEquals("the root element is <html>, not <cib>", invalid("<html/>"));
-    assertEquals("there is no <configuration>", invalid("<cib/>"));
+    assertEquals("line 1: <cib> is not a CIB with a <configuration>", invalid("<cib/>"));
   }
 
   @Test
@@ -115,10 +115,10 @@ class CibReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "score=\"10\"|score=\"ten\"|constraint l: 'ten' is not a score",
-        "uname=\"n2\"/>|uname=\"n1\"/>|two nodes are called n1",
-        "<node id=\"1\" uname=\"n1\"/>|<node id=\"1\"/>|<node id=\"1\"> has no uname",
-        "id=\"l\" rsc|rsc|<rsc_location> has no id"
+        "score=\"10\"|score=\"ten\"|line 16: location of r (l): 'ten' is not a score",
+        "uname=\"n2\"/>|uname=\"n1\"/>|line 10: two nodes are called n1",
+        "<node id=\"1\" uname=\"n1\"/>|<node id=\"1\"/>|line 9: <node> has no uname",
+        "id=\"l\" rsc|rsc|line 16: <rsc_location> has no id"
       })
   void reportsInvalidValue(String right, String wrong, String message) {
     assertEquals(message, invalid(HEALTHY.replaceFirst(right, wrong)));
@@ -128,8 +128,8 @@ class CibReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "<master id=\"c\"/>|<master id=\"c\">",
-        "<bundle id=\"b\"/>|<bundle id=\"b\">",
+        "<master id='c'><primitive id='p' class='lsb' type='p'/></master>|promotable clone c",
+        "<bundle id=\"b\"/>|bundle b (containers are not managed; a service may run one)",
         "<primitive id=\"x\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>|remote node x"
       })
   void reportsUnsupportedResourceKind(String resource, String why) {
@@ -140,15 +140,15 @@ class CibReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "<rsc_ticket id=\"t\"/>|<rsc_ticket id=\"t\">",
+        "<rsc_ticket id=\"t\"/>|rsc_ticket t (multi-site clusters are not supported)",
         "<rsc_order id=\"o\" first=\"r\" then=\"r\" kind=\"Serialize\"/>"
-            + "|kind=Serialize in constraint o",
+            + "|order of r then r (o): there is no 'Serialize': use an order, or none",
         "<rsc_order id=\"o\" first=\"r\" then=\"r\" first-action=\"stop\"/>"
-            + "|first-action=\"stop\" in constraint o",
+            + "|order of r then r (o): only starts can be ordered; stops run in reverse order",
         "<rsc_colocation id=\"c\" rsc=\"r\" with-rsc=\"r\" node-attribute=\"rack\"/>"
-            + "|node-attribute in constraint c",
+            + "|colocation of r with r (c): only colocation on the same node is supported",
         "<rsc_location id=\"d\" rsc=\"r\" node=\"n1\" score=\"0\" resource-discovery=\"never\"/>"
-            + "|resource-discovery in constraint d"
+            + "|location of r (d): it limits resource-discovery"
       })
   void aConstraintOfAKindThatWeDoNotHaveIsNamed(String constraint, String why) {
     assertEquals(
@@ -193,5 +193,13 @@ class CibReaderTest {
     assertEquals(
         "node n1 would have to be fenced; node n2 would have to be fenced",
         unsupported(document.replaceAll("<node_state [^>]*/>", "")));
+  }
+
+  @Test
+  void aRuleThatContainsItselfIsInvalid() {
+    String rule = "><rule id='x' score='1'><rule id-ref='x'/></rule></rsc_location>";
+    assertEquals(
+        "line 16: a rule contains itself, or too many other rules",
+        invalid(HEALTHY.replace("node=\"n2\" score=\"10\"/>", rule)));
   }
 }

@@ -3,9 +3,9 @@ package dev.handoff.pacemaker.simulate;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
-import dev.handoff.pacemaker.cib.Values;
 import dev.handoff.pacemaker.cib.XmlTree;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +53,7 @@ final class CrmSimulate {
               .filter(e -> e.is("revised_cluster_status"))
               .findFirst()
               .orElse(null);
-    } catch (InvalidCib e) {
+    } catch (Malformed e) {
       throw new IOException("crm_simulate printed no XML for " + file, e);
     }
     if (revised == null) {

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.pacemaker.cib.Element;
-import dev.handoff.pacemaker.cib.InvalidCib;
 import dev.handoff.pacemaker.cib.XmlTree;
 import dev.handoff.pacemaker.importer.ImportResult.Imported;
 import dev.handoff.pacemaker.importer.Importer;
 import dev.handoff.pacemaker.importer.TargetCloud;
+import dev.handoff.pacemaker.model.Malformed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class ImportDifferentialTest {
 
   @Test
   void theImportedSpecIsPlacedAsPacemakerPlacesTheCib(@TempDir Path folder)
-      throws IOException, InvalidCib {
+      throws IOException, Malformed {
     CrmSimulate.assumeInstalled();
     String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
     long first = Long.parseLong(range[0]);

@@ -77,7 +77,8 @@ class SimulateTest {
     assertEquals(
         List.of(
             "{\"file\":\"%s\",\"placement\":{\"httpd\":\"n1\",\"spare\":null}}".formatted(good),
-            "{\"file\":\"%s\",\"unsupported\":\"<bundle id=\\\"c\\\">\"}".formatted(strange)),
+            "{\"file\":\"%s\",\"unsupported\":\"bundle c (containers are not managed; a service may run one)\"}"
+                .formatted(strange)),
         lines.subList(0, 2));
     assertEquals(3, lines.size());
     assertEquals(2, simulate.exitCode());

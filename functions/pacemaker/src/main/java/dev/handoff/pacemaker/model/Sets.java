@@ -1,19 +1,16 @@
-package dev.handoff.pacemaker.importer;
+package dev.handoff.pacemaker.model;
 
-import dev.handoff.pacemaker.cib.Values;
-import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Kind;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.OfSets;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.ResourceSet;
-import dev.handoff.pacemaker.model.Malformed;
-import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Expands a set constraint into pairs, as Pacemaker does. */
 final class Sets {
@@ -21,31 +18,23 @@ final class Sets {
   private static final int MAX_PAIRS = 2_000;
 
   private final OfSets constraint;
-  private final Remarks remarks;
+
   private final List<ConfiguredConstraint> pairs = new ArrayList<>();
 
-  Sets(OfSets constraint, Remarks remarks) {
+  Sets(OfSets constraint) {
     this.constraint = constraint;
-    this.remarks = remarks;
   }
 
-  List<ConfiguredConstraint> pairs() throws Malformed {
-    String what = constraint.kind() == Kind.ORDER ? "order" : "colocation";
-    for (ResourceSet set : constraint.sets()) {
-      boolean allNeeded = set.get("require-all") == null || isTrue(set, "require-all");
-      if (!allNeeded && set.members().size() > 1) {
-        remarks
-            .about(Layout.ends(constraint).getLast())
-            .leftOut(
-                constraint.line(),
-                what + " of sets " + constraint.id(),
-                "waiting for one of several is not supported (require-all=false)");
-        return List.of();
-      }
-    }
+  List<ConfiguredConstraint> pairs() throws Malformed, UnsupportedFeature {
     ResourceSet last = null;
     for (ResourceSet set : constraint.sets()) {
-      if (isSequential(set)) {
+      if (constraint.kind() == Kind.ORDER
+          && !set.settings().bool("require-all", true)
+          && set.members().size() > 1) {
+        throw new UnsupportedFeature(
+            "waiting for one of several is not supported (require-all=false)");
+      }
+      if (set.settings().bool("sequential", true)) {
         for (int i = 1; i < set.members().size(); i++) {
           within(set, set.members().subList(0, i), set.members().get(i));
         }
@@ -56,14 +45,6 @@ final class Sets {
       last = set;
     }
     return pairs;
-  }
-
-  private static boolean isTrue(ResourceSet set, String name) {
-    return Values.isTrue(set.get(name));
-  }
-
-  private static boolean isSequential(ResourceSet set) {
-    return set.get("sequential") == null || isTrue(set, "sequential");
   }
 
   /** With a negative score, a member avoids all earlier members, not only the last. */
@@ -90,10 +71,10 @@ final class Sets {
     List<String> from = earlier.members();
     List<String> to = later.members();
     // An order applies to all members of a set, unless the set is explicitly sequential.
-    if (order ? isTrue(earlier, "sequential") : isSequential(earlier)) {
+    if (earlier.settings().bool("sequential", !order)) {
       from = List.of(order ? from.getLast() : from.getFirst());
     }
-    if (order ? isTrue(later, "sequential") : isSequential(later)) {
+    if (later.settings().bool("sequential", !order)) {
       to = List.of(order ? to.getFirst() : to.getLast());
     }
     for (String one : from) {
@@ -110,23 +91,15 @@ final class Sets {
           constraint.line(), 0, "a constraint of more than " + MAX_PAIRS + " pairs");
     }
     Map<String, Setting> settings = new LinkedHashMap<>(constraint.settings().byName());
-    ofOne
-        .settings()
-        .byName()
-        .forEach((name, setting) -> {
-          if (name.matches("score|kind|symmetrical") && ofOne.equals(ofOther)) {
-            settings.put(name, setting);
-          }
-        });
     boolean order = constraint.kind() == Kind.ORDER;
-    put(
-        settings,
-        order ? "first-action" : "rsc-role",
-        ofOne.settings().get(order ? "action" : "role"));
-    put(
-        settings,
-        order ? "then-action" : "with-rsc-role",
-        ofOther.settings().get(order ? "action" : "role"));
+    if (ofOne.equals(ofOther)) {
+      for (String name : order ? List.of("kind", "symmetrical") : List.of("score")) {
+        put(settings, name, ofOne.settings().get(name));
+      }
+    }
+    String ofSet = order ? "action" : "role";
+    put(settings, order ? "first-action" : "rsc-role", ofOne.settings().get(ofSet));
+    put(settings, order ? "then-action" : "with-rsc-role", ofOther.settings().get(ofSet));
     Settings own = new Settings(settings);
     pairs.add(
         order
@@ -134,10 +107,7 @@ final class Sets {
             : new Colocation(constraint.id(), constraint.line(), one, other, own));
   }
 
-  private static void put(
-      Map<String, Setting> settings,
-      String name,
-      @org.jspecify.annotations.Nullable Setting setting) {
+  private static void put(Map<String, Setting> settings, String name, @Nullable Setting setting) {
     if (setting != null) {
       settings.put(name, setting);
     }
