@@ -9,6 +9,7 @@
 packages pacemaker-cli-utils=2.1.5-1+deb12u1
 
 look() {
+  export CIB_shadow_dir=/run
   local interval expected surprise number=0 resources=
   while read -r interval _; do
     number=$((number + 1))

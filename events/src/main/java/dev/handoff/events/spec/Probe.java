@@ -66,6 +66,13 @@ public sealed interface Probe {
 
   /** Publishes the number or word that a command prints. */
   record Command(String name, List<String> command, Timing timing) implements Probe {
+    /**
+     * The start of a command that prints 1 if a check succeeds, and otherwise 0. A timeout and the
+     * check follow it. The import of keepalived's weighted checks writes such commands.
+     */
+    public static final List<String> EXIT_CODE_WRAPPER =
+        List.of("/bin/sh", "-c", "timeout \"$@\" >/dev/null 2>&1 && echo 1 || echo 0", "check");
+
     public Command {
       command = List.copyOf(command);
     }

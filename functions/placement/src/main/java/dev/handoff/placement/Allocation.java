@@ -91,7 +91,7 @@ final class Allocation {
     }
   }
 
-  /** Places an instance. If it gets another node than a preferred one, it is open again. */
+  /** Places an instance. A primitive that does not get the preferred node is open again. */
   private int assignInstance(int instance, int prefer) {
     int first = table.firstMember(instance);
     int[] scores = table.row(first);
@@ -100,7 +100,7 @@ final class Allocation {
     assignEnd(instance);
     preferred = -1;
     int chosen = node[first];
-    if (prefer >= 0 && chosen >= 0 && chosen != prefer) {
+    if (prefer >= 0 && chosen >= 0 && chosen != prefer && !table.isGroup(instance)) {
       table.setRow(first, scores);
       table.recorder.forget(mark);
       open[instance] = true;

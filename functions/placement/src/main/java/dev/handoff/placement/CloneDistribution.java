@@ -97,7 +97,9 @@ final class CloneDistribution {
     }
     int chosen = assign.applyAsInt(instance, preferred);
     if (chosen >= 0 && preferred >= 0 && chosen != preferred) {
-      return false;
+      // A group keeps the other node and is not counted:
+      // findings/pacemaker-cloned-group-loses-node.sh.
+      return table.isGroup(instance);
     }
     if (chosen >= 0) {
       count[chosen]++;

@@ -178,4 +178,12 @@ final class Steps {
             .count()
         >= Math.max(1, table.clones.options(head).minimum());
   }
+
+  /** Creates a clone's start. A starting instance restarts what is ordered after the clone. */
+  void createCloneStart(int head) {
+    boolean starts =
+        table.clones.instances(head).stream()
+            .anyMatch(instance -> required[start(table.lastMember(instance))]);
+    create(start(head), starts, true);
+  }
 }

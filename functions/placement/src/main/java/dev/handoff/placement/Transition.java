@@ -34,7 +34,7 @@ final class Transition {
     for (int member = 0; member < table.memberCount; member++) {
       initial.plan(member, chosen);
     }
-    table.clones.heads().forEach(head -> steps.create(Steps.start(head), false, true));
+    table.clones.heads().forEach(steps::createCloneStart);
     this.orderings = Orderings.of(table, links, steps, chosen);
     for (int step = 0; step < steps.count(); step++) {
       touching.add(new ArrayList<>(4));

@@ -85,6 +85,8 @@ public final class LabPlans {
                   .toList(),
               tcp.multiplier(),
               tcp.timing());
+      case Probe.Command check when isImportedCheck(check) ->
+          new Probe.Command(check.name(), List.of("echo", "1"), check.timing());
       case Probe.Command _, Probe.Disk _, Probe.Load _ -> probe;
     };
   }
@@ -161,9 +163,16 @@ public final class LabPlans {
     for (Probe probe : spec.probes()) {
       if (probe instanceof Probe.Ping || probe instanceof Probe.Tcp) {
         lines.add("Probe " + probe.name() + " checks a simulated gateway, one for each node.");
+      } else if (probe instanceof Probe.Command check && isImportedCheck(check)) {
+        lines.add("Probe " + probe.name() + " always passes; its check is not run.");
       }
     }
     return lines;
+  }
+
+  /** A check from keepalived needs a real node, and may restart services when it fails. */
+  private static boolean isImportedCheck(Probe.Command probe) {
+    return Collections.indexOfSubList(probe.command(), Probe.Command.EXIT_CODE_WRAPPER) == 0;
   }
 
   private static boolean isDemoServer(Service service) {

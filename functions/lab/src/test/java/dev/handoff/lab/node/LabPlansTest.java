@@ -168,6 +168,24 @@ final class LabPlansTest {
         List.of(), LabPlans.standIns(spec("{type: process, command: [handoff-demo-server]}")));
   }
 
+  @Test
+  void doesNotRunAnImportedCheck() {
+    ClusterSpec spec =
+        read(
+            """
+            cluster: web
+            nodes: {node-a: {}, node-b: {}}
+            groups: {front: {resources: {httpd: {type: systemd, unit: httpd}}}}
+            probes: {ok: {type: command, command: ['%s', 1s, /etc/keepalived/check.sh]}}
+            """
+                .formatted(String.join("', '", Probe.Command.EXIT_CODE_WRAPPER)));
+
+    Probe probe =
+        plans.adapt(Samples.plan("p1", spec, spec.nodes().getFirst())).probes().getFirst();
+
+    assertEquals(new Probe.Command("ok", List.of("echo", "1"), probe.timing()), probe);
+  }
+
   private String own() {
     return Integer.toString(ports.of("node-a", "httpd"));
   }

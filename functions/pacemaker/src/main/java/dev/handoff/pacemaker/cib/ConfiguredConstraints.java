@@ -105,7 +105,7 @@ final class ConfiguredConstraints {
           builder.constraint(new Location(id, constraint.line(), resource, where, rest));
         }
         for (Element child : constraint.children("rule")) {
-          byRule(constraint, resource, rest, references.resolve(child));
+          byRule(constraint, resource, rest.without("role"), references.resolve(child));
         }
       }
     }

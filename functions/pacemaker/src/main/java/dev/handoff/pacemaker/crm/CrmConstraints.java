@@ -95,6 +95,7 @@ final class CrmConstraints {
   }
 
   private void rules(List<Word> resources) throws Malformed {
+    settings.remove("role");
     while (next < words.size()) {
       Word rule = take("'rule'");
       if (!rule.is("rule")) {

@@ -1,13 +1,18 @@
 package dev.handoff.pacemaker.importer;
 
+import dev.handoff.events.spec.Score;
 import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
+import dev.handoff.pacemaker.model.EffectiveMeta;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Entry.Clone;
 import dev.handoff.pacemaker.model.Entry.Primitive;
+import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.model.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * IPaddr2 puts it on the interface; a {@code private-ip} does both.
  */
 record AddressPairs(Layout layout, Remarks findings) {
-  void merge() {
+  void merge() throws Malformed {
     List<Primitive> addresses =
         layout.entries().stream()
             .filter(entry -> !(entry instanceof Clone))
@@ -24,37 +29,41 @@ record AddressPairs(Layout layout, Remarks findings) {
             .filter(p -> Addresses.movedAddress(p) != null)
             .toList();
     for (Primitive cloud : addresses) {
-      if (!isLocal(cloud)) {
-        addresses.stream()
-            .filter(local ->
-                isLocal(local)
-                    && Objects.equals(Addresses.movedAddress(local), Addresses.movedAddress(cloud)))
-            .findFirst()
-            .ifPresent(local ->
-                merge(
-                    Addresses.isRoute(cloud) ? local : cloud,
-                    Addresses.isRoute(cloud) ? cloud : local));
+      Primitive local =
+          addresses.stream()
+              .filter(p ->
+                  isLocal(p)
+                      && Objects.equals(Addresses.movedAddress(p), Addresses.movedAddress(cloud)))
+              .findFirst()
+              .orElse(null);
+      if (local != null && !isLocal(cloud)) {
+        boolean route = Addresses.isRoute(cloud);
+        merge(route ? local : cloud, route ? cloud : local);
       }
     }
   }
 
-  private void merge(Primitive dropped, Primitive kept) {
-    Entry home = layout.rootOf(dropped.id());
-    if (home == null) {
+  private void merge(Primitive dropped, Primitive other) throws Malformed {
+    Entry ofOther = layout.rootOf(other.id());
+    if (layout.rootOf(dropped.id()) == null || ofOther == null) {
       return;
     }
+    reportDifferences(dropped, other, ofOther);
+    Primitive kept = withStickinessOf(dropped, other, ofOther);
+    Entry home = Objects.requireNonNull(layout.rootOf(dropped.id()));
     findings
         .about(kept.id())
         .notNeeded(
             dropped.line(),
             "%s (%s)".formatted(dropped.id(), dropped.agent()),
             "the address " + kept.id() + " covers both the cloud and the interface");
-    new ConsumableSettings(dropped.id(), dropped.meta())
+    new ConsumableSettings(dropped.id(), dropped.meta().without("resource-stickiness"))
         .dismissRest(findings, "those of " + kept.id() + " apply");
     layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
+    layout.regrouped().add(kept.id());
     layout.redirect(dropped.id(), kept.id());
-    List<Primitive> rest = home.primitives().filter(p -> !p.equals(dropped)).toList();
+    List<Primitive> rest = home.primitives().filter(p -> !p.id().equals(dropped.id())).toList();
     if (rest.isEmpty()) {
       layout.entries().remove(home);
       layout.replaced().add(home.id());
@@ -65,6 +74,40 @@ record AddressPairs(Layout layout, Remarks findings) {
     if (layout.entries().contains(kept)) {
       joinFollowers(kept);
     }
+  }
+
+  private void reportDifferences(Primitive dropped, Primitive kept, Entry home) throws Malformed {
+    EffectiveMeta lost = layout.meta(dropped);
+    EffectiveMeta meta = layout.meta(kept);
+    String what = dropped.id() + " is merged into " + kept.id();
+    findings.about(kept.id());
+    if (lost.isStopped() != meta.isStopped() || lost.isManaged() != meta.isManaged()) {
+      findings.leftOut(
+          dropped.line(), what, "only one of them is stopped or unmanaged: check the state");
+    }
+    if (layout.isOptIn() && !Layout.ids(home).contains(dropped.id())) {
+      findings.leftOut(
+          dropped.line(), what, "a location of either one now allows a node: check the locations");
+    }
+  }
+
+  /** Both agents hold the address on its node, so the one that is kept gets the sum. */
+  private Primitive withStickinessOf(Primitive dropped, Primitive kept, Entry home)
+      throws Malformed {
+    String name = "resource-stickiness";
+    Score more = layout.meta(dropped).score(name);
+    if (more.value() <= 0) {
+      return kept;
+    }
+    String sum = more.plus(layout.meta(kept).score(name)).toString();
+    Primitive both = kept.withMeta(Settings.of(Map.of(name, sum), kept.line()).orElse(kept.meta()));
+    if (home instanceof Primitive) {
+      layout.entries().set(layout.entries().indexOf(home), both);
+    } else {
+      layout.regroup(
+          home, home.primitives().map(p -> p.id().equals(kept.id()) ? both : p).toList());
+    }
+    return both;
   }
 
   private static boolean isLocal(Primitive address) {

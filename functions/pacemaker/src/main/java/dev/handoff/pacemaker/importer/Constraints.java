@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the constraints whose resources are in the spec. */
@@ -32,6 +33,7 @@ final class Constraints {
   private final CycleDetector ordered = new CycleDetector();
 
   private final Configuration from;
+  private final Layout layout;
   private final Set<List<String>> optionalOrders = new HashSet<>();
 
   /**
@@ -40,7 +42,8 @@ final class Constraints {
    */
   private final Map<String, List<String>> lines = new TreeMap<>();
 
-  Constraints(Conversion conversion, Set<String> published) {
+  Constraints(Conversion conversion, Layout layout, Set<String> published) {
+    this.layout = layout;
     this.from = conversion.from();
     this.names = conversion.names();
     this.remarks = conversion.findings();
@@ -57,6 +60,11 @@ final class Constraints {
       Named primary = named(constraint.ends().getLast());
       constraint.requireSupported();
       switch (constraint) {
+        case Location l when l.isIgnored() ->
+            remarks.changed(
+                l.line(),
+                l.describe(),
+                "Pacemaker 2.1 ignores a rule with role=Started, and so does the import; remove the role to apply it");
         case Location l -> binding("1 " + dependent.group()).add(locations.line(l, dependent));
         case Colocation c -> colocation(c, dependent, primary);
         case Order o -> order(o, primary, dependent);
@@ -146,8 +154,15 @@ final class Constraints {
     }
   }
 
-  private void withinGroup(ConfiguredConstraint constraint, boolean agrees) {
-    if (agrees) {
+  private void withinGroup(ConfiguredConstraint constraint, boolean agrees) throws Malformed {
+    Entry group = layout.rootOf(constraint.ends().getFirst());
+    boolean managed = true;
+    for (Entry member : Stream.ofNullable(group).flatMap(Entry::primitives).toList()) {
+      managed &= layout.meta(member).isManaged();
+    }
+    if (agrees && !managed) {
+      remarks.leftOut(constraint, "the group replaces it only if all members are managed");
+    } else if (agrees) {
       remarks.notNeeded(constraint, "the resources of a group run together and in order");
     } else {
       remarks.leftOut(constraint, "it contradicts the group that both belong to");

@@ -63,22 +63,21 @@ final class KeepalivedImport {
     read.forEach(this::reportRest);
     Map<String, List<Field>> groups = new LinkedHashMap<>();
     List<String> locations = new ArrayList<>();
+    Map<String, List<Field>> probes = new LinkedHashMap<>();
     for (VrrpGroup group : new LinkedHashSet<>(routers.values())) {
       List<Field> fields = group.fields(names);
       if (!fields.isEmpty()) {
         groups.put(group.name(), fields);
         nodes.forEach(node -> locations.add(group.location(node, confs.containsKey(node))));
+        locations.addAll(group.checks().locations());
+        probes.putAll(group.checks().probes());
       }
     }
     if (groups.isEmpty()) {
       throw remarks.nothingToImport();
     }
-    TargetCloud target =
-        cloud != null
-            ? cloud
-            : routers.values().stream().anyMatch(VrrpGroup::usesOci)
-                ? TargetCloud.OCI
-                : TargetCloud.AWS;
+    boolean oci = routers.values().stream().anyMatch(VrrpGroup::usesOci);
+    TargetCloud target = cloud != null ? cloud : oci ? TargetCloud.OCI : TargetCloud.AWS;
     Map<String, List<Field>> machines = new LinkedHashMap<>();
     nodes.forEach(node -> machines.put(node, target.placeholders(node)));
     SpecWriter text = new SpecWriter(specName, "keepalived", remarks, names);
@@ -86,6 +85,7 @@ final class KeepalivedImport {
     text.section("nodes", machines);
     text.section("groups", groups);
     text.constraints(locations);
+    text.section("probes", probes);
     return text.result();
   }
 

@@ -6,6 +6,7 @@ import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Location;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.OfSets;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
+import dev.handoff.pacemaker.model.EffectiveMeta;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Entry.Clone;
 import dev.handoff.pacemaker.model.Entry.Group;
@@ -15,10 +16,13 @@ import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
 import dev.handoff.pacemaker.model.UnsupportedFeature;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The resources and constraints during regrouping. Sets are expanded into pairs. */
@@ -26,12 +30,15 @@ final class Layout {
   /** A few sets can expand into millions of pairs. */
   private static final int MAX_PAIRS = 10_000;
 
+  private final Configuration from;
   private final List<Entry> entries;
   private final List<ConfiguredConstraint> constraints = new ArrayList<>();
   private final Set<String> everywhere = new HashSet<>();
   private final Set<String> replaced = new HashSet<>();
+  private final Set<String> regrouped = new HashSet<>();
 
   Layout(Configuration from, Remarks remarks) throws Malformed {
+    this.from = from;
     entries = new ArrayList<>(from.resources());
     for (ConfiguredConstraint constraint : from.constraints()) {
       try {
@@ -70,9 +77,56 @@ final class Layout {
     return replaced;
   }
 
+  /** Returns the ids of the merged addresses, and of the cloned services that joined a group. */
+  Set<String> regrouped() {
+    return regrouped;
+  }
+
+  /**
+   * Marks the colocations between a regrouped resource and another. Their effect depends on which
+   * members are first and last. Only a mandatory colocation with a merged address stays the same.
+   */
+  void reportRegrouped(Remarks remarks) throws Malformed {
+    for (String id : regrouped) {
+      Entry root = rootOf(id);
+      Set<String> ids = root == null ? Set.of() : ids(root);
+      for (ConfiguredConstraint constraint : constraints) {
+        if (constraint instanceof Colocation c
+            && c.score().value() != 0
+            && ids.contains(c.resource()) != ids.contains(c.with())
+            && (ids.contains(c.resource()) || !isMandatory(c) || everywhere.contains(id))) {
+          remarks
+              .about(c.resource())
+              .leftOut(
+                  c, "it is kept, but may choose another node now that " + id + " is regrouped");
+        }
+      }
+    }
+  }
+
   /** Returns the top-level resource that is or contains the id, or null. */
   @Nullable Entry rootOf(String id) {
     return entries.stream().filter(entry -> ids(entry).contains(id)).findFirst().orElse(null);
+  }
+
+  /** Returns the meta-attributes in force for a top-level resource or one of its members. */
+  EffectiveMeta meta(Entry entry) {
+    EffectiveMeta defaults = new EffectiveMeta("", from.defaults().meta());
+    return defaults.of(Objects.requireNonNullElse(rootOf(entry.id()), entry)).of(entry);
+  }
+
+  /** Returns whether a resource runs only where a location allows it. */
+  boolean isOptIn() throws Malformed {
+    return !from.defaults().properties().bool("symmetric-cluster", true);
+  }
+
+  /** Returns whether the nodes get other numbers of resources. A cloned ping is on all of them. */
+  boolean changesLoad() {
+    return !everywhere.isEmpty()
+        || from.resources().stream()
+            .anyMatch(e ->
+                !Collections.disjoint(ids(e), replaced)
+                    && !(e instanceof Clone && e.primitives().allMatch(Probes::isProbe)));
   }
 
   /** Returns the ids of an entry and its members. */
@@ -123,5 +177,13 @@ final class Layout {
     Group group = new Group(id, host.line(), meta, members);
     entries.set(entries.indexOf(host), group);
     return group;
+  }
+
+  /** Removes and returns the constraints that name one of the ids. */
+  List<ConfiguredConstraint> takeConstraints(Set<String> ids) {
+    Predicate<ConfiguredConstraint> names = c -> !Collections.disjoint(c.ends(), ids);
+    List<ConfiguredConstraint> taken = constraints.stream().filter(names).toList();
+    constraints.removeIf(names);
+    return taken;
   }
 }

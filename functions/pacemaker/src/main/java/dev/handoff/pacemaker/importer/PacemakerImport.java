@@ -32,6 +32,7 @@ final class PacemakerImport {
     Probes probes = new Probes(conversion);
     new AddressPairs(layout, remarks).merge();
     new Clones(conversion, layout, probes).convert();
+    layout.reportRegrouped(remarks);
     MetaAttributes meta = new MetaAttributes(conversion);
     Groups groups = new Groups(conversion, meta, layout);
     for (Entry entry : layout.entries()) {
@@ -46,7 +47,7 @@ final class PacemakerImport {
     if (groups.byName().size() > 1) {
       conversion.noteGroupOrder();
     }
-    Constraints constraints = new Constraints(conversion, probes.byAttribute().keySet());
+    Constraints constraints = new Constraints(conversion, layout, probes.byAttribute().keySet());
     for (ConfiguredConstraint constraint : layout.constraints()) {
       constraints.add(constraint);
     }
@@ -54,6 +55,12 @@ final class PacemakerImport {
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
     text.section("nodes", nodes);
+    if (layout.changesLoad()) {
+      text.comment(
+          "Between nodes with equal scores, Handoff may choose another one than Pacemaker:",
+          "it counts clones, fence devices and merged addresses differently.",
+          "Add a location if the node matters.");
+    }
     text.section("groups", groups.byName());
     text.constraints(constraints.lines());
     text.section("probes", probes.byAttribute());

@@ -12,6 +12,9 @@ final class Quoting {
   private static final int MAX_LENGTH = 80;
   private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
 
+  /** Not thread-safe. */
+  private static final Yaml PLAIN = new Yaml();
+
   private Quoting() {}
 
   /** Shortens a value to one line. Redacts secrets. */
@@ -28,20 +31,17 @@ final class Quoting {
   }
 
   /** Returns a YAML scalar, quoted if needed. */
-  static String yaml(String text) {
+  static synchronized String yaml(String text) {
     // SnakeYAML does not know the numbers of YAML 1.2, nor that the result may stand in braces.
     boolean word = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
-    return word && dump(text, ScalarStyle.PLAIN).equals(text) ? text : quoted(text);
+    return word && PLAIN.dump(text).strip().equals(text) ? text : quoted(text);
   }
 
   /** Returns a YAML scalar in double quotes, on one line. */
   static String quoted(String text) {
-    return dump(text, ScalarStyle.DOUBLE_QUOTED);
-  }
 
-  private static String dump(String text, ScalarStyle style) {
     DumperOptions options = new DumperOptions();
-    options.setDefaultScalarStyle(style);
+    options.setDefaultScalarStyle(ScalarStyle.DOUBLE_QUOTED);
     options.setSplitLines(false);
     options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
     options.setAllowUnicode(oneLine(text).equals(text));

@@ -61,6 +61,11 @@ final class SpecWriter {
         .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
   }
 
+  void comment(String... text) {
+    lines.add("");
+    List.of(text).forEach(line -> lines.add("# " + line));
+  }
+
   void head(List<Field> fields) {
     fields.forEach(field -> field(0, "", field));
   }

@@ -1,11 +1,14 @@
 package dev.handoff.pacemaker.importer;
 
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.text.Durations;
 import dev.handoff.pacemaker.importer.Remark.Kind;
 import dev.handoff.pacemaker.keepalived.Directive;
 import dev.handoff.pacemaker.keepalived.ShellWords;
 import dev.handoff.pacemaker.model.Malformed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +23,9 @@ import java.util.stream.Stream;
 /**
  * Turns the tracked scripts and processes of one group into external services that are monitored on
  * every node. A node where one fails loses the group and cannot take it.
+ *
+ * <p>That is too strict for a weight that does not decide alone. Such checks become probes with
+ * location rules, so that their weights add up.
  */
 final class VrrpChecks {
   private static final Pattern PROCESS =
@@ -32,9 +38,16 @@ final class VrrpChecks {
    * @param asks its command line, or its process name
    */
   private record Tracked(
-      Directive at, int weight, List<String> asks, String monitor, int fall, Duration recovery) {}
+      Directive at,
+      int weight,
+      List<String> asks,
+      String monitor,
+      Duration recovery,
+      List<Field> probe) {}
 
   private final Remarks remarks;
+  private final Map<String, List<Field>> probes = new LinkedHashMap<>();
+  private final List<String> locations = new ArrayList<>();
   private final Map<String, Tracked> checks = new LinkedHashMap<>();
   private final Map<String, Set<Directive>> trackers = new HashMap<>();
 
@@ -61,9 +74,7 @@ final class VrrpChecks {
         Tracked known = checks.putIfAbsent(use.word(0), check);
         trackers.computeIfAbsent(use.word(0), _ -> new HashSet<>()).add(conf);
         if (known != null
-            && (!known.monitor().equals(check.monitor())
-                || known.weight() != check.weight()
-                || known.fall() != check.fall())) {
+            && (!known.monitor().equals(check.monitor()) || known.weight() != check.weight())) {
           remarks.add(
               Kind.LEFT_OUT,
               check.at(),
@@ -95,45 +106,100 @@ final class VrrpChecks {
     // A failure must still count when the next check has ended.
     double recovery =
         Math.max(Math.max(10, 2 * interval + timeout), interval * block.number("rise", 1));
+    int fall = Math.clamp((long) block.number("fall", 1), 1, Monitor.Retry.MAX_FALL);
     String monitor =
-        "{%s, interval: %s, timeout: %s}"
-            .formatted(
-                checkYaml, Durations.format(seconds(interval)), Durations.format(seconds(timeout)));
+        "{%s, interval: %s, timeout: %s%s}"
+            .formatted(checkYaml, time(interval), time(timeout), fall > 1 ? ", fall: " + fall : "");
+    int weight = (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0));
+    List<String> command =
+        quorum > 1
+            ? List.of("/bin/sh", "-c", "[ $(pgrep -cx \"$0\") -ge " + quorum + " ]", text)
+            : command(kind, text);
     return new Tracked(
         block,
-        (int) (use.word(1).equals("weight") ? use.numberAt(2) : block.number("weight", 0)),
+        Math.clamp(weight, -254, 254),
         asks,
         monitor,
-        (int) Math.max(1, block.number("fall", 1)),
-        seconds(recovery));
+        seconds(recovery),
+        probe(command, interval, timeout, fall));
+  }
+
+  /** A new value is published after {@code fall} equal results, also when the check recovers. */
+  private static List<Field> probe(
+      List<String> command, double interval, double timeout, int fall) {
+    List<String> words = new ArrayList<>(Probe.Command.EXIT_CODE_WRAPPER);
+    words.add(seconds(timeout).toMillis() / 1000.0 + "s");
+    words.addAll(command);
+    return List.of(
+        Field.of("type", "command"),
+        Field.of("command", words.stream().map(Quoting::yaml).toList().toString()),
+        Field.of("interval", time(interval)),
+        Field.of("timeout", time(timeout + 1)),
+        Field.of("dampen", fall == 1 ? "0s" : time((fall - 0.5) * interval)));
+  }
+
+  private static String time(double seconds) {
+    return Durations.format(seconds(seconds));
   }
 
   private static Duration seconds(double seconds) {
     return Duration.ofMillis(Math.clamp(Math.round(seconds * 1000), 100, 3_600_000));
   }
 
-  /** Reports checks that are stricter after the import, given the priority gap. */
-  void reportStricter(int gap, boolean preempts, int nodes) {
+  /** Reports the checks that not all of these nodes track. */
+  void reportPartial(int nodes) {
     checks.forEach((name, check) -> {
-      if (check.weight() != 0) {
-        boolean decisive = preempts && Math.abs(check.weight()) > gap;
-        remarks.add(
-            decisive ? Kind.CHANGED : Kind.LEFT_OUT,
-            check.at(),
-            name + ": weight " + check.weight(),
-            decisive
-                ? "a node where the check fails cannot have the group"
-                : "in keepalived this check alone moves nothing; here it moves the group, unless"
-                    + " you add on-fail: ignore");
-      }
       if (trackers.getOrDefault(name, Set.of()).size() < nodes) {
         remarks.add(
             Kind.LEFT_OUT,
             check.at(),
             name,
-            "only some nodes track it; here it must pass on every node");
+            "only some nodes track it; here it counts on every node");
       }
     });
+  }
+
+  /**
+   * Turns the weighted checks into probes, unless there is only one and it always moves the group.
+   *
+   * @param gap the difference between the two highest priorities
+   */
+  void convertWeights(String group, int gap, boolean preempts, Names names) {
+    List<Tracked> weighted = checks.values().stream().filter(check -> check.weight() != 0).toList();
+    for (Tracked check : weighted) {
+      String name = check.at().word(1);
+      String what = name + ": weight " + check.weight();
+      int score = Math.abs(check.weight());
+      if (weighted.size() == 1 && preempts && score > gap) {
+        remarks.add(
+            Kind.CHANGED, check.at(), what, "a node where the check fails cannot have the group");
+        return;
+      }
+      // A penalty for a failure ranks the nodes like a bonus for a success, which never bans one.
+      String attribute = names.generated("ok-" + name);
+      probes.put(attribute, check.probe());
+      locations.add(
+          "{type: location, group: %s, rule: \"%s = 1\", score: %d}"
+              .formatted(Quoting.yaml(group), attribute, score));
+      checks.remove(name);
+      remarks.add(
+          Kind.CHANGED,
+          check.at(),
+          what,
+          "the probe "
+              + attribute
+              + " adds to a node's score while it passes, and 'fall' also stands for 'rise'; beacon.yaml must allow /bin/sh");
+    }
+  }
+
+  /** Returns the probes of the weighted checks, by attribute. */
+  Map<String, List<Field>> probes() {
+    return probes;
+  }
+
+  /** Returns the location rules for the {@link #probes}, as YAML. */
+  List<String> locations() {
+    return locations;
   }
 
   /** Takes the checks that name a unit which runs only on the owner: they become its monitors. */
@@ -164,7 +230,7 @@ final class VrrpChecks {
                 Field.of("type", "external"),
                 Field.of("runs", "everywhere"),
                 Field.of("monitor", check.monitor()),
-                Field.of("migration-threshold", Integer.toString(check.fall())),
+                Field.of("migration-threshold", "1"),
                 Field.of("failure-timeout", Durations.format(check.recovery()))));
       }
     });

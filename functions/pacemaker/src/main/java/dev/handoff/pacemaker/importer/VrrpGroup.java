@@ -35,6 +35,10 @@ final class VrrpGroup {
     return name;
   }
 
+  VrrpChecks checks() {
+    return checks;
+  }
+
   boolean usesOci() {
     return addresses.usesOci();
   }
@@ -93,10 +97,7 @@ final class VrrpGroup {
     List<Role> ranked =
         roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
     Role first = ranked.getFirst();
-    checks.reportStricter(
-        ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0,
-        ranked.getLast().preempts(),
-        ranked.size());
+    checks.reportPartial(ranked.size());
     Map<String, List<Field>> services = new LinkedHashMap<>();
     units.forEach(unit ->
         services.put(
@@ -105,6 +106,8 @@ final class VrrpGroup {
                     Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
                     checks.monitorsOf(unit).stream())
                 .toList()));
+    int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
+    checks.convertWeights(name, gap, ranked.getLast().preempts(), names);
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     BiConsumer<String, List<Field>> add =
         (id, fields) -> resources.put(names.allocate(id, 0), fields);

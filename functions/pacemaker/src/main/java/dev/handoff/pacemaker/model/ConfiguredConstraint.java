@@ -97,10 +97,18 @@ public sealed interface ConfiguredConstraint {
 
   /**
    * A resource's node preference. With the setting {@code rsc-pattern}, the resource is that
-   * pattern.
+   * pattern. With a rule, the role is that of the rule, as in Pacemaker.
    */
   record Location(String id, int line, String resource, Where where, Settings settings)
-      implements ConfiguredConstraint {}
+      implements ConfiguredConstraint {
+    /**
+     * Pacemaker 2.1 never applies a rule for the role Started:
+     * findings/pacemaker-rule-role-started.sh.
+     */
+    public boolean isIgnored() {
+      return where instanceof Where.By && settings.value("role", "").equalsIgnoreCase("Started");
+    }
+  }
 
   /** The nodes that a location applies to. */
   sealed interface Where {

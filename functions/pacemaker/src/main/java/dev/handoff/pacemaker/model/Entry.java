@@ -34,6 +34,11 @@ public sealed interface Entry {
       operations = List.copyOf(operations);
     }
 
+    /** Returns this primitive with other meta-attributes. */
+    public Primitive withMeta(Settings other) {
+      return new Primitive(id, line, agent, parameters, other, operations);
+    }
+
     /** Returns this primitive merged with its template. */
     public Primitive with(Primitive template) {
       List<Operation> all = new java.util.ArrayList<>(operations);

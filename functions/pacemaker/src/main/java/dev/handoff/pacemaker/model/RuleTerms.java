@@ -119,7 +119,7 @@ public final class RuleTerms {
   }
 
   private Instant instant(String text) throws Malformed, UnsupportedFeature {
-    String iso = text.strip().replaceFirst(" +", "T").replace(" ", "");
+    String iso = text.strip().replaceFirst("^([^T ]+) +", "$1T").replace(" ", "");
     try {
       if (iso.matches("[^T]*T.*[Z+-].*")) {
         return OffsetDateTime.parse(withColon(iso)).toInstant();

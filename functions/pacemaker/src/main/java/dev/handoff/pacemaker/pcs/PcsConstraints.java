@@ -147,6 +147,7 @@ final class PcsConstraints {
   private void rules(String resource, String id, PcsLine line, Map<String, Setting> settings)
       throws Malformed {
     builder.about(resource);
+    settings.remove("role");
     List<PcsLine> rules = new ArrayList<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Rules")) {

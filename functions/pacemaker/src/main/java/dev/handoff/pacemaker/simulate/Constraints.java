@@ -40,7 +40,7 @@ record Constraints(Cib cib, Nodes nodes, Resources resources) {
       throws Malformed, UnsupportedFeature {
     constraint.requireSupported();
     boolean known = constraint.ends().stream().allMatch(resources::has);
-    if (constraint instanceof Location location) {
+    if (constraint instanceof Location location && !location.isIgnored()) {
       all.addAll(new Locations(nodes, resources).read(location));
     } else if (known && constraint instanceof Colocation c && c.score().value() != 0) {
       boolean influence = c.settings().bool("influence", resources.meta(c.resource()).isCritical());

@@ -174,6 +174,13 @@ final class CasesTest {
           clone c web/location l c -inf: n1 | c: # fill in: location of c
           primitive e ethmonitor/clone c e/location l vip rule -inf: link ne 1 | node attribute link
           primitive b portblock/group g b web | web: # fill in: web depends on b
+          clone c web/property symmetric-cluster=false/location l c 0: n1 | c has no location that names n2
+          clone c web/colocation x 100: vip c | vip: # fill in: colocation of vip with c
+          clone c web meta priority=5/colocation x inf: c vip | priority of c
+          clone c web meta is-managed=false/colocation x inf: vip c | web is unmanaged
+          primitive b lsb:b/group g b vip/clone c web/colocation x inf: vip c | only a part of g needs web
+          primitive b lsb:b/clone c web/colocation x inf: vip c/colocation y 5: b vip | now that web is regrouped
+          primitive a awsvip secondary_private_ip=10.0.0.5 meta target-role=Stopped | only one of them is stopped
           property fencing-on=1 | fencing-on=1: not a known property
           """)
   void marksALossInTheSpec(String statements, String mark) {
@@ -181,5 +188,24 @@ final class CasesTest {
 
     Samples.assertSpecContains(imported, mark);
     assertFalse(imported.complete());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          primitive a awsvip secondary_private_ip=10.0.0.5/rsc_defaults resource-stickiness=100 | vip: resource-stickiness: 200
+          clone c web/colocation x inf: vip c/rsc_defaults critical=false | runs: everywhere vip: type: private-ip
+          group g vip/clone c web/colocation x inf: g c/location l vip 5: n1 | group: g, node: n1
+          location l vip rule $role=Started -inf: #uname eq n1/location m vip 5: n2 | constraints: - {type: location, group: vip, node: n2
+          location l vip rule 5: date lt "2030-01-01T02:00:00 +02:00" | 2030-01-01T00:00:00Z
+          node n3 attributes load=1.5/location l vip rule 5: load integer:gt 1 | load >= 2
+          """)
+  void keepsWhatDecidesPlacementInPacemaker(String statements, String part) {
+    Imported imported = Samples.imported(TWO + statements.replace('/', '\n'));
+
+    Samples.assertSpecContains(imported, part);
+    assertTrue(imported.complete(), imported.spec());
   }
 }

@@ -37,14 +37,19 @@ final class RealToolsTest {
   private static String cib(String cluster) {
     return cluster.endsWith(".xml")
         ? Samples.text(cluster)
-        : ImportableCib.of(Long.parseLong(cluster));
+        : ImportableCib.of(Long.parseLong(cluster))
+            // The tools do not resolve references.
+            .replaceAll("<nvpair id-ref[^>]*>", "")
+            .replaceAll("(?s)<rsc_location((?!<rsc_).)*?<rule id-ref.*?</rsc_location>", "");
   }
 
   @ParameterizedTest(name = "crm {0}")
   @MethodSource("clusters")
   void crmConfigureShowGivesTheSpecOfTheCib(String cluster) throws Exception {
     // crm does not print this type: findings/crm-show-drops-string-type.sh
-    String cib = cib(cluster).replace(" type=\"string\"", "");
+    String cib = cib(cluster).replace(" type='string'", "");
+    // It also does not show where one sequential set ends and the next one begins.
+    cib = cib.replaceAll("</resource_set>\\s*<resource_set[^>]*>", "");
     assertEquals(comparable(cib), comparable(printed(cib, "crm", "configure", "show")));
   }
 
@@ -56,9 +61,9 @@ final class RealToolsTest {
   void pcsConfigGivesTheSpecOfTheCib(String cluster) throws Exception {
     String cib =
         cib(cluster)
-            .replaceAll("<nvpair [^>]*name='site'[^>]*>", "")
+            .replaceAll("<nvpair [^>]*name='(site|load)'[^>]*>", "")
             .replaceAll("template='\\w+'", "class='systemd' type='postfix'")
-            .replaceAll("(?s)<rsc_location id=\"locs.*?</rsc_location>", "");
+            .replaceAll("(?s)<rsc_location[^>]*>\\s*<resource_set.*?</rsc_location>", "");
     assertEquals(comparable(cib), comparable(printed(cib, "pcs", "-f", "cib.xml", "config")));
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,5 +31,13 @@ class DifferentialTest {
         Differential.between(Long.parseLong(range[0]), Long.parseLong(range[1]));
 
     assertEquals(List.of(), differences, "seeds whose clusters are placed differently");
+  }
+
+  @Test
+  void aStartingCloneInstanceBlocksWhatFollowsAnUnmanagedGroup() throws IOException {
+    CrmSimulate.assumeInstalled();
+    Path cib = Path.of("src/test/resources/cib/rare/clone-starts-before-unmanaged.xml");
+
+    assertEquals(CrmSimulate.placement(cib), Differential.ours(Files.readString(cib)));
   }
 }

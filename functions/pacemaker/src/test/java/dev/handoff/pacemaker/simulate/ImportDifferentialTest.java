@@ -2,6 +2,7 @@ package dev.handoff.pacemaker.simulate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
@@ -11,7 +12,9 @@ import dev.handoff.pacemaker.importer.ImportResult.Imported;
 import dev.handoff.pacemaker.importer.Importer;
 import dev.handoff.pacemaker.importer.TargetCloud;
 import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.placement.PlacementProblem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,64 +35,105 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ImportDifferentialTest {
   /** Resources that become a probe, a service on every node, fencing, or part of an address. */
-  private static final Set<String> NOT_PLACED = Set.of("gateway", "proxy", "fence", "assign");
+  private static final Set<String> NOT_PLACED = Set.of("gateway", "proxy", "cache", "fence", "x8");
+
+  private enum Outcome {
+    /** All three placements are equal. */
+    AGREE,
+    /** The spec breaks a tie between equal scores differently, and says that it may. */
+    OTHER_TIE,
+    /** The spec marks a loss, so it is not compared. Another cluster takes its place. */
+    MARKED_LOSS,
+    DIFFERENT
+  }
+
+  private final List<String> differences = new ArrayList<>();
+
+  @TempDir Path folder = Path.of("");
 
   @Test
-  void theImportedSpecIsPlacedAsPacemakerPlacesTheCib(@TempDir Path folder)
-      throws IOException, Malformed {
+  void theImportedSpecIsPlacedAsPacemakerPlacesTheCib() throws IOException, Malformed {
     CrmSimulate.assumeInstalled();
     String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
-    long first = Long.parseLong(range[0]);
-    long count = Long.parseLong(range[1]);
+    int count = Integer.parseInt(range[1]);
     Map<String, Integer> features = new TreeMap<>();
-    List<String> differences = new ArrayList<>();
-    for (long seed = first; seed < first + count; seed++) {
-      Path file = Files.writeString(folder.resolve("cib.xml"), ImportableCib.of(seed));
-      XmlTree.read(file)
+    Map<Outcome, Integer> outcomes = new TreeMap<>();
+    int compared = 0;
+    for (long seed = Long.parseLong(range[0]); compared < count; seed++) {
+      String cib = ImportableCib.of(seed);
+      // Schema validation takes half of crm_simulate's time, so only the first seeds have it.
+      Outcome outcome =
+          compare("seed " + seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"));
+      int seen = outcomes.merge(outcome, 1, Integer::sum);
+      if (outcome == Outcome.MARKED_LOSS) {
+        assertTrue(seen < 10 + count / 2, "too many imports are incomplete");
+        continue;
+      }
+      compared++;
+      XmlTree.read(cib.getBytes(StandardCharsets.UTF_8))
           .children()
           .getFirst()
           .all()
           .flatMap(ImportDifferentialTest::features)
           .distinct()
           .forEach(feature -> features.merge(feature, 1, Integer::sum));
-      String difference = difference(file);
-      if (!difference.isEmpty()) {
-        differences.add("seed " + seed + ": " + difference + "\n");
-      }
     }
-    System.out.printf(
-        "clusters with each feature: %s%n%d of %d agree%n",
-        features, count - differences.size(), count);
+    System.out.printf("compared clusters with each feature: %s%n%s%n", features, outcomes);
     assertEquals(List.of(), differences);
   }
 
-  /** A follower of a blocked primitive, and a managed member of an unmanaged group. */
   @ParameterizedTest
-  @ValueSource(longs = {1288, 4749})
-  void rareClustersAgree(long seed, @TempDir Path folder) throws IOException {
+  @ValueSource(strings = {"follower-of-blocked-primitive", "managed-member-of-unmanaged-group"})
+  void rareClustersAgree(String name) throws IOException {
     CrmSimulate.assumeInstalled();
-
-    assertEquals(
-        "", difference(Files.writeString(folder.resolve("cib.xml"), ImportableCib.of(seed))));
+    String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
+    assertEquals(Outcome.AGREE, compare(name, cib), differences::toString);
   }
 
-  private static String difference(Path file) throws IOException {
-    Map<String, String> theirs = CrmSimulate.placement(file);
-    Reading.Understood cib =
-        assertInstanceOf(Reading.Understood.class, CibReader.read(file, RandomCib.NOW));
-    Map<String, String> ofCib = CrmSimulate.summary(cib.place());
-    if (!ofCib.equals(theirs)) {
-      return "CIB " + ofCib + ", Pacemaker " + theirs;
-    }
+  private Outcome compare(String name, String document) throws IOException {
+    Path file = Files.writeString(folder.resolve("cib.xml"), document);
     Imported imported =
-        assertInstanceOf(Imported.class, new Importer("in", "spec", TargetCloud.AWS).read(file));
-    if (!imported.complete()
-        || !(SpecReader.read("spec", imported.spec()) instanceof SpecResult.Valid valid)) {
-      return imported.problems() + " " + imported.remarks().getFirst();
+        assertInstanceOf(
+            Imported.class, new Importer("in", "spec", TargetCloud.AWS).read(file), name);
+    assertEquals(List.of(), imported.problems(), name);
+    if (!imported.complete()) {
+      return Outcome.MARKED_LOSS;
     }
-    Map<String, String> ofSpec = SpecPlacement.of(valid.spec(), cib.problem());
-    theirs.keySet().removeAll(NOT_PLACED);
-    return ofSpec.equals(theirs) ? "" : "spec " + ofSpec + ", Pacemaker " + theirs;
+    PlacementProblem cib =
+        assertInstanceOf(Reading.Understood.class, CibReader.read(file, RandomCib.NOW)).problem();
+    Map<String, String> theirs = CrmSimulate.placement(file);
+    if (!SpecPlacement.place(cib).equals(theirs)) {
+      return different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
+    }
+    SpecResult result = SpecReader.read("spec", imported.spec());
+    PlacementProblem spec =
+        SpecPlacement.of(assertInstanceOf(SpecResult.Valid.class, result).spec(), cib);
+    if (placed(spec).equals(placed(cib))) {
+      return Outcome.AGREE;
+    }
+    if (imported.spec().contains("# Between nodes with equal scores")
+        && placed(SpecPlacement.withFixedTies(spec))
+            .equals(placed(SpecPlacement.withFixedTies(cib)))) {
+      return Outcome.OTHER_TIE;
+    }
+    return different(name + ": spec " + placed(spec) + ", Pacemaker " + theirs);
+  }
+
+  /** Also prints the difference, so that a long run shows it at once. */
+  private Outcome different(String how) {
+    System.out.println(how);
+    differences.add(how);
+    return Outcome.DIFFERENT;
+  }
+
+  private static Map<String, String> placed(PlacementProblem problem) {
+    Map<String, String> nodes = SpecPlacement.place(problem);
+    // An address is down if one of its two agents is.
+    if ("-".equals(nodes.get("x8"))) {
+      nodes.put("v8", "-");
+    }
+    nodes.keySet().removeAll(NOT_PLACED);
+    return nodes;
   }
 
   private static Stream<String> features(Element element) {
@@ -96,7 +141,16 @@ class ImportDifferentialTest {
         .map(a ->
             switch (a.getKey()) {
               case "id" ->
-                  element.name() + (element.child("resource_set") == null ? "" : " of sets");
+                  element.name()
+                      + Stream.of("resource_set", "group", "rule")
+                          .filter(child -> element.child(child) != null)
+                          .map(child -> " of " + child)
+                          .collect(Collectors.joining());
+              case "rsc", "with-rsc", "first", "then" ->
+                  element.name()
+                      + " "
+                      + a.getKey()
+                      + (a.getValue().endsWith("-clone") ? ":" + a.getValue() : "");
               case "name",
                   "class",
                   "type",

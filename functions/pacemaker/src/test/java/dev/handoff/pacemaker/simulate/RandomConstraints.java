@@ -14,7 +14,7 @@ final class RandomConstraints {
   private final List<String> nodes;
   private final List<String> ends;
   private final boolean upwards;
-  private boolean importable;
+
   private int ids;
 
   /**
@@ -73,33 +73,6 @@ final class RandomConstraints {
     line("</constraints>");
   }
 
-  /**
-   * Writes only what a spec can express, without the enclosing element: no colocation cycles, no
-   * score-attribute, and no manual moves or bans.
-   */
-  void writeImportable() {
-    importable = true;
-    for (int i = random.nextInt(5); i > 0; i--) {
-      location();
-    }
-    if (chance(25)) {
-      colocationSets();
-    } else {
-      for (int i = random.nextInt(4); i > 0; i--) {
-        colocation();
-      }
-    }
-    for (int i = random.nextInt(4); i > 0; i--) {
-      order();
-    }
-    if (chance(20)) {
-      orderSets();
-    }
-    if (chance(8)) {
-      locationSet();
-    }
-  }
-
   private String score() {
     return oneOf(
         "0",
@@ -129,12 +102,11 @@ final class RandomConstraints {
               .formatted(id, end, oneOf(nodes), score()));
       return;
     }
-    if (!importable && chance(30)) {
+    if (chance(30)) {
       id = oneOf("cli-ban-", "cli-prefer-") + id;
     }
     line("<rsc_location id=\"%s\" rsc=\"%s\">".formatted(id, end));
-    String worth =
-        !importable && chance(5) ? "score-attribute=\"ping\"" : "score=\"%s\"".formatted(score());
+    String worth = chance(5) ? "score-attribute=\"ping\"" : "score=\"%s\"".formatted(score());
     line("<rule id=\"%s\" %s boolean-op=\"%s\">".formatted(id("rule"), worth, oneOf("and", "or")));
     for (int i = 1 + random.nextInt(2); i > 0; i--) {
       expression();
@@ -165,11 +137,8 @@ final class RandomConstraints {
               "<expression id=\"%s\" attribute=\"site\" operation=\"%s\" value=\"%s\"/>"
                   .formatted(id("ex"), oneOf("eq", "ne", "lt"), oneOf("a", "b")));
       default -> {
-        String operation = importable ? oneOf("lt", "gt", "in_range") : "lt";
         Instant date = RandomCib.NOW.plusSeconds(oneOf(-1, 0, 1, -3600, 3600));
-        line(
-            "<date_expression id=\"%s\" operation=\"%s\" %s=\"%s\"/>"
-                .formatted(id("ex"), operation, operation.equals("gt") ? "start" : "end", date));
+        line("<date_expression id=\"%s\" operation=\"lt\" end=\"%s\"/>".formatted(id("ex"), date));
       }
     }
   }
@@ -181,8 +150,7 @@ final class RandomConstraints {
   private void colocation() {
     String dependent = oneOf(ends);
     String primary = oneOf(ends);
-    if (dependent.equals(primary)
-        || (importable && (unitOf(dependent) - unitOf(primary)) * (ends.size() % 2 * 2 - 1) <= 0)) {
+    if (dependent.equals(primary)) {
       return;
     }
     String score =

@@ -7,15 +7,16 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Probe;
-import dev.handoff.events.spec.Service;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
-import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.Unit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ import java.util.stream.IntStream;
 final class SpecPlacement {
   private SpecPlacement() {}
 
-  /** Returns each resource's node, except for services that run everywhere. */
-  static Map<String, String> of(ClusterSpec spec, PlacementProblem cib) {
+  /** Returns the controller's problem for the spec. */
+  static PlacementProblem of(ClusterSpec spec, PlacementProblem cib) {
     ClusterRecord record = Operations.create(spec, 1, cib.now(), null);
     PlacementProblem configured =
         PlacementPreview.of(
@@ -47,27 +48,55 @@ final class SpecPlacement {
                 !(w instanceof PlacementConstraint.OnNode on
                     && on.origin() == PlacementConstraint.Origin.NOT_READY))
             .toList();
-    Map<String, String> placement =
-        Differential.nodes(
-            Placement.place(
-                new PlacementProblem(
-                    cib.now(), configured.policy(), nodes, units, placementConstraints)));
-    spec.groups().stream()
-        .flatMap(group -> group.services().stream())
-        .filter(service -> spec.addresses().noneMatch(a -> a.name().equals(service.name())))
-        .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-        .forEach(service -> placement.remove(service.name()));
-    return placement;
+    return new PlacementProblem(cib.now(), configured.policy(), nodes, units, placementConstraints);
   }
 
+  /** A service that runs everywhere has its clone's fail-counts, and is active on the owner. */
   private static Unit observed(Unit unit, Map<String, Member.Observed> seen) {
-    return new Unit(
-        unit.name(),
-        unit.priority(),
+    List<String> owner =
         unit.members().stream()
-            .map(m -> new Member(m.name(), m.settings(), seen.getOrDefault(m.name(), m.observed())))
-            .toList(),
-        unit.group());
+            .flatMap(m -> seen.getOrDefault(m.name(), m.observed()).activeOn().stream())
+            .limit(1)
+            .toList();
+    List<Member> members = new ArrayList<>();
+    for (Member m : unit.members()) {
+      Member.Observed clone = seen.get(m.name() + ":0");
+      members.add(
+          new Member(
+              m.name(),
+              m.settings(),
+              clone == null
+                  ? seen.getOrDefault(m.name(), m.observed())
+                  : new Member.Observed(owner, clone.failCounts(), List.of())));
+    }
+    return new Unit(unit.name(), unit.priority(), members, unit.group());
+  }
+
+  /** Returns where the primitives run. Two instances on one node are one process. */
+  static Map<String, String> place(PlacementProblem problem) {
+    return CrmSimulate.summary(
+        new Reading.Understood(problem, List.of())
+            .place().stream()
+                .map(m -> new MemberPlacement(CloneIndex.withoutNumber(m.member()), m.node()))
+                .distinct()
+                .toList());
+  }
+
+  /** Puts so many more resources on each next node that the cluster's own cannot decide a tie. */
+  static PlacementProblem withFixedTies(PlacementProblem problem) {
+    List<Unit> units = new ArrayList<>(problem.units());
+    Member.Settings pinned =
+        new Member.Settings(Member.Settings.DEFAULT.meta(), false, TargetRole.STARTED, true);
+    for (int node = 0; node < problem.nodes().size(); node++) {
+      for (int i = 0; i < 30 * node; i++) {
+        String name = "ballast:" + units.size();
+        Member member =
+            new Member(name, pinned, Member.Observed.activeOn(problem.nodes().get(node).name()));
+        units.add(new Unit(name, 1000, List.of(member), false));
+      }
+    }
+    return new PlacementProblem(
+        problem.now(), problem.policy(), problem.nodes(), units, problem.constraints());
   }
 
   /** Returns one beat per node, with the attributes that the spec has probes for. */

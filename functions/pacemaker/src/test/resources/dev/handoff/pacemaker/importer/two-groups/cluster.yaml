@@ -3,6 +3,7 @@
 # Afterwards: handoff validate FILE
 # To be notified of moves, add: alerts: {topic: …}
 
+# fill in: cache-clone has no location that names a.example.com, b.example.com: it runs on every node, despite symmetric-cluster=false
 # fill in: node b.example.com: standby=on: a state, not a setting: after 'handoff apply', handoff standby b.example.com
 # fill in: property: maintenance-mode=true: a state, not a setting: after 'handoff apply', handoff maintenance on
 # fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have an isolated node stop its groups, write isolation: {do: stop, after: …}
@@ -23,6 +24,10 @@ nodes:
     instance: i-FILL-IN-b.example.com       # fill in: the machine of b.example.com
     interface: eni-FILL-IN-b.example.com    # fill in: where addresses go on b.example.com
 
+# Between nodes with equal scores, Handoff may choose another one than Pacemaker:
+# it counts clones, fence devices and merged addresses differently.
+# Add a location if the node matters.
+
 groups:
   db:
     priority: 10
@@ -41,6 +46,7 @@ groups:
         start-timeout: 2m
         stop-timeout: 2m
   front:
+    # fill in: colocation of front with db (c-front-db): it is kept, but may choose another node now that cache is regrouped
     target-role: stopped
     resource-stickiness: 100
     resources:
@@ -75,5 +81,6 @@ groups:
 constraints:
   - {type: location, group: db, node: a.example.com, score: 50}
   - {type: location, group: front, rule: "zone = \"east a\"", score: 200}
+  - {type: location, group: cache, rule: "defined #uname", score: 0}
   - {type: colocation, group: front, with: db, score: -INFINITY}
   - {type: order, first: db, then: front, mandatory: false}
