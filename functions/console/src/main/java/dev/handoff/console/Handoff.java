@@ -4,6 +4,7 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.help.CommandIndex;
 import dev.handoff.cli.help.HelpPage;
+import dev.handoff.cli.help.HelpText;
 import dev.handoff.cli.operator.OperatorVerb;
 import dev.handoff.cli.run.Commands;
 import dev.handoff.console.connection.TargetOptions;
@@ -13,6 +14,7 @@ import dev.handoff.lab.client.LabClient;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -32,6 +34,10 @@ import picocli.CommandLine.RunLast;
     footer = "handoff lab")
 public final class Handoff implements CommandIndex {
 
+  private static final HelpPage.Item HELP = new HelpPage.Item("-h, --help", "Show this help.");
+  private static final HelpPage.Item VERSION =
+      new HelpPage.Item("-V, --version", "Show the version.");
+
   private final Subcommands subcommands;
 
   private Handoff(Subcommands subcommands) {
@@ -40,14 +46,30 @@ public final class Handoff implements CommandIndex {
 
   /** Runs a command and exits with its exit code. */
   public static void main(String[] args) {
-
     Subcommands subcommands = new Subcommands(System.getenv());
+    if (args.length == 1 && List.of("-h", "--help").contains(args[0])) {
+      System.out.print(HelpText.of(new Handoff(subcommands).overview()));
+      return;
+    }
     Commands.runAndExit(() -> build(subcommands, subcommands.neededFor(List.of(args))), args);
   }
 
   @Override
   public List<HelpPage.Section> commandGroups() {
     return subcommands.groups().stream().map(Handoff::section).toList();
+  }
+
+  /** Returns the top-level help without building a parser, which is slow. */
+  HelpPage overview() {
+    Command command = Handoff.class.getAnnotation(Command.class);
+    List<HelpPage.Section> sections = new ArrayList<>(commandGroups());
+    sections.add(new HelpPage.Section("Options", List.of(HELP, VERSION)));
+    sections.add(HelpPage.EXIT_CODES);
+    return new HelpPage(
+        "handoff COMMAND [OPTIONS]",
+        List.of(command.description()),
+        sections,
+        List.of(command.footer()));
   }
 
   private static HelpPage.Section section(Subcommands.Group group) {
@@ -76,7 +98,7 @@ public final class Handoff implements CommandIndex {
         .addOption(
             CommandLine.Model.OptionSpec.builder("-V", "--version")
                 .versionHelp(true)
-                .description("Show the version.")
+                .description(VERSION.text())
                 .build());
     needed.forEach(entry -> line.addSubcommand(entry.factory().get()));
     return Commands.configure(line, Handoff::execute);

@@ -58,6 +58,11 @@ final class HelpTest {
   }
 
   @Test
+  void fastOverviewMatchesTheParser() {
+    assertEquals(HelpPage.of(ROOT.getCommandSpec()), ROOT.<Handoff>getCommand().overview());
+  }
+
+  @Test
   void overviewShowsEachSummaryOnOneLine() {
     String help = output("--help");
 
