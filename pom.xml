@@ -71,6 +71,7 @@
     <oci.version>3.77.2</oci.version>
     <!-- Not published with the others of 3.77.2. -->
     <oci-core.version>3.78.0</oci-core.version>
+    <packager.version>0.21.0</packager.version>
     <picocli.version>4.7.7</picocli.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -223,6 +224,12 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Writes .rpm files without rpmbuild. Its commons-compress writes .deb and .tar.gz. -->
+        <groupId>org.eclipse.packager</groupId>
+        <artifactId>packager-rpm</artifactId>
+        <version>${packager.version}</version>
       </dependency>
       <dependency>
         <!-- Parses the command line. -->
@@ -446,6 +453,10 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <!-- Writes empty test jars with -Dmaven.test.skip, because other modules depend on them. -->
+            <skip>false</skip>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>

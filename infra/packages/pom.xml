@@ -15,10 +15,7 @@
 
   <properties>
     <artifact.name>handoff-beacon</artifact.name>
-    <!-- Sorts before the release in both dpkg and rpm. -->
-    <package.version>0.1.0~snapshot</package.version>
     <no.packages>true</no.packages>
-    <stage>${project.build.directory}/stage</stage>
     <!-- Tests mostly wait for package installs and boots. -->
     <test.jvms>2</test.jvms>
   </properties>
@@ -29,32 +26,28 @@
       <artifactId>node-beacon</artifactId>
     </dependency>
     <dependency>
-      <!-- Runs the beacon while the packages are made, to see which classes it loads; not in them. -->
+      <!-- Writes the packages, and is not part of them. -->
+      <groupId>org.eclipse.packager</groupId>
+      <artifactId>packager-rpm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- Runs the beacon to see which classes it loads. -->
       <groupId>dev.handoff</groupId>
       <artifactId>node-beacon</artifactId>
       <type>test-jar</type>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- The embedded cloud and the controller, for beacons in network namespaces. -->
       <groupId>dev.handoff</groupId>
-      <artifactId>console</artifactId>
-      <version>${project.version}</version>
+      <artifactId>lab</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Reads the .rpm in tests; the plugin that writes it brings it anyway. -->
-      <groupId>org.eclipse.packager</groupId>
-      <artifactId>packager-rpm</artifactId>
-      <version>0.21.0</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <!-- Keeps its older version out of the packages. -->
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -74,6 +67,17 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The tests of the release use the Debian tree too. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <executions>
@@ -88,32 +92,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>linux-amd64</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>amd64</arch>
-        </os>
-      </activation>
-      <properties>
-        <deb.architecture>amd64</deb.architecture>
-        <rpm.architecture>x86_64</rpm.architecture>
-      </properties>
-    </profile>
-    <profile>
-      <id>linux-aarch64</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <deb.architecture>arm64</deb.architecture>
-        <rpm.architecture>aarch64</rpm.architecture>
-      </properties>
-    </profile>
     <profile>
       <!-- The runtime comes from the build machine, so Linux packages are built on Linux. -->
       <id>packages</id>
@@ -152,32 +130,6 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Control files with the architecture that is built for. -->
-            <artifactId>maven-resources-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>control</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>copy-resources</goal>
-                </goals>
-                <configuration>
-                  <outputDirectory>${project.build.directory}/deb</outputDirectory>
-                  <useDefaultDelimiters>false</useDefaultDelimiters>
-                  <delimiters>
-                    <delimiter>@</delimiter>
-                  </delimiters>
-                  <resources>
-                    <resource>
-                      <directory>src/main/deb</directory>
-                      <filtering>true</filtering>
-                    </resource>
-                  </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <!-- Runs the program of this module with the JDK that the toolchain found, whose jlink it calls. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
@@ -192,221 +144,15 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>compile</classpathScope>
-                  <environmentVariables>
-                    <!-- Makes the beacon load the watchdog's classes too. -->
-                    <NOTIFY_SOCKET>/nobody-listens</NOTIFY_SOCKET>
-                    <MALLOC_ARENA_MAX>1</MALLOC_ARENA_MAX>
-                  </environmentVariables>
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>dev.handoff.packages.Assembly</argument>
-                    <argument>${project.basedir}/src/main/package</argument>
-                    <argument>${stage}</argument>
-                    <argument>${package.version}</argument>
+                    <argument>${project.basedir}</argument>
+                    <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                     <argument>${beacon.class.path}</argument>
-                    <argument>${project.build.directory}/${artifact.name}.cdx.json</argument>
                   </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- Writes .deb without dpkg, so on every Linux. -->
-            <groupId>org.vafer</groupId>
-            <artifactId>jdeb</artifactId>
-            <version>1.15</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>jdeb</goal>
-                </goals>
-                <configuration>
-                  <deb>${project.build.directory}/handoff-beacon_${package.version}_${deb.architecture}.deb</deb>
-                  <controlDir>${project.build.directory}/deb</controlDir>
-                  <attach>false</attach>
-                  <compression>xz</compression>
-                  <snapshotExpand>false</snapshotExpand>
-                  <dataSet>
-                    <data>
-                      <src>${stage}</src>
-                      <type>directory</type>
-                      <excludes>usr/bin/**,usr/lib/handoff-beacon/runtime/bin/**,usr/lib/handoff-beacon/runtime/lib/jspawnhelper,etc/**</excludes>
-                      <mapper>
-                        <type>perm</type>
-                        <filemode>644</filemode>
-                        <dirmode>755</dirmode>
-                      </mapper>
-                    </data>
-                    <data>
-                      <src>${stage}</src>
-                      <type>directory</type>
-                      <includes>usr/bin/**,usr/lib/handoff-beacon/runtime/bin/**,usr/lib/handoff-beacon/runtime/lib/jspawnhelper</includes>
-                      <mapper>
-                        <type>perm</type>
-                        <filemode>755</filemode>
-                      </mapper>
-                    </data>
-                    <data>
-                      <!-- It may contain a token. -->
-                      <src>${stage}</src>
-                      <type>directory</type>
-                      <includes>etc/**</includes>
-                      <conffile>true</conffile>
-                      <mapper>
-                        <type>perm</type>
-                        <filemode>600</filemode>
-                      </mapper>
-                    </data>
-                  </dataSet>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- Writes .rpm without rpmbuild. -->
-            <groupId>de.dentrassi.maven</groupId>
-            <artifactId>rpm</artifactId>
-            <version>1.13.0</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>rpm</goal>
-                </goals>
-                <configuration>
-                  <attach>false</attach>
-                  <skipSigning>true</skipSigning>
-                  <!-- The builder's name is private, and would differ between builds. -->
-                  <evalHostname>false</evalHostname>
-                  <packageName>handoff-beacon</packageName>
-                  <architecture>${rpm.architecture}</architecture>
-                  <forceRelease>true</forceRelease>
-                  <version>${package.version}</version>
-                  <snapshotVersion>${package.version}</snapshotVersion>
-                  <release>1</release>
-                  <outputFileName>handoff-beacon-${package.version}.${rpm.architecture}.rpm</outputFileName>
-                  <license>ASL 2.0 and MIT and GPLv2 with exceptions</license>
-                  <group>System Environment/Daemons</group>
-                  <summary>Node agent of a Handoff failover cluster</summary>
-                  <description>Handoff keeps an address alive: a cluster is two or more nodes that can serve it, and exactly one holds it. The beacon runs on every node. It monitors services, restarts them in place, publishes what it sees, and starts and stops groups as the controller of the cluster orders. It brings a Java runtime of its own and needs none of the system.</description>
-                  <packager>The Handoff authors</packager>
-                  <requires>
-                    <require>libc.so.6(GLIBC_2.17)(64bit)</require>
-                    <require>systemd</require>
-                    <require>util-linux</require>
-                    <require>/bin/sh</require>
-                  </requires>
-                  <recommends>
-                    <recommend>iproute</recommend>
-                  </recommends>
-                  <suggests>
-                    <suggest>resource-agents</suggest>
-                  </suggests>
-                  <rulesets>
-                    <ruleset>
-                      <id>files</id>
-                      <rules>
-                        <rule>
-                          <when><type>directory</type></when>
-                          <mode>0755</mode>
-                          <user>root</user>
-                          <group>root</group>
-                        </rule>
-                        <rule>
-                          <when><type>file</type></when>
-                          <mode>0644</mode>
-                          <user>root</user>
-                          <group>root</group>
-                        </rule>
-                        <rule>
-                          <when><prefix>/usr/lib/handoff-beacon/runtime/bin/</prefix><type>file</type></when>
-                          <mode>0755</mode>
-                        </rule>
-                        <rule>
-                          <when><prefix>/usr/lib/handoff-beacon/runtime/lib/jspawnhelper</prefix><type>file</type></when>
-                          <mode>0755</mode>
-                        </rule>
-                      </rules>
-                    </ruleset>
-                  </rulesets>
-                  <defaultRuleset>files</defaultRuleset>
-                  <entries>
-                    <entry>
-                      <name>/usr/bin/handoff-beacon</name>
-                      <file>${stage}/usr/bin/handoff-beacon</file>
-                      <mode>0755</mode>
-                    </entry>
-                    <entry>
-                      <name>/etc/handoff</name>
-                      <directory>true</directory>
-                    </entry>
-                    <entry>
-                      <name>/etc/handoff/beacon.yaml</name>
-                      <file>${stage}/etc/handoff/beacon.yaml</file>
-                      <mode>0600</mode>
-                      <configuration>noreplace</configuration>
-                    </entry>
-                    <entry>
-                      <name>/var/lib/handoff</name>
-                      <directory>true</directory>
-                      <mode>0700</mode>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/handoff-beacon</name>
-                      <directory>true</directory>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/handoff-beacon</name>
-                      <collect>
-                        <from>${stage}/usr/lib/handoff-beacon</from>
-                        <directories>true</directories>
-                      </collect>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/handoff-beacon.service</name>
-                      <file>${stage}/usr/lib/systemd/system/handoff-beacon.service</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/handoff-standby.service</name>
-                      <file>${stage}/usr/lib/systemd/system/handoff-standby.service</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/handoff-services.target</name>
-                      <file>${stage}/usr/lib/systemd/system/handoff-services.target</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/session-.scope.d</name>
-                      <directory>true</directory>
-                    </entry>
-                    <entry>
-                      <name>/usr/lib/systemd/system/session-.scope.d/handoff-session.conf</name>
-                      <file>${stage}/usr/lib/systemd/system/session-.scope.d/handoff-session.conf</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/man/man8/handoff-beacon.8.gz</name>
-                      <file>${stage}/usr/share/man/man8/handoff-beacon.8.gz</file>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/handoff-beacon</name>
-                      <directory>true</directory>
-                    </entry>
-                    <entry>
-                      <name>/usr/share/doc/handoff-beacon/copyright</name>
-                      <file>${stage}/usr/share/doc/handoff-beacon/copyright</file>
-                    </entry>
-                  </entries>
-                  <afterInstallation>
-                    <file>src/main/rpm/post</file>
-                  </afterInstallation>
-                  <beforeRemoval>
-                    <file>src/main/rpm/preun</file>
-                  </beforeRemoval>
-                  <afterRemoval>
-                    <file>src/main/rpm/postun</file>
-                  </afterRemoval>
                 </configuration>
               </execution>
             </executions>

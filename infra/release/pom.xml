@@ -11,119 +11,84 @@
   </parent>
   <artifactId>release</artifactId>
   <name>Handoff: release</name>
-  <description>All artifacts of a release in target/release, with SBOMs and SHA256SUMS.</description>
+  <description>The packages of the handoff command, and all files of a release in target/release.</description>
 
   <properties>
-    <release.folder>${project.build.directory}/release</release.folder>
+    <!-- The address at which target/release will be published, for the Homebrew formula. -->
+    <release.url/>
+    <release.strict>false</release.strict>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>packages</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.packager</groupId>
+      <artifactId>packager-rpm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- Only sets the build order: the files of the command and of both functions are collected. -->
+      <groupId>dev.handoff</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>packages</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- Files of an earlier build do not belong to this release. -->
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>old-files</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${release.folder}</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
+        <!-- Selects JDK 25 even if Maven runs on it, because only the toolchain starts programs. -->
+        <artifactId>maven-toolchains-plugin</artifactId>
+        <configuration>
+          <useJdk>Never</useJdk>
+        </configuration>
       </plugin>
       <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.5.1</version>
         <executions>
           <execution>
-            <id>collect</id>
+            <id>release-folder</id>
             <phase>package</phase>
             <goals>
-              <goal>copy-resources</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <outputDirectory>${release.folder}</outputDirectory>
-              <overwrite>true</overwrite>
-              <resources>
-                <resource>
-                  <directory>../../functions/aws/target</directory>
-                  <includes>
-                    <include>handoff-aws-lambda.*</include>
-                  </includes>
-                </resource>
-                <resource>
-                  <!-- The function itself is an image that each user builds. Its SBOM has the hash of every jar. -->
-                  <directory>../../functions/oci/target</directory>
-                  <includes>
-                    <include>handoff-oci-function.*</include>
-                  </includes>
-                </resource>
-                <resource>
-                  <directory>../../functions/console/target</directory>
-                  <includes>
-                    <include>handoff-command-line.*</include>
-                  </includes>
-                </resource>
-                <resource>
-                  <directory>../packages/target</directory>
-                  <includes>
-                    <include>handoff-beacon*</include>
-                  </includes>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- For sha256sum -c SHA256SUMS. -->
-        <groupId>net.nicoulaj.maven.plugins</groupId>
-        <artifactId>checksum-maven-plugin</artifactId>
-        <version>1.11</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>files</goal>
-            </goals>
-            <configuration>
-              <algorithms>
-                <algorithm>SHA-256</algorithm>
-              </algorithms>
-              <fileSets>
-                <fileSet>
-                  <directory>${release.folder}</directory>
-                  <excludes>
-                    <exclude>SHA256SUMS</exclude>
-                  </excludes>
-                </fileSet>
-              </fileSets>
-              <individualFiles>false</individualFiles>
-              <csvSummary>false</csvSummary>
-              <shasumSummary>true</shasumSummary>
-              <shasumSummaryFile>${release.folder}/SHA256SUMS</shasumSummaryFile>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- There is nothing here but tests, and so no folder of classes. -->
-                <arg>-Xlint:-path</arg>
-              </compilerArgs>
+              <executable>java</executable>
+              <arguments>
+                <argument>-Drelease.url=${release.url}</argument>
+                <argument>-Drelease.strict=${release.strict}</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.handoff.release.ReleaseFolder</argument>
+                <argument>${project.basedir}/../..</argument>
+                <argument>${project.version}</argument>
+                <argument>${project.build.outputTimestamp}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -149,72 +114,11 @@
 
   <profiles>
     <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!handoff.launcher</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>com.google.code.gson</groupId>
-          <artifactId>gson</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <!-- These four only set the build order: their files are collected. -->
-          <groupId>dev.handoff</groupId>
-          <artifactId>aws</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>oci</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>console</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>dev.handoff</groupId>
-          <artifactId>packages</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
+      <!-- Fails if a file of the release is missing. -->
+      <id>release</id>
+      <properties>
+        <release.strict>true</release.strict>
+      </properties>
     </profile>
   </profiles>
 </project>

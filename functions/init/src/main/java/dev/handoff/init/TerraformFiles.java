@@ -1,5 +1,6 @@
 package dev.handoff.init;
 
+import dev.handoff.cli.Artifacts;
 import dev.handoff.cli.CloudName;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,7 +71,7 @@ record TerraformFiles(CloudName cloud, Path home) {
   }
 
   private Path artifact() {
-    return home.resolve("functions/aws/target/handoff-aws-lambda.zip");
+    return Artifacts.folder(home, "functions/aws").resolve("handoff-aws-lambda.zip");
   }
 
   private static String quote(String text) {

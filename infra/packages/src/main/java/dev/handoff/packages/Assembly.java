@@ -1,38 +1,40 @@
 package dev.handoff.packages;
 
+import static dev.handoff.packages.format.BuildSteps.copy;
+import static dev.handoff.packages.format.BuildSteps.copyProgram;
+
+import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.packages.format.DebPackage;
+import dev.handoff.packages.format.Gzip;
+import dev.handoff.packages.format.PackageBuild;
+import dev.handoff.packages.format.PackageContents;
+import dev.handoff.packages.format.RpmPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Lays out, in one folder, the files of both packages:
+ * Builds the beacon's .deb and .rpm from these files, which it lays out in {@code target/stage}:
  *
  * <pre>
  * etc/handoff/beacon.yaml
  * usr/bin/handoff-beacon
  * usr/lib/handoff-beacon/        runtime/, lib/*.jar, jvm.options, class-path,
- *                                classes-aws.jsa, classes-oci.jsa, block-units
+ *                                classes-*.lst, create-class-archive, block-units
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz
  * usr/share/man/man8/handoff-beacon.8.gz
  * </pre>
  *
- * <p>Every file has the build's timestamp, because the archives of loaded classes note the times of
- * the jars, and the packages install them with the times that they have here.
- *
- * <p>Arguments: the source folder, the output folder, the package version, the time (ISO-8601), the
- * class path of the beacon, and the SBOM to which the runtime is added.
+ * <p>Arguments: the module's folder, the project version, the timestamp of all files (ISO-8601),
+ * and the class path of the beacon.
  */
 public final class Assembly {
 
@@ -46,27 +48,33 @@ public final class Assembly {
           "handoff-services.target",
           "session-.scope.d/handoff-session.conf");
 
-  private static final DateTimeFormatter CHANGELOG_DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss xx", Locale.ROOT);
-
+  private final Path main;
   private final Path sources;
+  private final Path target;
   private final Path root;
-  private final String version;
-  private final Instant time;
+  private final Path home;
+  private final PackageBuild build;
 
-  private Assembly(Path sources, Path root, String version, Instant time) {
-    this.sources = sources;
-    this.root = root;
-    this.version = version;
-    this.time = time;
+  private Assembly(Path module, PackageBuild build) {
+    this.main = module.resolve("src/main");
+    this.sources = main.resolve("package");
+    this.target = module.resolve("target");
+    this.root = target.resolve("stage");
+    this.home = root.resolve(HOME.substring(1));
+    this.build = build;
   }
 
   public static void main(String[] args) throws Exception {
     Assembly assembly =
-        new Assembly(Path.of(args[0]), Path.of(args[1]), args[2], Instant.parse(args[3]));
-    List<Path> jars = Stream.of(args[4].split(":", -1)).map(Path::of).sorted(byName()).toList();
-    assembly.layOut(jars);
-    PackagedJava.addTo(Path.of(args[5]), Runtime.version(), System.getProperty("java.vendor"));
+        new Assembly(Path.of(args[0]), new PackageBuild(args[1], Instant.parse(args[2])));
+    assembly.layOut(Stream.of(args[3].split(":", -1)).map(Path::of).sorted(byName()).toList());
+    assembly.writePackages();
+    // Tests and benchmarks run the staged beacon, so it gets an archive like an installed one.
+    BuildSteps.run(assembly.home + "/create-class-archive");
+    PackagedJava.addTo(
+        assembly.target.resolve("handoff-beacon.cdx.json"),
+        Runtime.version(),
+        System.getProperty("java.vendor"));
     SecurityBaseline.KNOWN
         .warning(Runtime.version(), LocalDate.now(ZoneOffset.UTC))
         .ifPresent(warning -> System.out.println("[WARNING] " + warning));
@@ -77,8 +85,7 @@ public final class Assembly {
   }
 
   private void layOut(List<Path> jars) throws IOException, InterruptedException {
-    deleteRecursively(root);
-    Path home = root.resolve(HOME.substring(1));
+    BuildSteps.delete(root);
     List<String> installed = new ArrayList<>();
     for (Path jar : jars) {
       String name = jar.getFileName().toString();
@@ -87,58 +94,50 @@ public final class Assembly {
     }
     copy(sources.resolve("jvm.options"), home.resolve("jvm.options"));
     Files.writeString(home.resolve("class-path"), "-cp " + String.join(":", installed) + "\n");
-    copy(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
+    copyProgram(sources.resolve("create-class-archive"), home.resolve("create-class-archive"));
+    copyProgram(sources.resolve("handoff-beacon"), root.resolve("usr/bin/handoff-beacon"));
     copy(sources.resolve("beacon.yaml"), root.resolve("etc/handoff/beacon.yaml"));
     copy(sources.resolve("block-units"), home.resolve("block-units"));
     for (String unit : UNITS) {
-      Path target = root.resolve("usr/lib/systemd/system").resolve(unit);
-      copy(sources.resolve(target.getFileName()), target);
+      Path file = root.resolve("usr/lib/systemd/system").resolve(unit);
+      copy(sources.resolve(file.getFileName()), file);
     }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
-    Runtime25.link(home.resolve("runtime"));
-    setTimestamps(); // Must come first: the archives record these timestamps.
-    ClassArchive.make(home, installed);
-    setTimestamps();
+    // For gson and snakeyaml, java.sql and java.desktop are optional.
+    Runtime25.link(List.of("java.base"), home.resolve("runtime"));
+    writeClassList("aws");
+    writeClassList("oci");
+  }
+
+  private void writeClassList(String cloud) throws IOException, InterruptedException {
+    String list =
+        BuildSteps.run(
+            home + "/runtime/bin/java",
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            home + "/lib/*:" + System.getProperty("java.class.path"),
+            ClassList.class.getName(),
+            main + "/class-lists/common.txt",
+            main + "/class-lists/" + cloud + ".txt");
+    Files.writeString(home.resolve("classes-" + cloud + ".lst"), list);
   }
 
   private void documents(Path folder) throws IOException {
     copy(sources.resolve("copyright"), folder.resolve("copyright"));
-    OffsetDateTime date = time.atOffset(ZoneOffset.UTC);
-    String changelog =
-        Files.readString(sources.resolve("changelog"))
-            .replace("@VERSION@", version)
-            .replace("@DATE@", CHANGELOG_DATE.format(date));
-    Gzip.write(changelog, folder.resolve("changelog.gz"));
-    String manual =
-        Files.readString(sources.resolve("handoff-beacon.8"))
-            .replace("@VERSION@", version)
-            .replace("@DAY@", DateTimeFormatter.ISO_LOCAL_DATE.format(date));
-    Gzip.write(manual, root.resolve("usr/share/man/man8/handoff-beacon.8.gz"));
+    Gzip.write(
+        build.fill(Files.readString(sources.resolve("changelog"))), folder.resolve("changelog.gz"));
+    Gzip.write(
+        build.fill(Files.readString(sources.resolve("handoff-beacon.8"))),
+        root.resolve("usr/share/man/man8/handoff-beacon.8.gz"));
   }
 
-  private void setTimestamps() throws IOException {
-    FileTime stamp = FileTime.from(time);
-    try (Stream<Path> all = Files.walk(root)) {
-      for (Path path : all.toList()) {
-        Files.setLastModifiedTime(path, stamp);
-      }
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    Files.createDirectories(to.getParent());
-    Files.copy(from, to);
-  }
-
-  private static void deleteRecursively(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
+  private void writePackages() throws IOException {
+    String configuration = "etc/handoff/beacon.yaml"; // It may contain a token.
+    PackageContents contents =
+        new PackageContents().add("", root).file(configuration, root.resolve(configuration), 0600);
+    DebPackage.write(build, main, contents, target);
+    // In the .deb, the scripts create this folder and purge it.
+    RpmPackage.write(build, main, contents.folder("var/lib/handoff", 0700), target);
   }
 }

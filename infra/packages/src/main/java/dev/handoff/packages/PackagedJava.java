@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Adds the Java runtime to the packages' SBOM, which Maven's plugin fills with jars only. */
-final class PackagedJava {
+public final class PackagedJava {
 
   private static final Gson JSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
@@ -24,7 +24,7 @@ final class PackagedJava {
    * @param version the runtime's; the CPE is the one by which advisories name OpenJDK
    * @param vendor who built the runtime
    */
-  static void addTo(Path sbom, Runtime.Version version, String vendor) throws IOException {
+  public static void addTo(Path sbom, Runtime.Version version, String vendor) throws IOException {
     if (!Files.exists(sbom)) {
       System.out.println("[WARNING] No SBOM: Maven's plugin writes none in offline mode (-o).");
       return;

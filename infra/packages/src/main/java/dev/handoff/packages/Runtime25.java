@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.spi.ToolProvider;
 
-/**
- * Links the beacon's Java runtime from the current JDK. It needs only {@code java.base}. For gson
- * and snakeyaml, {@code java.sql} and {@code java.desktop} are optional.
- */
-final class Runtime25 {
+/** Links a Java runtime from the current JDK. */
+public final class Runtime25 {
 
   private Runtime25() {}
 
@@ -20,7 +18,7 @@ final class Runtime25 {
    * @param folder must not exist
    * @throws IOException if the linker fails; the message is the linker's own
    */
-  static void link(Path folder) throws IOException {
+  public static void link(List<String> modules, Path folder) throws IOException {
     ToolProvider jlink =
         ToolProvider.findFirst("jlink").orElseThrow(() -> new IOException("this JDK has no jlink"));
     StringWriter output = new StringWriter();
@@ -30,7 +28,7 @@ final class Runtime25 {
             out,
             out,
             "--add-modules",
-            "java.base",
+            String.join(",", modules),
             "--strip-debug",
             "--no-header-files",
             "--no-man-pages",
@@ -39,7 +37,7 @@ final class Runtime25 {
             "zip-0",
             // Only needed to build runtimes and to run jars by double click.
             "--exclude-files",
-            "/java.base/lib/classlist,/java.base/lib/jexec,/java.base/lib/jrt-fs.jar",
+            "/java.base/lib/jexec,/java.base/lib/jrt-fs.jar",
             "--vm",
             "server",
             "--output",

@@ -11,7 +11,8 @@ public final class Built {
   /** Maximum package size. */
   static final long MAX_BYTES = 45L << 20;
 
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  /** Also valid in the release module, whose tests share the Debian tree. */
+  private static final Path TARGET = Path.of("../packages/target").toAbsolutePath().normalize();
 
   private Built() {}
 

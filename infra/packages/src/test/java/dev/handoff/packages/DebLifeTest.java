@@ -77,7 +77,7 @@ class DebLifeTest {
         tree.run("sh", "-c", "ls /usr/lib/handoff-beacon/lib/node-beacon-*.jar").said().strip();
     tree.run("touch", "--date=2001-01-01", jar).orFail();
     Result changed = runRequiringArchive();
-    tree.run("touch", "--date=2026-01-01T00:00:00Z", jar).orFail();
+    tree.run("touch", "--reference=/usr/bin/handoff-beacon", jar).orFail();
 
     assertFalse(changed.said().contains("the file is empty"), changed.said());
     assertEquals(1, changed.code(), changed.said());
@@ -85,12 +85,10 @@ class DebLifeTest {
 
   @Test
   @Order(4)
-  void hasAnArchiveForTheOtherCloudToo() throws Exception {
-    String command =
-        "cd /usr/lib/handoff-beacon && exec runtime/bin/java @jvm.options @class-path -Xshare:on"
-            + " -XX:SharedArchiveFile=classes-oci.jsa dev.handoff.beacon.BeaconMain run";
+  void createsAnArchiveForTheOtherCloudToo() throws Exception {
+    tree.run("/usr/lib/handoff-beacon/create-class-archive", "oci").orFail();
 
-    Result mapped = tree.run("sh", "-c", command);
+    Result mapped = runRequiringArchive();
 
     assertEquals(2, mapped.code(), mapped.said());
     assertTrue(mapped.said().contains("the file is empty"), mapped.said());

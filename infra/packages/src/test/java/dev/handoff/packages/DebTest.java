@@ -3,7 +3,6 @@ package dev.handoff.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +19,6 @@ class DebTest {
     Path deb = Built.only("deb");
 
     assertTrue(Files.size(deb) <= Built.MAX_BYTES, () -> deb + " is too large");
-  }
-
-  @Test
-  void allFilesShareOneTimestampForClassArchive() throws Exception {
-    try (Stream<Path> files = Files.walk(Built.staged(""))) {
-      List<Long> times = files.map(DebTest::time).distinct().toList();
-      assertEquals(1, times.size(), times::toString);
-    }
   }
 
   @Test
@@ -69,14 +60,6 @@ class DebTest {
       String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(text.startsWith(".TH HANDOFF\\-BEACON 8 \"20"), text);
       assertTrue(!text.contains("@"), "a placeholder is left");
-    }
-  }
-
-  private static long time(Path file) {
-    try {
-      return Files.getLastModifiedTime(file).toMillis();
-    } catch (IOException e) {
-      throw new AssertionError(e);
     }
   }
 }

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * A minimal Debian in a folder, built by debootstrap. Programs run by chroot, with /proc in a
  * private mount namespace, so that nothing stays mounted.
  */
-final class DebianTree implements Machine {
+public final class DebianTree implements Machine {
 
   private static final Pattern MIRROR =
       Pattern.compile("(?m)^(?:URIs:|deb)\\s+(https?://\\S+/debian)/?\\s");
@@ -46,7 +46,7 @@ final class DebianTree implements Machine {
   }
 
   /** Creates a clean tree, or skips the test with a reason if that is impossible. */
-  static DebianTree clean(String name) throws IOException, InterruptedException {
+  public static DebianTree clean(String name) throws IOException, InterruptedException {
     return copy(pristine(), name);
   }
 
@@ -115,7 +115,7 @@ final class DebianTree implements Machine {
     return root.resolve(path.substring(1));
   }
 
-  Path root() {
+  public Path root() {
     return root;
   }
 

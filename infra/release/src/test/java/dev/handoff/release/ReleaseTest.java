@@ -7,16 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
+import dev.handoff.packages.format.Checksums;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,14 +32,6 @@ class ReleaseTest {
   private static final Path BEACON =
       Path.of("..", "packages", "target", "stage", "usr", "lib", "handoff-beacon");
 
-  private static String sha256(Path file) throws IOException, NoSuchAlgorithmException {
-    MessageDigest digest = MessageDigest.getInstance("SHA-256");
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-      in.transferTo(java.io.OutputStream.nullOutputStream());
-    }
-    return HexFormat.of().formatHex(digest.digest());
-  }
-
   private static Sbom sbom(String artifact) throws IOException {
     assumeFalse(OFFLINE.equals(System.getProperty("handoff.maven")), "no SBOMs offline");
     return Sbom.read(RELEASE.resolve(artifact + ".cdx.json"));
@@ -52,7 +40,7 @@ class ReleaseTest {
   private static void assertDescribes(Sbom sbom, Stream<Path> jars) throws Exception {
     TreeMap<String, String> found = new TreeMap<>();
     for (Path jar : jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
-      found.put(jar.getFileName().toString(), sha256(jar));
+      found.put(jar.getFileName().toString(), Checksums.sha256(jar));
     }
     found.remove(sbom.ownJar());
 
@@ -75,11 +63,10 @@ class ReleaseTest {
   }
 
   @Test
-  void sbomOfTheCommandLineNamesItsClassPath() throws Exception {
-    String classPath = Files.readString(FUNCTIONS.resolve("console/target/class-path")).strip();
-
-    assertDescribes(
-        sbom("handoff-command-line"), Stream.of(classPath.split(":", -1)).map(Path::of));
+  void sbomOfTheCommandLineNamesThePackagedJars() throws Exception {
+    try (Stream<Path> jars = Files.list(Path.of("target/stage/home/lib"))) {
+      assertDescribes(sbom("handoff-command-line"), jars);
+    }
   }
 
   @Test
@@ -143,10 +130,10 @@ class ReleaseTest {
   @Test
   void checksumsAreThoseOfAllFiles() throws Exception {
     TreeSet<String> expected = new TreeSet<>();
-    try (Stream<Path> files = Files.list(RELEASE)) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(RELEASE)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (!file.endsWith("SHA256SUMS")) {
-          expected.add(sha256(file) + " " + file.getFileName());
+          expected.add(Checksums.sha256(file) + " " + RELEASE.relativize(file));
         }
       }
     }

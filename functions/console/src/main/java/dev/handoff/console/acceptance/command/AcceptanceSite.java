@@ -1,5 +1,6 @@
 package dev.handoff.console.acceptance.command;
 
+import dev.handoff.cli.Artifacts;
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.console.acceptance.Run;
@@ -140,7 +141,7 @@ final class AcceptanceSite {
         begun
             ? AwsSite.Files.NONE
             : new AwsSite.Files(
-                existing(function, "functions/aws/target", "handoff-aws-lambda.zip", "--function"),
+                existing(function, "functions/aws", "handoff-aws-lambda.zip", "--function"),
                 beacon(),
                 emails);
     if (endpoint != null && !begun) {
@@ -204,7 +205,7 @@ final class AcceptanceSite {
   }
 
   private Path beacon() throws InvalidInput {
-    Path found = existing(beacon, "infra/packages/target", "handoff-beacon-*.rpm", "--package");
+    Path found = existing(beacon, "infra/packages", "handoff-beacon-*.rpm", "--package");
     if (found.getFileName().toString().contains("aarch64")) {
       throw new InvalidInput(
           "%s is for ARM, and the nodes are x86_64; name a package for them with --package"
@@ -213,7 +214,7 @@ final class AcceptanceSite {
     return found;
   }
 
-  private static Path existing(@Nullable Path given, String folder, String pattern, String option)
+  private static Path existing(@Nullable Path given, String module, String pattern, String option)
       throws InvalidInput {
     if (given != null) {
       if (!Files.isRegularFile(given)) {
@@ -221,7 +222,7 @@ final class AcceptanceSite {
       }
       return given.toAbsolutePath();
     }
-    Path built = home().resolve(folder);
+    Path built = Artifacts.folder(home(), module);
     if (Files.isDirectory(built)) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(built, pattern)) {
         for (Path file : files) {

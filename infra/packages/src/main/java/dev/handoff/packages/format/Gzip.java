@@ -1,4 +1,4 @@
-package dev.handoff.packages;
+package dev.handoff.packages.format;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses text like {@code gzip -9n}, for packages. */
-final class Gzip {
+public final class Gzip {
 
   /** Offset of the compression level in the header (RFC 1952). Java leaves it unset. */
   private static final int EXTRA_FLAGS = 8;
@@ -19,7 +19,8 @@ final class Gzip {
 
   private Gzip() {}
 
-  static void write(String text, Path file) throws IOException {
+  /** Writes the file and creates its folder. */
+  public static void write(String text, Path file) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new BestCompressionStream(packed)) {
       out.write(text.getBytes(StandardCharsets.UTF_8));

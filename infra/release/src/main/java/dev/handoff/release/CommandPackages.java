@@ -1,0 +1,161 @@
+package dev.handoff.release;
+
+import static dev.handoff.packages.format.BuildSteps.copy;
+import static dev.handoff.packages.format.BuildSteps.copyProgram;
+
+import dev.handoff.packages.Runtime25;
+import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.packages.format.Checksums;
+import dev.handoff.packages.format.DebPackage;
+import dev.handoff.packages.format.Gzip;
+import dev.handoff.packages.format.PackageBuild;
+import dev.handoff.packages.format.PackageContents;
+import dev.handoff.packages.format.RpmPackage;
+import dev.handoff.packages.format.Tarball;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the packages and tarballs of the handoff command. They combine three staged folders:
+ *
+ * <pre>
+ * home/     bin/, libexec/, lib/, infra/ and artifacts/; the system property handoff.home
+ * share/    man pages and completion
+ * runtime/  Java
+ * </pre>
+ */
+final class CommandPackages {
+
+  /** What jdeps reports, without the modules for debuggers. Micronaut needs jdk.zipfs. */
+  private static final List<String> MODULES =
+      List.of(
+          "java.desktop",
+          "java.management",
+          "java.naming",
+          "java.net.http",
+          "java.security.jgss",
+          "java.sql",
+          "jdk.httpserver",
+          "jdk.unsupported",
+          "jdk.zipfs");
+
+  private final SourceTree tree;
+  private final PackageBuild build;
+  private final Path sources;
+  private final Path stage;
+  private final Path home;
+
+  CommandPackages(SourceTree tree, PackageBuild build) {
+    this.tree = tree;
+    this.build = build;
+    this.sources = tree.resolve("infra/release/src/main");
+    this.stage = tree.resolve("infra/release/target/stage");
+    this.home = stage.resolve("home");
+  }
+
+  /**
+   * Lays out everything except the runtime.
+   *
+   * @param artifacts the files that the command deploys
+   */
+  void layOut(List<Path> artifacts) throws IOException, InterruptedException {
+    BuildSteps.delete(stage);
+    Path console = tree.resolve("functions/console/target");
+    String checksum = copyJars(console).substring(0, 12);
+    BuildSteps.write(
+        Files.readString(sources.resolve("package/environment")).replace("@CHECKSUM@", checksum),
+        home.resolve("libexec/environment"));
+    copyProgram(sources.resolve("package/handoff"), home.resolve("bin/handoff"));
+    copyProgram(
+        sources.resolve("package/create-class-archive"),
+        home.resolve("libexec/create-class-archive"));
+    copy(tree.resolve("LICENSE"), home.resolve("LICENSE"));
+    copy(console.resolve("classes/META-INF/THIRD-PARTY.txt"), home.resolve("THIRD-PARTY.txt"));
+    for (var file : tree.infra("examples", "terraform", "policies").entrySet()) {
+      copy(file.getValue(), home.resolve("infra/" + file.getKey()));
+    }
+    for (Path schema : tree.schemas()) {
+      copy(schema, home.resolve("infra/schemas/" + schema.getFileName()));
+    }
+    for (Path artifact : artifacts) {
+      copy(artifact, home.resolve("artifacts/" + artifact.getFileName()));
+    }
+    BuildSteps.write(
+        handoff("completion"), stage.resolve("share/bash-completion/completions/handoff"));
+    handoff("man", "--into", stage + "/man");
+    for (Path page : BuildSteps.files(stage.resolve("man"))) {
+      Gzip.write(
+          Files.readString(page), stage.resolve("share/man/man1/" + page.getFileName() + ".gz"));
+    }
+  }
+
+  /** Returns a checksum of all jars. The launcher reads the class path from their list. */
+  private String copyJars(Path console) throws IOException {
+    String classPath =
+        "%s/console-%s.jar:%s"
+            .formatted(
+                console,
+                build.projectVersion(),
+                Files.readString(console.resolve("class-path")).strip());
+    StringBuilder list = new StringBuilder();
+    for (Path jar : Stream.of(classPath.split(":", -1)).map(Path::of).toList()) {
+      copy(jar, home.resolve("lib/" + jar.getFileName()));
+      list.append(Checksums.sha256(jar) + "  " + jar.getFileName() + "\n");
+    }
+    return Checksums.sha256(Files.writeString(home.resolve("lib/SHA256SUMS"), list));
+  }
+
+  /** Runs the staged command without the builder's environment variables. */
+  private String handoff(String... arguments) throws IOException, InterruptedException {
+    Stream<String> command =
+        Stream.of(
+            "env",
+            "-i",
+            "PATH=" + System.getenv("PATH"),
+            "LC_ALL=C.UTF-8",
+            "HANDOFF_JAVA_HOME=" + System.getProperty("java.home"),
+            home + "/bin/handoff");
+    return BuildSteps.run(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  /** Writes the tarball that needs an installed Java, and returns it. */
+  Path writeWithoutRuntime(Path folder) throws IOException {
+    return Tarball.write(
+        tarballContents(), build.time(), folder.resolve(name() + "-no-runtime.tar.gz"));
+  }
+
+  /** Writes the tarball, .deb and .rpm for Linux on this machine's architecture. */
+  void writeWithRuntime(Path folder) throws IOException {
+    Path runtime = stage.resolve("runtime");
+    Runtime25.link(MODULES, runtime);
+    Tarball.write(
+        tarballContents().add(name() + "/runtime", runtime),
+        build.time(),
+        folder.resolve(name() + "-linux-" + build.rpmArchitecture() + ".tar.gz"));
+
+    Path changelog = stage.resolve("changelog.gz");
+    Gzip.write(Files.readString(tree.resolve("CHANGELOG.md")), changelog);
+    PackageContents contents =
+        new PackageContents()
+            .add("usr/lib/handoff", home)
+            .add("usr/lib/handoff/runtime", runtime)
+            .add("usr/share", stage.resolve("share"))
+            .add("usr/share/doc/handoff/copyright", sources.resolve("package/copyright"))
+            .add("usr/share/doc/handoff/changelog.gz", changelog)
+            .link("usr/bin/handoff", "../lib/handoff/bin/handoff")
+            .link("usr/share/handoff", "../lib/handoff/infra");
+    DebPackage.write(build, sources, contents, folder);
+    RpmPackage.write(build, sources, contents, folder);
+  }
+
+  private PackageContents tarballContents() throws IOException {
+    return new PackageContents().add(name(), home).add(name() + "/share", stage.resolve("share"));
+  }
+
+  private String name() {
+    return "handoff-" + build.projectVersion();
+  }
+}

@@ -1,0 +1,129 @@
+package dev.handoff.release;
+
+import dev.handoff.packages.PackagedJava;
+import dev.handoff.packages.format.BuildSteps;
+import dev.handoff.packages.format.Checksums;
+import dev.handoff.packages.format.PackageBuild;
+import dev.handoff.packages.format.PackageContents;
+import dev.handoff.packages.format.Tarball;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Puts all files of a release into {@code infra/release/target/release}. See {@code
+ * docs/engineering/release.md} for the list.
+ *
+ * <p>Arguments: the root of the repository, the project version, and the timestamp of all packaged
+ * files (ISO-8601). The system property {@code release.url} is the address at which the folder will
+ * be published. With {@code release.strict}, a missing file is an error instead of a warning.
+ */
+public final class ReleaseFolder {
+
+  private final SourceTree tree;
+  private final PackageBuild build;
+  private final Path folder;
+
+  private ReleaseFolder(SourceTree tree, PackageBuild build) {
+    this.tree = tree;
+    this.build = build;
+    this.folder = tree.resolve("infra/release/target/release");
+  }
+
+  public static void main(String[] args) throws IOException, InterruptedException {
+    SourceTree tree = new SourceTree(Path.of(args[0]).toRealPath());
+    new ReleaseFolder(tree, new PackageBuild(args[1], Instant.parse(args[2]))).write();
+  }
+
+  private void write() throws IOException, InterruptedException {
+    BuildSteps.delete(folder);
+    BuildSteps.write(tree.releaseNotes(build.projectVersion()), folder.resolve("RELEASE-NOTES.md"));
+    collectFromModules();
+    writeDeploymentFiles();
+    CommandPackages command = new CommandPackages(tree, build);
+    command.layOut(filesOfType("zip|deb|rpm"));
+    writeFormula(command.writeWithoutRuntime(folder));
+    if (System.getProperty("os.name").equals("Linux")) {
+      command.writeWithRuntime(folder);
+      PackagedJava.addTo(
+          folder.resolve("handoff-command-line.cdx.json"),
+          Runtime.version(),
+          System.getProperty("java.vendor"));
+      AptRepository.write(build, filesOfType("deb"), folder.resolve("apt"));
+      DnfRepository.write(build, filesOfType("rpm"), folder.resolve("dnf"));
+    }
+    StringBuilder checksums = new StringBuilder();
+    for (Path file : BuildSteps.files(folder)) {
+      checksums.append(Checksums.sha256(file) + "  " + folder.relativize(file) + "\n");
+    }
+    Files.writeString(folder.resolve("SHA256SUMS"), checksums);
+  }
+
+  private void collectFromModules() throws IOException {
+    String beacon = "infra/packages/target/handoff-beacon";
+    for (String path :
+        List.of(
+            "functions/aws/target/handoff-aws-lambda.zip",
+            "functions/aws/target/handoff-aws-lambda.cdx.json",
+            "functions/oci/target/handoff-oci-function.cdx.json",
+            "functions/console/target/handoff-command-line.cdx.json",
+            beacon + ".cdx.json",
+            "%s_%s_%s.deb".formatted(beacon, build.version(), build.debArchitecture()),
+            "%s-%s.%s.rpm".formatted(beacon, build.version(), build.rpmArchitecture()))) {
+      Path file = tree.resolve(path);
+      String problem = path + " is missing. Build all modules, on Linux and without --offline.";
+      if (Files.exists(file)) {
+        BuildSteps.copy(file, folder.resolve(file.getFileName()));
+      } else if (Boolean.getBoolean("release.strict")) {
+        throw new IOException(problem);
+      } else {
+        System.out.println("[WARNING] " + problem);
+      }
+    }
+  }
+
+  private void writeDeploymentFiles() throws IOException {
+    BuildSteps.copy(
+        tree.resolve("infra/sam/template.yaml"), folder.resolve("handoff-sam-template.yaml"));
+    for (Path schema : tree.schemas()) {
+      BuildSteps.copy(schema, folder.resolve(schema.getFileName()));
+    }
+    writeTarball("handoff-terraform", tree.infra("terraform", "policies"));
+    Map<String, Path> image = tree.infra("oci-image");
+    for (Path jar : BuildSteps.files(tree.resolve("functions/oci/target/image"))) {
+      image.put("jars/" + jar.getFileName(), jar);
+    }
+    writeTarball("handoff-oci-function", image);
+  }
+
+  private void writeTarball(String name, Map<String, Path> files) throws IOException {
+    PackageContents contents = new PackageContents();
+    files.forEach((path, file) -> contents.file(name + "/" + path, file, 0644));
+    Tarball.write(contents, build.time(), folder.resolve(name + ".tar.gz"));
+  }
+
+  /** Without an address, the formula installs the tarball that lies beside it. */
+  private void writeFormula(Path tarball) throws IOException {
+    String url = System.getProperty("release.url", "").replaceFirst("/$", "");
+    Files.writeString(
+        folder.resolve("handoff.rb"),
+        Files.readString(tree.resolve("infra/release/src/main/package/handoff.rb"))
+            .replace(
+                "@URL@", (url.isEmpty() ? "file://#{__dir__}" : url) + "/" + tarball.getFileName())
+            .replace("@VERSION@", build.projectVersion())
+            .replace("@CHECKSUM@", Checksums.sha256(tarball)));
+  }
+
+  private List<Path> filesOfType(String extensions) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> file.toString().matches(".*\\.(" + extensions + ")"))
+          .sorted()
+          .toList();
+    }
+  }
+}

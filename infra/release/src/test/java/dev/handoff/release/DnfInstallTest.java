@@ -1,0 +1,68 @@
+package dev.handoff.release;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.handoff.packages.Programs;
+import dev.handoff.packages.Programs.Result;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.eclipse.packager.rpm.build.RpmBuilder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Installs with the real dnf and rpm. The files of the tree are Debian's, because the build has no
+ * mirror of an RPM distribution. A fake package tells rpm what those files provide.
+ */
+@EnabledOnOs(OS.LINUX)
+class DnfInstallTest extends InstalledCommandCase {
+
+  @Override
+  void install() throws Exception {
+    assumeTrue(Programs.has("dnf"), "dnf is not installed");
+    Path base = tree.file("/root/base.rpm");
+    try (RpmBuilder rpm = new RpmBuilder("base", "1", "1", "noarch", base)) {
+      rpm.getInformation().setSourcePackage("base-1-1.src.rpm");
+      for (String name : List.of("libc.so.6(GLIBC_2.17)(64bit)", "/bin/sh", "coreutils", "sed")) {
+        rpm.addProvides(name, "");
+      }
+      rpm.build();
+    }
+    dnf("install", base.toString(), "handoff").orFail();
+  }
+
+  @Override
+  String verify() throws Exception {
+    return Programs.run("rpm", "--root", tree.root().toString(), "--verify", "handoff")
+        .orFail()
+        .said();
+  }
+
+  @Override
+  void remove() throws Exception {
+    dnf("remove", "handoff").orFail();
+  }
+
+  @Test
+  void repositoryHasTheBeaconWithItsDependencies() throws Exception {
+    String output = dnf("install", "handoff-beacon").said();
+
+    assertTrue(output.contains("nothing provides systemd needed by handoff-beacon"), output);
+  }
+
+  /** Mounts /proc in the tree, for the scripts of the package. */
+  private Result dnf(String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-c"));
+    command.add(
+        "mount -t proc proc \"$0/proc\" && LC_ALL=C.UTF-8 exec dnf --installroot \"$0\" \"$@\"");
+    command.add(tree.root().toString());
+    command.add("--repofrompath=handoff," + Path.of("target/release/dnf").toAbsolutePath());
+    command.addAll(List.of("--repo=handoff", "--releasever=1", "--nogpgcheck", "--assumeyes"));
+    command.add("--setopt=diskspacecheck=false");
+    command.addAll(List.of(arguments));
+    return Programs.run(command);
+  }
+}

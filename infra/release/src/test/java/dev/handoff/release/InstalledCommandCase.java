@@ -1,0 +1,124 @@
+package dev.handoff.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.handoff.packages.DebianTree;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Installs the command from the release's repository into a clean tree without Java, and uses it
+ * without privileges. The first test checks the installation, and the last one removes it.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("NullAway.Init") // The tree is set before the first test.
+abstract class InstalledCommandCase {
+
+  DebianTree tree;
+
+  abstract void install() throws Exception;
+
+  /** Returns the differences that the package manager finds in the installed files. */
+  abstract String verify() throws Exception;
+
+  abstract void remove() throws Exception;
+
+  @BeforeAll
+  void installsIntoCleanTree() throws Exception {
+    tree = DebianTree.clean(getClass().getSimpleName());
+    assertEquals("", asUser("command -v java mvn || true"));
+    install();
+  }
+
+  @Test
+  @Order(1)
+  void installedFilesMatchThePackage() throws Exception {
+    assertEquals("", verify());
+  }
+
+  @Test
+  void playsTheQuickstart() throws Exception {
+    String output =
+        asUser("handoff lab --scenario /usr/share/handoff/examples/quickstart/scenario.yaml");
+
+    assertTrue(output.contains("web is active on node-b"), output);
+  }
+
+  @Test
+  void initWritesAValidProject() throws Exception {
+    asUser(
+        "handoff init --cloud aws --address elastic-ip --node a --node b --service haproxy --offline --output project");
+
+    asUser("handoff validate project/cluster.yaml");
+    String paths = asUser("grep -oh '/usr/[^\"]*' project/*.tf project/*.tfvars | xargs ls -d");
+    assertTrue(paths.contains("terraform/aws-node") && paths.contains("lambda.zip"), paths);
+  }
+
+  /** The command looks for its files before it contacts the server, which is absent here. */
+  @Test
+  void acceptanceFindsTheFunctionAndTheBeacon() throws Exception {
+    assumeTrue(System.getProperty("os.arch").equals("amd64"), "its nodes are x86-64");
+    String output =
+        asUser("handoff acceptance --region eu-west-1 --endpoint http://127.0.0.1:1 || true");
+
+    assertTrue(output.contains("no server answers"), output);
+  }
+
+  /** This is what makes the start fast. A time limit would depend on the machine's load. */
+  @Test
+  void helpLoadsItsClassesFromTheArchive() throws Exception {
+    String log = asUser("HANDOFF_JAVA_OPTIONS=-Xlog:class+load handoff --help");
+
+    assertTrue(log.contains("dev.handoff.console.Handoff source: shared objects file"), log);
+  }
+
+  @Test
+  void bashCompletesCommands() throws Exception {
+    String script =
+        """
+        . /usr/share/bash-completion/completions/handoff
+        COMP_WORDS=(handoff valid) COMP_CWORD=1 COMP_LINE='handoff valid'
+        $(complete -p handoff | sed 's/.*-F //; s/ .*//')
+        echo "${COMPREPLY[@]}"
+        """;
+
+    assertEquals("validate\n", asUser(script));
+  }
+
+  @Test
+  void installsManPages() throws Exception {
+    assertEquals(
+        asUser("handoff man status"), asUser("zcat /usr/share/man/man1/handoff-status.1.gz"));
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void removalLeavesNothing() throws Exception {
+    remove();
+
+    assertEquals("", tree.run("find", "/usr", "-name", "*handoff*").orFail().said());
+  }
+
+  private String asUser(String script) throws Exception {
+    return tree.run(
+            "setpriv",
+            "--reuid=nobody",
+            "--regid=nogroup",
+            "--clear-groups",
+            "env",
+            "--chdir=/tmp",
+            "HOME=/tmp",
+            "bash",
+            "-c",
+            script)
+        .orFail()
+        .said();
+  }
+}

@@ -1,0 +1,46 @@
+package dev.handoff.release;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.packages.Programs;
+import dev.handoff.packages.format.BuildSteps;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Builds a copy of the sources with another path, time zone, locale and umask. */
+@EnabledIfSystemProperty(
+    named = "handoff.rebuild",
+    matches = "true",
+    disabledReason = "takes minutes; run with -Dhandoff.rebuild=true")
+class ReproducibleBuildTest {
+
+  private static final String REBUILD =
+      """
+      umask 002
+      mkdir "$0"
+      cd ../..
+      git ls-files -z --cached --others --exclude-standard | tar -c --null -T - | tar -x -m -C "$0"
+      cd "$0"
+      chmod -R g+w .
+      TZ=Pacific/Auckland LC_ALL=C exec ./mvnw --batch-mode package -Prelease -Dmaven.test.skip "-Drelease.url=$1"
+      """;
+
+  @Test
+  void secondBuildGivesTheSameBytes() throws Exception {
+    // The copy stays, so that a difference can be examined.
+    Path copy = Path.of("target/rebuild").toAbsolutePath();
+    Path log = Path.of("target/rebuild.log").toAbsolutePath();
+    BuildSteps.delete(copy);
+
+    Process build =
+        new ProcessBuilder(
+                "sh", "-ec", REBUILD, copy.toString(), System.getProperty("release.url", ""))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+
+    assertEquals(0, build.waitFor(), "the second build failed; see " + log);
+    Programs.run("diff", "-rq", "target/release", copy + "/infra/release/target/release").orFail();
+  }
+}
