@@ -11,6 +11,7 @@
   <files>
     <file>
       <source>${project.build.outputDirectory}/META-INF/THIRD-PARTY.txt</source>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <dependencySets>

@@ -128,7 +128,7 @@ final class CommandPackages {
   }
 
   /** Writes the tarball, .deb and .rpm for Linux on this machine's architecture. */
-  void writeWithRuntime(Path folder) throws IOException {
+  void writeWithRuntime(Path folder) throws IOException, InterruptedException {
     Path runtime = stage.resolve("runtime");
     Runtime25.link(MODULES, runtime);
     Tarball.write(

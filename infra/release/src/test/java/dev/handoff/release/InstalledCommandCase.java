@@ -55,6 +55,8 @@ abstract class InstalledCommandCase {
   void initWritesAValidProject() throws Exception {
     asUser(
         "handoff init --cloud aws --address elastic-ip --node a --node b --service haproxy --offline --output project");
+    // Without an account, init leaves the ids for the user to fill in.
+    asUser("sed -i 's/FILL-IN-address/0c/; s/FILL-IN-/0/' project/cluster.yaml");
 
     asUser("handoff validate project/cluster.yaml");
     String paths = asUser("grep -oh '/usr/[^\"]*' project/*.tf project/*.tfvars | xargs ls -d");
@@ -65,8 +67,10 @@ abstract class InstalledCommandCase {
   @Test
   void acceptanceFindsTheFunctionAndTheBeacon() throws Exception {
     assumeTrue(System.getProperty("os.arch").equals("amd64"), "its nodes are x86-64");
+    asUser("ln -s /bin/false terraform"); // A fake, which the command does not get to run.
     String output =
-        asUser("handoff acceptance --region eu-west-1 --endpoint http://127.0.0.1:1 || true");
+        asUser(
+            "PATH=/tmp:$PATH handoff acceptance --region eu-west-1 --endpoint http://127.0.0.1:1 || true");
 
     assertTrue(output.contains("no server answers"), output);
   }

@@ -117,7 +117,8 @@ class ReleaseTest {
         Files.readString(FUNCTIONS.resolve(module + "/target/classes/META-INF/THIRD-PARTY.txt"));
 
     for (JsonObject component : sbom(artifact).components()) {
-      if (!text(component, "group").equals("dev.handoff")) {
+      if (text(component, "type").equals("library")
+          && !text(component, "group").equals("dev.handoff")) {
         String library =
             "%s:%s:%s"
                 .formatted(

@@ -40,7 +40,8 @@ final class Signals {
     if (processes.isEmpty()) {
       return;
     }
-    List<String> command = new ArrayList<>(List.of("kill", "-s", signal));
+    // Uses the shell's built-in, because a minimal system has no program named kill.
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", signal));
     processes.forEach(process -> command.add(Long.toString(process.pid())));
     try {
       Process kill =
@@ -50,7 +51,7 @@ final class Signals {
               .start();
       kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (IOException e) {
-      throw new UncheckedIOException("the command 'kill' is needed and cannot be run", e);
+      throw new UncheckedIOException("the command 'sh' is needed and cannot be run", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
