@@ -196,7 +196,7 @@ controller/liveness/Liveness:
     becomes: "boolean stale = unmoved.compareTo(spec.interval()) >= 0;"
   - name: the wall clock of a node alone makes it silent
     was: "if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
-    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new Verdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
+    becomes: "if (since(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return new LivenessVerdict.Silent(beat, spec.timeout());\n    }\n    if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {"
 controller/decision/Controller:
   - name: moves when every node is silent
     was: "if (allSilent(verdicts)) {"

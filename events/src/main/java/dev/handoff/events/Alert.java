@@ -30,7 +30,7 @@ public record Alert(
   }
 
   /**
-   * One line of at most {@value #LONGEST_SUBJECT} printable ASCII characters, cut if it must be.
+   * One line of at most {@value #MAX_SUBJECT_LENGTH} printable ASCII characters, cut if it must be.
    */
   public static String subjectLine(String text) {
     String line = text.replaceAll("\\p{Cntrl}", " ").replaceAll("[^ -~]", "?");

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The heartbeat that a beacon publishes. Its size is bounded, because a node can write anything. A
- * beat is invalid with more than {@value #MOST} elements in a collection, or with a boot id,
- * attribute name or attribute value of more than {@value #LONGEST} characters.
+ * beat is invalid with more than {@value #MAX_ELEMENTS} elements in a collection, or with a boot
+ * id, attribute name or attribute value of more than {@value #MAX_LENGTH} characters.
  *
  * @param boot id of the machine's boot; a new one voids all orders
  * @param sequence grows with every beat of a boot; its change is the only proof of liveness

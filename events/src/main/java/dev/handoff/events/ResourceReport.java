@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     one for a failure, {@value #FATAL} for a failed start. The fail-count that users see is this
  *     minus what the controller has forgiven
  * @param detail the reason, for display; null: none. It is always reduced to one plain line of at
- *     most {@value #LONGEST_DETAIL} characters, because it goes into the record, the journal and
+ *     most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record, the journal and
  *     mails
  * @param aftermath the on-fail action of a failure that still counts; null: at most a restart
  * @param obstacle why this stopped service could not be started here, for example a missing unit;

@@ -28,7 +28,8 @@ public final class HandoffFunction implements RequestStreamHandler {
   /**
    * Called by Lambda once for each process.
    *
-   * @throws IllegalArgumentException if the environment is not complete, see {@link AwsSettings#of}
+   * @throws IllegalArgumentException if the environment is not complete, see {@link
+   *     dev.handoff.aws.client.AwsSettings#of}
    */
   public HandoffFunction() {
     ApplicationContext context =

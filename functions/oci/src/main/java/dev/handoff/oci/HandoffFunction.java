@@ -28,7 +28,7 @@ public final class HandoffFunction {
    * Called by the FDK once for each container.
    *
    * @throws IllegalArgumentException if the configuration is not complete, see {@link
-   *     OciSettings#of} and {@link AcceptedCalls#of}
+   *     dev.handoff.oci.client.OciSettings#of} and {@link AcceptedCalls#of}
    */
   public HandoffFunction() {
     this(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Oracle's SDK was built for resilience4j 1.7, and runs here with 2.x. Its service clients have no
- * circuit breaker (see {@link OciClients}), but the SDK's own calls for credentials do, and no
+ * circuit breaker (see {@code OciClients}), but the SDK's own calls for credentials do, and no
  * other test makes those.
  */
 class CircuitBreakerTest {

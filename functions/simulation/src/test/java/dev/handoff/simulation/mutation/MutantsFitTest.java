@@ -33,7 +33,8 @@ class MutantsFitTest {
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("mutants")
   void mutatedTextOccursOnceInItsSource(String source, String name, String was) throws IOException {
-    String module = source.startsWith("beacon/") ? "node-beacon" : "functions/controller";
+    String module =
+        source.startsWith("beacon/") ? "node-beacon" : "functions/" + source.split("/", 2)[0];
     String text =
         Files.readString(ROOT.resolve(module + "/src/main/java/dev/handoff/" + source + ".java"));
 
