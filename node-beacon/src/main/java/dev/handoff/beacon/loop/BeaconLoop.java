@@ -138,7 +138,7 @@ public final class BeaconLoop {
 
   /** A datagram that every peer has promised postpones isolation like an acknowledged beat. */
   private void renewByPromises() {
-    long sentAt = link.promised();
+    long sentAt = link.promised(scheduler.reported().link());
     if (sentAt != 0 && !isolation.isRecovering(orders)) {
       isolation.acknowledged(sentAt);
       leases.acknowledged(sentAt);
@@ -215,7 +215,7 @@ public final class BeaconLoop {
     isolation.acknowledged(sentAt);
     leases.acknowledged(sentAt);
     link.beatAcknowledged(sentAt, now);
-    if (scheduler.reported().isUrgentAfter(earlier) && link.nudge()) {
+    if (scheduler.reported().expectsOrdersAfter(earlier) && link.nudge()) {
       poller.nudge(now);
     }
     if (unsureSince <= sentAt) {
@@ -280,19 +280,20 @@ public final class BeaconLoop {
       shutdown.quiet();
     }
     refreshStatus();
-    LinkMessage.Mode mode = mode();
+    LinkMessage.Mode mode = mode(now);
     link.mode(mode);
     scheduler.quiet(mode == LinkMessage.Mode.QUIET);
     beat(now);
     poller.advance(now, out);
   }
 
-  private LinkMessage.Mode mode() {
+  private LinkMessage.Mode mode(long now) {
     if (status.link() == null || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
       return LinkMessage.Mode.NORMAL;
     }
     if (scheduler.isFailing()) {
-      return significance.needsPlacementAfter(scheduler.reported())
+      return !scheduler.hasFailedForAnInterval(now)
+              || significance.needsPlacementAfter(scheduler.reported())
           ? LinkMessage.Mode.NORMAL
           : LinkMessage.Mode.FAILSAFE;
     }

@@ -53,6 +53,7 @@ final class BeatScheduler {
   private boolean dueNow;
   private long lastSent;
   private long failedInARow;
+  private long firstAttempt;
   private long fastUntil;
   private long quietDelay;
   private boolean quiet;
@@ -143,6 +144,10 @@ final class BeatScheduler {
     }
   }
 
+  boolean hasFailedForAnInterval(long now) {
+    return isFailing() && now - firstAttempt >= interval;
+  }
+
   boolean isInFlight() {
     return inFlight != 0;
   }
@@ -155,6 +160,7 @@ final class BeatScheduler {
   long send(Significance content, long now) {
     sequence++;
     inFlight = sequence;
+    firstAttempt = isFailing() ? firstAttempt : now;
     lastSent = now;
     dueNow = false;
     unanswered.put(sequence, new Sent(now, content));

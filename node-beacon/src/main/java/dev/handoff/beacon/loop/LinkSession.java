@@ -24,6 +24,9 @@ final class LinkSession {
   /** When the newest promise to the peer began. An earlier beacon may have made one just now. */
   private long promiseGiven;
 
+  /** The longest beat timeout since the peer was last quiet. It may not know of a shorter one. */
+  private long promiseLength;
+
   /** Since when the lost peer's last beat is known to exist. */
   private long lostBeatKnown;
 
@@ -110,10 +113,11 @@ final class LinkSession {
             ? Nanos.NEVER
             : Nanos.after(
                 Math.max(downReported, Nanos.after(receivedAt, linkTimeout)), linkTimeout);
+    promiseLength = isQuiet() ? beatTimeout : Math.max(promiseLength, beatTimeout);
     long releasedAt =
         peer.lost() == null
             ? Nanos.NEVER
-            : Nanos.after(Math.max(promiseGiven, lostBeatKnown), beatTimeout);
+            : Nanos.after(Math.max(promiseGiven, lostBeatKnown), promiseLength);
     if (now >= releasedAt) {
       state = State.RELEASED;
       return Nanos.NEVER;

@@ -160,9 +160,22 @@ final class PeerLink {
     });
   }
 
-  /** Returns the send time of the newest datagram that every peer has promised; zero: none. */
-  long promised() {
-    long oldest = sessions.isEmpty() ? 0 : Nanos.NEVER;
+  /**
+   * Returns the send time of the newest datagram that every peer has promised; zero: none.
+   *
+   * @param stored the report in the store. Any peer that it lists may release this node, so each
+   *     must be one whose promise is needed
+   */
+  long promised(@Nullable LinkReport stored) {
+    if (stored == null || stored.peers().isEmpty()) {
+      return 0;
+    }
+    for (LinkReport.Peer peer : stored.peers()) {
+      if (!sessions.containsKey(peer.node())) {
+        return 0;
+      }
+    }
+    long oldest = Nanos.NEVER;
     for (LinkSession session : sessions.values()) {
       oldest = Math.min(oldest, session.promiseReceived());
     }

@@ -82,6 +82,14 @@ record Significance(
         || !attributes.equals(reported.attributes);
   }
 
+  /** Whether orders are likely to follow. The repeated report of a silence brings none. */
+  boolean expectsOrdersAfter(Significance reported) {
+    return !equals(reported)
+        && (hasNewFailureAfter(reported)
+            || needsPlacementAfter(reported)
+            || !Objects.equals(link, reported.link));
+  }
+
   /** Whether a group or a probe has changed. A restart in place changes neither. */
   boolean needsPlacementAfter(Significance reported) {
     return hasMore(settled, reported.settled) || !attributes.equals(reported.attributes);

@@ -71,7 +71,7 @@ final class LinkEvidence {
   }
 
   /**
-   * An owner without the store keeps its groups while a live peer hears it. That ends when it has
+   * An owner without the store keeps its groups while all live peers hear it. That ends when it has
    * new orders, because it cannot read them.
    */
   private Optional<String> failsafeWitness(String node, Beat beat) {
@@ -84,8 +84,9 @@ final class LinkEvidence {
             && orders.planVersion().equals(beat.planVersion())
             && orders.orders().stream().allMatch(order -> hasCarriedOut(beat, order))
             && record.groups().values().stream().anyMatch(group -> node.equals(group.owner()));
+    boolean heardByAll = livePeers(node).allMatch(peer -> report(peer).state(node).isUp());
     return livePeers(node)
-        .filter(peer -> settledOwner && report(peer).state(node) == State.FAILSAFE)
+        .filter(peer -> settledOwner && heardByAll && report(peer).state(node) == State.FAILSAFE)
         .findFirst();
   }
 

@@ -6,6 +6,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.Beat;
 import dev.handoff.events.MissedBeat;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
@@ -116,13 +117,24 @@ public final class Liveness {
     if ((peerReport.isEmpty() && !stale) || inGraceWindow(evidence, spec)) {
       return new LivenessVerdict.Alive(beat);
     }
+    // A node that a peer still hears may be about to retry, as at the end of a store outage.
+    boolean heard =
+        evidence.readings().keySet().stream()
+            .map(evidence::beat)
+            .anyMatch(peer ->
+                peer != null
+                    && peer.link() != null
+                    && peer.link().state(beat.node()) == LinkReport.State.UP
+                    && peer.missed().stream().anyMatch(missed -> isAbout(missed, beat)));
     Duration lookAgain =
-        peerReport.isPresent() ? spec.interval() : confirmationTime(spec).plus(delay);
+        peerReport.isPresent()
+            ? spec.interval().multipliedBy(heard ? 2 : 1)
+            : confirmationTime(spec).plus(delay);
     if (unchangedBetweenReads(evidence, beat, lookAgain)) {
       return new LivenessVerdict.Silent(beat, peerReport.orElse(spec.timeout()));
     }
     boolean looksOld = since(beat.sent(), now).compareTo(spec.timeout()) >= 0;
-    return peerReport.isPresent() && looksOld
+    return peerReport.isPresent() && looksOld && !heard
         ? new LivenessVerdict.Silent(beat, peerReport.get())
         : new LivenessVerdict.Suspect(beat, lookAgain);
   }

@@ -87,6 +87,10 @@ public final class Conditions {
           case Phase.PartiallyActive partial -> partial.reasons();
           case Phase.Releasing _ ->
               List.of("it waits for " + String.join(", ", now.otherHolders()) + " to stop");
+          case Phase.Moving _ when !now.otherHolders().isEmpty() ->
+              List.of(
+                  String.join(", ", now.otherHolders())
+                      + " may still run it; if that machine is off, remove it from the spec");
           case Phase.Moving _, Phase.Starting _ ->
               List.of("its handover to " + owner + " has not finished");
           case Phase.Settled _ when owner != null && record.node(owner).isKnownToBeGone() ->

@@ -130,9 +130,17 @@ class LinkEvidenceTest {
     assertTrue(judge().canTakeGroups());
   }
 
+  @Test
+  void oneWitnessDoesNotOutweighAPeerThatHasLostTheOwner() {
+    failsafe();
+    ofC = about(State.LOST, 7);
+    assertTrue(judge().isOffline());
+  }
+
   private void failsafe() {
     silentInTheStore = Set.of("a");
     ofB = new Peer("a", State.FAILSAFE, null);
+    ofC = new Peer("a", State.UP, null);
   }
 
   private static Peer about(State state, long sequence) {

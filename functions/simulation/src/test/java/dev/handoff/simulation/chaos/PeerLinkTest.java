@@ -9,6 +9,8 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
+import dev.handoff.events.yaml.SpecReader;
+import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.node.Machine;
@@ -156,7 +158,7 @@ class PeerLinkTest extends ScriptedCluster {
     fault("a", FaultKind.CUT);
     fault("a", FaultKind.SERVICE_CRASH);
     begin("a", FaultKind.SERVICE_CRASH);
-    assertBetween(0, 11_000, millisUntil(() -> runs("b")));
+    assertBetween(0, 15_000, millisUntil(() -> runs("b")));
   }
 
   @Test
@@ -211,6 +213,15 @@ class PeerLinkTest extends ScriptedCluster {
     begin("a", FaultKind.SERVICE_CRASH);
     millisUntil(() -> record().group("web").phase() instanceof Phase.Starting);
     assertBetween(0, 400, millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void specThatShortensTheTimeoutsDuringFailsafeRunsNothingTwice() {
+    start(SPEC.replace("timeout: 8s", "timeout: 40s").replace("after: 4s", "after: 30s"));
+    fault("a", FaultKind.CUT);
+    SpecResult shorter = SpecReader.read("spec", SPEC);
+    functions.operate("c", new OperatorCommand.Apply(((SpecResult.Valid) shorter).spec()), _ -> {});
+    assertEquals(List.of("b"), running("httpd"));
   }
 
   private Runnable begin(String node, FaultKind kind) {
