@@ -35,6 +35,13 @@
 # The network interface for private IPs. Default: the one in their subnet.
 #interface: ens5
 
+# Addresses for the peer link, if the spec has one. Each is IP or IP:PORT, never a floating address.
+#link:
+#  # Default: the source address of the default route, and the port from the spec.
+#  listen: 10.0.1.5
+#  # Where the peers send to, for example through NAT. Default: as listen.
+#  advertise: 10.0.1.5:7447
+
 # This node's key in the store. Default: the instance's ARN (on DynamoDB, with the instance's own
 # credentials), else CLUSTER/NODE. Not on Oracle Cloud, where it is the OCID of the node's stream.
 #key: arn:aws:ec2:eu-central-1:123456789012:instance/i-0123456789abcdef0

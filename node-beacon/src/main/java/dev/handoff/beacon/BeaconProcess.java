@@ -5,6 +5,7 @@ import dev.handoff.beacon.host.AddressLifetimes;
 import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.OwnUnit;
 import dev.handoff.beacon.host.StateDirectory;
+import dev.handoff.beacon.link.LinkSocket;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.BeaconLoop;
 import dev.handoff.beacon.loop.Event;
@@ -12,13 +13,8 @@ import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.beacon.loop.Identity;
 import dev.handoff.beacon.metrics.Meter;
 import dev.handoff.beacon.metrics.MetricsSocket;
-import dev.handoff.beacon.transport.FloatingAddresses;
 import dev.handoff.beacon.transport.GuardedTransport;
-import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport;
-import dev.handoff.events.Plan;
-import dev.handoff.events.text.PlainText;
-import dev.handoff.events.yaml.PlanChecks;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -48,15 +44,13 @@ public final class BeaconProcess {
 
   private static final long LOG_TRIM_INTERVAL = Duration.ofSeconds(10).toNanos();
 
-  /** The reason is sent in heartbeats, which should stay small. */
-  private static final int MAX_REASON_LENGTH = 200;
-
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final MachineClock clock = new MachineClock();
   private final BeaconConfig config;
   private final Identity self;
   private final StateDirectory state;
-  private final Transport transport;
+  private final PlanLoader plans;
+  private final LinkSocket link;
   private final StoreCalls store;
   private final PrintStream log;
   private final Host host;
@@ -65,8 +59,6 @@ public final class BeaconProcess {
 
   /** How far the loop's clock is ahead of Java's. */
   private volatile long ahead;
-
-  private volatile @Nullable Plan newest;
 
   /**
    * Creates a beacon that does nothing yet.
@@ -83,10 +75,12 @@ public final class BeaconProcess {
     this.config = config;
     this.self = new Identity(config.cluster(), config.node(), boot);
     this.state = state;
-    this.transport = new GuardedTransport(transport, fault -> fault.printStackTrace(log));
-    this.store = new StoreCalls(this.transport, events::add);
+    Transport guarded = new GuardedTransport(transport, fault -> fault.printStackTrace(log));
+    this.store = new StoreCalls(guarded, events::add);
     this.log = log;
     this.host = new Host(state, config, events::add, fault -> fault.printStackTrace(log));
+    this.plans = new PlanLoader(guarded, state, host, events::add, this::log);
+    this.link = new LinkSocket(self, config.link(), events::add, this::log);
     this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + ahead, this::log);
     this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), this::log);
     this.ahead = clock.now() - System.nanoTime();
@@ -100,12 +94,13 @@ public final class BeaconProcess {
   public void run() throws IOException, InterruptedException {
     Map<String, FailureRecord> failures = state.failures(self.boot());
     Meter meter = new Meter(self, failures, clock.nowFast());
-    state.plan().filter(plan -> planError(plan) == null).ifPresent(this::arrived);
+    plans.loadSaved();
     Path socket = MetricsSocket.of(config.stateDirectory());
-    try (MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), this::log)) {
+    try (link;
+        MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), this::log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
       run(new BeaconLoop(self, failures, clock.now()), meter);
-      callSystemd(host::releaseUnits);
+      plans.releaseUnits();
     }
   }
 
@@ -135,6 +130,7 @@ public final class BeaconProcess {
 
   /** Runs on the client's thread, which must not use the loop's clock. */
   private String metrics(Meter meter) {
+    meter.rejectedDatagrams(link.rejected());
     return meter.text(
         StoreCalls.VERSION == null ? "unknown" : StoreCalls.VERSION, System.nanoTime() + ahead);
   }
@@ -161,6 +157,7 @@ public final class BeaconProcess {
     List<Event> happened = new ArrayList<>();
     happened.add(first == null ? new Event.Tick() : first);
     events.drainTo(happened);
+    link.drainTo(happened);
     return happened;
   }
 
@@ -182,15 +179,22 @@ public final class BeaconProcess {
   }
 
   private static <T> @Nullable T first(Class<T> type, List<Action> actions) {
-    return actions.stream().filter(type::isInstance).map(type::cast).findFirst().orElse(null);
+    for (Action action : actions) {
+      if (type.isInstance(action)) {
+        return type.cast(action);
+      }
+    }
+    return null;
   }
 
   private void perform(Action action) {
     switch (action) {
       case Action.Publish a -> runAsync(() -> store.publish(a));
       case Action.ReadPeers a -> runAsync(() -> store.readPeers(a));
-      case Action.FetchPlan a -> runAsync(() -> fetchPlan(a));
-      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
+      case Action.FetchPlan a -> runAsync(() -> plans.fetch(a));
+      case Action.PollOrders a -> runAsync(() -> store.pollOrders(a));
+      case Action.ConfigureLink a -> link.configure(a);
+      case Action.SendToPeer a -> link.send(a);
       case Action.Inspect a -> host.inspect(a);
       case Action.Start a -> host.start(a);
       case Action.Stop a -> host.stop(a);
@@ -208,68 +212,6 @@ public final class BeaconProcess {
 
   private static void runAsync(Runnable work) {
     Thread.startVirtualThread(work);
-  }
-
-  private void fetchPlan(Action.FetchPlan action) {
-    try {
-      Plan plan = transport.plan(action.version());
-      String planError = planError(plan);
-      if (planError == null) {
-        keep(plan);
-        arrived(plan);
-      } else {
-        events.add(new Event.PlanRefused(plan.version(), planError));
-      }
-    } catch (StoreUnavailable e) {
-      events.add(new Event.PlanUnavailable(String.valueOf(e.getMessage())));
-    }
-  }
-
-  /** Returns why a plan from any store is invalid, or null if it is valid. */
-  private static @Nullable String planError(Plan plan) {
-    List<String> problems = PlanChecks.problems(plan);
-    return problems.isEmpty()
-        ? null
-        : PlainText.line(String.join("; ", problems), MAX_REASON_LENGTH);
-  }
-
-  private void arrived(Plan plan) {
-    newest = plan;
-    FloatingAddresses.follow(plan);
-    events.add(new Event.PlanArrived(plan));
-    runAsync(this::manageUnits);
-  }
-
-  /** Synchronized, so that systemd ends up with the newest plan. */
-  private synchronized void manageUnits() {
-    Plan plan = newest;
-    if (plan != null) {
-      callSystemd(() -> host.manageUnits(plan));
-    }
-  }
-
-  /** A call to systemd. Returns null on success. */
-  private interface SystemdCall {
-    @Nullable String send() throws InterruptedException;
-  }
-
-  private void callSystemd(SystemdCall message) {
-    try {
-      String failure = message.send();
-      if (failure != null) {
-        log("cannot register the cluster's units with systemd: " + failure);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void keep(Plan plan) {
-    try {
-      state.savePlan(plan);
-    } catch (IOException e) {
-      log("cannot save the plan for the next start: " + e.getMessage());
-    }
   }
 
   /**

@@ -46,6 +46,15 @@ final class StoreCalls {
     }
   }
 
+  void pollOrders(Action.PollOrders action) {
+    try {
+      events.accept(new Event.OrdersPolled(action.task(), transport.orders()));
+    } catch (StoreUnavailable _) {
+      // The loop then sends a beat, whose failure is logged.
+      events.accept(new Event.OrdersPolled(action.task(), null));
+    }
+  }
+
   /** Publishes and reads in combined calls if the store supports it, else in parallel. */
   void exchange(Action.Publish beat, Action.ReadPeers reading) {
     Optional<Reply> both = transport.exchange(stamped(beat), reading.peers());

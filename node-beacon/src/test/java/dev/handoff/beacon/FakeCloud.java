@@ -62,6 +62,10 @@ public final class FakeCloud implements AutoCloseable {
     orders = new Orders(boot, ++revision, plan.version(), all);
   }
 
+  public synchronized void order(Orders exact) {
+    orders = exact;
+  }
+
   public synchronized void refuse(boolean all) {
     refusing = all;
   }
@@ -114,6 +118,8 @@ public final class FakeCloud implements AutoCloseable {
       }
       notifyAll();
       reply(exchange, orders == null ? 204 : 200, orders == null ? null : Json.write(orders));
+    } else if (path.equals("/orders")) {
+      reply(exchange, 200, orders == null ? "[]" : "[" + Json.write(orders) + "]");
     } else if (path.equals("/peers")) {
       reply(exchange, 200, Json.write(List.of(new PeerBeat("web/b", "boot-b", 7))));
     } else if (path.equals("/plans/web/a") && plan != null) {

@@ -11,8 +11,10 @@ import dev.handoff.beacon.loop.Status;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,16 @@ class StoreCallsTest {
               new Status("", List.of(), List.of(), Map.of(), List.of(), null)));
 
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+
+  @Test
+  void failedPollIsAnsweredWithoutOrders() throws Exception {
+    List<Event> answers = new ArrayList<>();
+
+    new StoreCalls(new Fake(null, new CountDownLatch(0)), answers::add)
+        .pollOrders(new Action.PollOrders(9));
+
+    assertEquals(List.of(new Event.OrdersPolled(9, null)), answers);
+  }
 
   @Test
   void oneReplyAnswersBoth() {
@@ -101,6 +113,11 @@ class StoreCallsTest {
       } catch (InterruptedException e) {
         throw new StoreUnavailable("interrupted", e);
       }
+    }
+
+    @Override
+    public @Nullable Orders orders() throws StoreUnavailable {
+      throw new StoreUnavailable("the store is down");
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
@@ -20,6 +21,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.lab.cloud.LabCloud;
 import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LinkRelays;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.node.Beacons;
 import dev.handoff.lab.node.Gateways;
@@ -53,6 +55,7 @@ public final class Lab implements AutoCloseable {
   private final RunDirectory directory;
   private final NodePorts ports = new NodePorts();
   private final Gateways gateways = new Gateways();
+  private final LinkRelays relays = new LinkRelays();
   private final Network network;
   private final Ports controllerPorts;
   private final Evaluations evaluations;
@@ -97,7 +100,7 @@ public final class Lab implements AutoCloseable {
         new Evaluations(
             new Evaluation(controllerPorts), controllerPorts.store(), listener::onError);
     operator = new Operator(controllerPorts);
-    beacons = new Beacons(spec.cluster(), node -> cloud.transport(spec, node));
+    beacons = new Beacons(spec.cluster(), node -> cloud.transport(spec, node), relays);
   }
 
   private ClusterSpec prepared(ClusterSpec wanted) {
@@ -239,6 +242,13 @@ public final class Lab implements AutoCloseable {
         : Optional.empty();
   }
 
+  /** Returns the node's newest beat, if it is readable. */
+  public Optional<Beat> beat(String node) {
+    return controllerPorts.channel().read(spec).get(node) instanceof NodeReading.Heard heard
+        ? Optional.of(heard.beat())
+        : Optional.empty();
+  }
+
   /** Explains the placement of a group or a resource's group. Empty if there is none. */
   public Optional<Answer> explain(String groupOrResource) {
     return record()
@@ -301,8 +311,22 @@ public final class Lab implements AutoCloseable {
     switch (from) {
       case GATEWAY -> gateways.connected(node, connected);
       case CLIENTS -> network.connected(spec, node, connected);
-      case STORE, PEERS -> cloud.connected(node, from, connected);
+      case STORE -> cloud.connected(node, from, connected);
+      case PEERS -> {
+        if (connected) {
+          relays.restore(node);
+          cloud.connected(node, from, true);
+        } else if (spec.beat().link() == null) {
+          cloud.connected(node, from, false);
+        } else {
+          relays.cut(node);
+        }
+      }
     }
+  }
+
+  public LinkRelays relays() {
+    return relays;
   }
 
   public RunDirectory directory() {
@@ -316,6 +340,7 @@ public final class Lab implements AutoCloseable {
     machines.values().forEach(LabMachine::powerOff);
     network.close();
     gateways.close();
+    relays.close();
     cloud.close();
     directory.close();
   }

@@ -26,10 +26,35 @@ public record BeaconConfig(
     List<String> reboot,
     @Nullable String networkInterface,
     Allowed allowed,
-    TransportConfig transport) {
+    TransportConfig transport,
+    LinkConfig link) {
 
   public BeaconConfig {
     reboot = List.copyOf(reboot);
+  }
+
+  /** Creates a configuration with the default addresses for the peer link. */
+  public BeaconConfig(
+      String cluster,
+      String node,
+      @Nullable String key,
+      @Nullable String boot,
+      Path stateDirectory,
+      List<String> reboot,
+      @Nullable String networkInterface,
+      Allowed allowed,
+      TransportConfig transport) {
+    this(
+        cluster,
+        node,
+        key,
+        boot,
+        stateDirectory,
+        reboot,
+        networkInterface,
+        allowed,
+        transport,
+        LinkConfig.DEFAULT);
   }
 
   /** The store that receives beats. */

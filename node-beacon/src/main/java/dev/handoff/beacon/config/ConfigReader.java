@@ -7,6 +7,7 @@ import dev.handoff.events.yaml.Fields;
 import dev.handoff.events.yaml.Forms;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.YamlText;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * reboot: [systemctl, reboot, --force]       # for isolation: reboot; default: never reboots
  * interface: ens5                            # where private IPs are put; default: the interface
  *                                            # in whose network they are
+ * link:                                      # for the peer link; each IP or IP:PORT
+ *   listen: 10.0.1.5                         # default: the primary address, the spec's port
+ *   advertise: 10.0.1.5:7447                 # where peers send to; default: as listen
  * allow:                                     # what a spec may run here; default: nothing
  *   commands: [/usr/local/bin/check-web]     # programs of processes, commands, monitors, probes;
  *                                            # "/opt/checks/": all in that folder; any: all
@@ -129,6 +133,7 @@ public final class ConfigReader {
     String networkInterface = fields.optionalText("interface", Forms.NIC);
     Node permissions = fields.optional("allow");
     Allowed allowed = permissions == null ? Allowed.NOTHING : allowed(permissions);
+    LinkConfig link = link(fields.optional("link"));
     Node where = fields.required("transport");
     TransportConfig transport = where == null ? null : transport(where);
     if (transport instanceof OciConfig && key != null) {
@@ -139,7 +144,30 @@ public final class ConfigReader {
     return transport == null
         ? null
         : new BeaconConfig(
-            cluster, node, key, boot, state, reboot, networkInterface, allowed, transport);
+            cluster, node, key, boot, state, reboot, networkInterface, allowed, transport, link);
+  }
+
+  private LinkConfig link(@Nullable Node node) {
+    if (node == null) {
+      return LinkConfig.DEFAULT;
+    }
+    Fields fields = Fields.of(node, "'link'", problems);
+    LinkConfig link = new LinkConfig(address(fields, "listen"), address(fields, "advertise"));
+    fields.refuseUnknown();
+    return link;
+  }
+
+  private @Nullable InetSocketAddress address(Fields fields, String key) {
+    String text = fields.optionalText(key, Forms.ANY);
+    try {
+      return text == null || text.isEmpty() ? null : LinkConfig.parse(text);
+    } catch (IllegalArgumentException _) {
+      problems.add(
+          fields.placeOf(key),
+          "'" + key + "' is not the IP address of one machine",
+          "for example 10.0.1.5, 10.0.1.5:7447 or \"[fd00::5]:7447\"");
+      return null;
+    }
   }
 
   private Allowed allowed(Node node) {

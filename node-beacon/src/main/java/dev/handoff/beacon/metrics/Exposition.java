@@ -6,6 +6,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.text.Kebab;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,7 @@ final class Exposition {
     info();
     beats();
     peers();
+    link();
     orders();
     services();
     monitors();
@@ -73,6 +75,21 @@ final class Exposition {
     out.counter("handoff_peer_readings", "Reads of the peers' beats.")
         .value(meter.peersRead, "result", "ok")
         .value(meter.peersUnreadable, "result", "failed");
+  }
+
+  private void link() {
+    LinkReport link = meter.status == null ? null : meter.status.link();
+    out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
+    if (link != null) {
+      link.peers().forEach(peer -> out.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
+    }
+    out.counter("handoff_link_datagrams", "Datagrams of the peer link, by result.")
+        .value(meter.datagramsSent, "result", "sent")
+        .value(meter.datagramsRefused, "result", "refused")
+        .value(meter.datagramsAccepted, "result", "accepted")
+        .value(meter.datagramsRejected, "result", "rejected");
+    out.counter("handoff_order_polls", "Reads of the orders between beats.")
+        .value(meter.orderPolls);
   }
 
   private void orders() {

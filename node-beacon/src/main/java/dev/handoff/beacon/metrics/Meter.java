@@ -36,6 +36,12 @@ public final class Meter {
   long peersRead;
   long peersUnreadable;
 
+  long datagramsSent;
+  long datagramsAccepted;
+  long datagramsRejected;
+  long datagramsRefused;
+  long orderPolls;
+
   /** Status in the last beat; null before the first. */
   @Nullable Status status;
 
@@ -90,6 +96,11 @@ public final class Meter {
     actions.forEach(action -> onAction(action, now));
   }
 
+  /** Sets the number of rejected datagrams, which the loop never sees. */
+  public synchronized void rejectedDatagrams(long total) {
+    datagramsRejected = total;
+  }
+
   /**
    * Returns all metrics as OpenMetrics text.
    *
@@ -104,7 +115,8 @@ public final class Meter {
 
   private void onEvent(Event event, long now) {
     switch (event) {
-      case Event.LinkOpened _, Event.PeerMessage _, Event.PeerRefused _, Event.OrdersPolled _ -> {}
+      case Event.PeerMessage _ -> datagramsAccepted++;
+      case Event.PeerRefused _ -> datagramsRefused++;
       case Event.PlanArrived e -> planned(e.plan());
       case Event.BeatAcknowledged e -> {
         acknowledged++;
@@ -125,6 +137,8 @@ public final class Meter {
       case Event.PeersUnreadable _ -> peersUnreadable++;
       case Event.Monitored e -> ended(e.task(), e.outcome(), now);
       case Event.Tick _,
+          Event.LinkOpened _,
+          Event.OrdersPolled _,
           Event.PlanUnavailable _,
           Event.PlanRefused _,
           Event.Inspected _,
@@ -139,7 +153,8 @@ public final class Meter {
 
   private void onAction(Action action, long now) {
     switch (action) {
-      case Action.ConfigureLink _, Action.SendToPeer _, Action.PollOrders _ -> {}
+      case Action.SendToPeer _ -> datagramsSent++;
+      case Action.PollOrders _ -> orderPolls++;
       case Action.Publish a -> {
         sent++;
         beats.put(a.draft().sequence(), now);
@@ -165,6 +180,7 @@ public final class Meter {
       }
       case Action.Abandon a -> abandoned(a.task(), now);
       case Action.FetchPlan _,
+          Action.ConfigureLink _,
           Action.Inspect _,
           Action.Stop _,
           Action.Kill _,

@@ -27,7 +27,8 @@ public final class FloatingAddresses {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  static boolean contains(InetAddress address) {
+  /** Whether the newest plan can move this address. */
+  public static boolean contains(InetAddress address) {
     return known.contains(address);
   }
 

@@ -2,10 +2,12 @@ package dev.handoff.beacon.transport;
 
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts internal transport errors into failed results. Otherwise the thread would die while the
@@ -45,6 +47,11 @@ public final class GuardedTransport implements Transport {
   @Override
   public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
     return guarded(() -> transport.peers(peers));
+  }
+
+  @Override
+  public @Nullable Orders orders() throws StoreUnavailable {
+    return guarded(() -> Optional.ofNullable(transport.orders())).orElse(null);
   }
 
   @Override

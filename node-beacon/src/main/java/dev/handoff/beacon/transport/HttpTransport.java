@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * JSON over HTTP, as the lab's embedded cloud speaks it:
@@ -21,6 +22,7 @@ import java.util.Map;
  * <ul>
  *   <li>{@code POST /beats} with a beat: 200 with orders, or 204 when there are none;
  *   <li>{@code POST /peers} with a list of keys: a list of {@link PeerBeat};
+ *   <li>{@code GET /orders}: a list with this node's orders, or an empty list;
  *   <li>{@code GET /plans/{key}}: the plan of this node.
  * </ul>
  *
@@ -66,6 +68,12 @@ public final class HttpTransport implements Transport {
   public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
     String keys = Json.write(peers.stream().map(Plan.Peer::key).toList());
     return List.of(read("POST", "/peers", keys, PeerBeat[].class));
+  }
+
+  @Override
+  public @Nullable Orders orders() throws StoreUnavailable {
+    Orders[] found = read("GET", "/orders", "", Orders[].class);
+    return found.length == 0 ? null : found[0];
   }
 
   @Override

@@ -33,6 +33,14 @@ public interface Transport {
   List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable;
 
   /**
+   * Reads this node's orders with strong consistency, and writes nothing.
+   *
+   * @return null if there are none yet
+   * @throws StoreUnavailable if they cannot be read
+   */
+  @Nullable Orders orders() throws StoreUnavailable;
+
+  /**
    * Reads this node's plan.
    *
    * @param version the one that is wanted; another one may come back, if the store holds that

@@ -29,6 +29,18 @@ class ConfigReaderTest {
   @TempDir Path folder;
 
   @Test
+  void linkAddressesMustBeIpAddresses() throws Exception {
+    assertEquals(
+        List.of(
+            "beacon.yaml:4:16: 'listen' is not the IP address of one machine",
+            "beacon.yaml:4:35: 'advertise' is not the IP address of one machine"),
+        heads(
+            WHO
+                + "link: {listen: '7447', advertise: localhost}\n"
+                + "transport: {type: dynamodb, table: t, region: r}"));
+  }
+
+  @Test
   void readsTheLabsTransport() throws Exception {
     BeaconConfig config =
         valid(

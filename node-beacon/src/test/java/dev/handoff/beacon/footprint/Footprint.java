@@ -1,11 +1,13 @@
 package dev.handoff.beacon.footprint;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Resource;
@@ -29,10 +31,12 @@ import java.util.concurrent.Executors;
  *
  * <p>Arguments: {@code http}, {@code dynamodb} or {@code oci} (these two with TLS), for how many
  * seconds to measure (0: only the start), and the command that starts a beacon, without {@code
- * --config}.
+ * --config}. With the suffix {@code +link} after the store, the beacon has one peer, and beats and
+ * link have their default pace.
  */
 public final class Footprint {
 
+  private static final String LINK = "+link";
   private static final String PASSWORD = "changeit";
   private static final Duration BEAT = Duration.ofSeconds(1);
   private static final Duration WARM_UP = Duration.ofSeconds(20);
@@ -42,6 +46,9 @@ public final class Footprint {
 
   /** Beats in a startup-only run: enough for every monitor and the scheduler to run. */
   private static final int SHORTEST = 4;
+
+  /** Datagrams in a startup-only run with a link: enough for a poll of the orders. */
+  private static final int SHORTEST_LINK = 12;
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -53,13 +60,19 @@ public final class Footprint {
   public static void main(String[] args) throws Exception {
     Path folder = Files.createTempDirectory("footprint");
     HttpServer service = service();
-    Stores stores = new Stores(plan(service.getAddress().getPort(), BEAT));
-    boolean tls = !args[0].equals("http");
+    String kind = args[0].replace(LINK, "");
+    boolean link = args[0].endsWith(LINK);
+    int port = service.getAddress().getPort();
+    Stores stores = new Stores(link ? plan(port, withLink()) : plan(port, BEAT));
+    if (link) {
+      stores.peer.start();
+    }
+    boolean tls = !kind.equals("http");
     Path keys = folder.resolve("keys.p12");
     HttpServer store = tls ? stores.withTls(withKeys(keys), PASSWORD) : stores.plain();
     HttpServer metadata = tls ? Stores.metadata(keys, PASSWORD) : Stores.metadata();
     Path config =
-        config(folder, args[0], store.getAddress().getPort(), metadata.getAddress().getPort());
+        config(folder, kind, store.getAddress().getPort(), metadata.getAddress().getPort());
     List<String> command = new ArrayList<>(List.of(args).subList(2, args.length));
     command.addAll(List.of("--config", config.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
@@ -74,6 +87,7 @@ public final class Footprint {
     } finally {
       beacon.destroy();
       beacon.waitFor();
+      stores.peer.close();
       store.stop(0);
       metadata.stop(0);
       service.stop(0);
@@ -103,8 +117,11 @@ public final class Footprint {
     }
     Duration first = Duration.ofNanos(System.nanoTime() - launched);
     double start = cpuSeconds(beacon.pid());
+    if (what.endsWith(LINK)) {
+      awaitLink(stores.peer, beacon);
+    }
     if (seconds == 0) {
-      while (stores.beats() < SHORTEST && beacon.isAlive()) {
+      while (!what.endsWith(LINK) && stores.beats() < SHORTEST && beacon.isAlive()) {
         Thread.sleep(10);
       }
       System.out.printf(
@@ -133,13 +150,33 @@ public final class Footprint {
     }
   }
 
+  private static void awaitLink(QuietPeer peer, Process beacon)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
+    while (peer.quietDatagrams() < SHORTEST_LINK) {
+      if (!beacon.isAlive() || System.nanoTime() > deadline) {
+        throw new IOException("the beacon's link did not come up");
+      }
+      Thread.sleep(10);
+    }
+  }
+
+  private static BeatSpec withLink() {
+    var link =
+        new LinkSpec(FreeUdpPort.find(), LinkSpec.DEFAULT.interval(), LinkSpec.DEFAULT.timeout());
+    return new BeatSpec(BeatSpec.DEFAULT.interval(), BeatSpec.DEFAULT.timeout(), link);
+  }
+
   static Plan plan(int port, Duration every) {
+    return plan(port, new BeatSpec(every, Duration.ofSeconds(4)));
+  }
+
+  private static Plan plan(int port, BeatSpec beat) {
     Resource[] services = {
       Plans.service("web", new Kind.External(), monitor(new Check.Http(local(port)))),
       Plans.service("port", new Kind.External(), monitor(new Check.Tcp("127.0.0.1", port))),
       Plans.service("disk", new Kind.External(), monitor(new Check.Command(List.of("/bin/true"))))
     };
-    BeatSpec beat = new BeatSpec(every, Duration.ofSeconds(4));
     return Plans.of("1", beat, Isolation.IGNORE, List.of(Plans.group("front", 3, services)));
   }
 
@@ -188,6 +225,7 @@ public final class Footprint {
         boot: %s
         state-directory: %s
         allow: {commands: any}
+        link: {listen: 127.0.0.1}
         transport: %s
         """
             .formatted(Stores.BOOT, folder.resolve("state"), transport.formatted(port, metadata)));

@@ -47,6 +47,9 @@ final class Stores {
   private final Plan plan;
   private final AtomicLong beats = new AtomicLong();
 
+  /** It appears in the orders once it is started. */
+  final QuietPeer peer = new QuietPeer();
+
   Stores(Plan plan) {
     this.plan = plan;
   }
@@ -154,12 +157,14 @@ final class Stores {
   }
 
   private void answer(HttpExchange exchange) throws IOException {
-    exchange.getRequestBody().readAllBytes();
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     switch (exchange.getRequestURI().getPath()) {
       case "/beats" -> {
+        peer.onBeat(body);
         beats.incrementAndGet();
         reply(exchange, orders());
       }
+      case "/orders" -> reply(exchange, "[" + orders() + "]");
       case "/peers" -> reply(exchange, "[]");
       default -> reply(exchange, Json.write(plan));
     }
@@ -170,6 +175,11 @@ final class Stores {
     String target = exchange.getRequestHeaders().getFirst("X-Amz-Target");
     switch (target.substring(target.indexOf('.') + 1)) {
       case "UpdateItem" -> {
+        JsonObject values =
+            JsonParser.parseString(body)
+                .getAsJsonObject()
+                .getAsJsonObject("ExpressionAttributeValues");
+        peer.onBeat(values.getAsJsonObject(":beat").get("S").getAsString());
         beats.incrementAndGet();
         reply(exchange, "{}");
       }
@@ -195,7 +205,10 @@ final class Stores {
   }
 
   private void answerAsStreaming(HttpExchange exchange) throws IOException {
-    exchange.getRequestBody().readAllBytes();
+    String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    JsonArray messages = JsonParser.parseString(body).getAsJsonObject().getAsJsonArray("messages");
+    String value = messages.get(0).getAsJsonObject().get("value").getAsString();
+    peer.onBeat(new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
     beats.incrementAndGet();
     reply(
         exchange,
@@ -205,10 +218,11 @@ final class Stores {
 
   private void answerAsObjectStorage(HttpExchange exchange) throws IOException {
     boolean isPlan = exchange.getRequestURI().getPath().endsWith("/plan");
-    if (exchange.getRequestHeaders().containsKey("If-None-Match")) {
-      reply(exchange, 304, "", Map.of("ETag", "same"));
+    String tag = "peers-" + peer.forOrders().size();
+    if (tag.equals(exchange.getRequestHeaders().getFirst("If-None-Match"))) {
+      reply(exchange, 304, "", Map.of("ETag", tag));
     } else {
-      reply(exchange, 200, isPlan ? Json.write(plan) : orders(), Map.of("ETag", "same"));
+      reply(exchange, 200, isPlan ? Json.write(plan) : orders(), Map.of("ETag", tag));
     }
   }
 
@@ -241,7 +255,7 @@ final class Stores {
   private String orders() {
     List<Order> active =
         plan.groups().stream().map(g -> new Order(g.name(), 1, Role.ACTIVE, Map.of())).toList();
-    return Json.write(new Orders(BOOT, 1, plan.version(), active));
+    return Json.write(new Orders(BOOT, 1, plan.version(), active, peer.forOrders()));
   }
 
   private static InetSocketAddress loopback() {

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the results after internal transport errors. */
@@ -54,6 +56,11 @@ final class GuardedTransportTest {
     @Override
     public List<PeerBeat> peers(List<Plan.Peer> peers) {
       throw new IllegalStateException("a bug");
+    }
+
+    @Override
+    public @Nullable Orders orders() throws StoreUnavailable {
+      throw fault;
     }
 
     @Override

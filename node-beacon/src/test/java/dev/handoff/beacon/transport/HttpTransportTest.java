@@ -2,6 +2,7 @@ package dev.handoff.beacon.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,9 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkPeer;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -36,6 +40,19 @@ class HttpTransportTest {
   @AfterEach
   void closesTheCloud() {
     cloud.close();
+  }
+
+  @Test
+  void pollsOrdersWithTheirPeers() throws Exception {
+    var peer =
+        new LinkPeer(
+            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
+    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
+    assertNull(transport.orders());
+
+    cloud.order(orders);
+
+    assertEquals(orders, transport.orders());
   }
 
   @Test

@@ -31,11 +31,14 @@ final class SchemasMatchReadersTest {
       BEACON | transport: {type: dynamodb, table: t, region: r, endpoint: "https://e", credentials: instance, paths: [ens5]} | /transport | /$defs/dynamodb
       BEACON | transport: {type: oci, region: r, stream: ocid1.stream.s, messages: "https://m", namespace: n, bucket: b, \
       function: ocid1.fnfunc.f, invoke: "https://i", look-every: 0s, credentials: instance} | /transport | /$defs/oci
+      BEACON | link: {listen: 10.0.0.5, advertise: "10.0.0.5:7447"} | /link | /properties/link
       SCENARIO | off: [node-b] | / | /
       SCENARIO | steps: [kill: {node: node-a, resource: httpd}] | /steps/kill | /$defs/service
       SCENARIO | steps: [fail: {node: node-a, resource: httpd, with: 500}] | /steps/fail | /$defs/failure
       SCENARIO | steps: [stop-node: {node: node-a}] | /steps/stop-node | /$defs/node
       SCENARIO | steps: [cut: {node: node-a, from: store}] | /steps/cut | /$defs/connection
+      SCENARIO | steps: [delay: {node: node-a, by: 1s}] | /steps/delay | /$defs/delay
+      SCENARIO | steps: [expect: {link: up, node: node-a}] | /steps/expect | /$defs/linkState
       SCENARIO | steps: [expect: {group: web, node: node-a, state: held, within: 1s}] | /steps/expect | /$defs/groupState
       SCENARIO | steps: [expect: {resource: httpd, node: node-a, state: failed}] | /steps/expect | /$defs/serviceState
       SCENARIO | steps: [expect: {resource: httpd, node: node-a, fail-count: INFINITY}] | /steps/expect | /$defs/failCount

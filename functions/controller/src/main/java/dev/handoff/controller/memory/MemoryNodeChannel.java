@@ -79,6 +79,10 @@ public class MemoryNodeChannel implements NodeChannel {
   /** Stores a node's beat without checking it, and returns the node's orders, if any. */
   public synchronized Optional<String> beat(String key, String json) {
     beats.put(key, json);
+    return ordersOf(key);
+  }
+
+  public synchronized Optional<String> ordersOf(String key) {
     return Optional.ofNullable(orders.get(key));
   }
 

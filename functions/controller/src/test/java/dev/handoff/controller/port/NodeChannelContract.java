@@ -10,12 +10,17 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -46,6 +51,42 @@ public abstract class NodeChannelContract {
 
   /** The orders, as this node's beacon would see them. */
   protected abstract Optional<Orders> orders(ClusterSpec spec, NodeSpec node);
+
+  @Test
+  void carriesThePeerLinkInBeatsAndOrders() throws Exception {
+    ClusterSpec spec = freshSpec(1);
+    NodeSpec node = Samples.node(spec, "n1");
+    var peer =
+        new LinkPeer(
+            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
+    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
+    var link =
+        new LinkReport(
+            peer.endpoint(), List.of(new LinkReport.Peer("b", LinkReport.State.LOST, peer.lost())));
+    Beat plain = Samples.beat(spec.cluster(), "n1", 1);
+    Beat beat =
+        new Beat(
+            spec.cluster(),
+            "n1",
+            "boot",
+            1,
+            plain.uptime(),
+            plain.sent(),
+            false,
+            false,
+            "v1",
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            link);
+
+    beat(spec, node, beat);
+    assertEquals(new Sent.Done(), channel().send(spec, node, orders));
+
+    assertEquals(new NodeReading.Heard(beat, orders), reading(spec, "n1"));
+    assertEquals(Optional.of(orders), orders(spec, node));
+  }
 
   @Test
   void nodeWithoutABeatIsNotHeard() {

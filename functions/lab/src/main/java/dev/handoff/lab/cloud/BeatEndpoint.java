@@ -57,6 +57,7 @@ public final class BeatEndpoint {
     this.urgent = urgent;
     server.handle("/beats", this::beat);
     server.handle("/peers", this::peers);
+    server.handle("/orders", this::orders);
     server.handle("/plans", this::plan);
   }
 
@@ -128,6 +129,15 @@ public final class BeatEndpoint {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
     return Reply.json(Json.write(found));
+  }
+
+  private Reply orders(Request request) throws IOException {
+    Identity identity = identities.get(request.token());
+    if (identity == null) {
+      return forbidden();
+    }
+    hangIfCut(identity, Link.STORE);
+    return Reply.json("[" + channel.ordersOf(identity.key()).orElse("") + "]");
   }
 
   private Reply plan(Request request) throws IOException {

@@ -4,7 +4,7 @@ package dev.handoff.lab.net;
 public enum Link {
   /** The controller's store: beats do not arrive, orders do not come back. */
   STORE,
-  /** The beats of its peers. */
+  /** The peer link; in a cluster without one, the beats of its peers. */
   PEERS,
   /** The targets of its probes. */
   GATEWAY,

@@ -2,6 +2,8 @@ package dev.handoff.lab.node;
 
 import com.google.gson.JsonObject;
 import dev.handoff.beacon.BeaconMain;
+import dev.handoff.beacon.config.LinkConfig;
+import dev.handoff.lab.net.LinkRelays;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,15 +41,18 @@ public final class Beacons implements LabMachine.BeaconLauncher {
 
   private final String cluster;
   private final Function<String, Map<String, String>> transports;
+  private final LinkRelays relays;
 
   /**
    * Launches beacons of one cluster.
    *
    * @param transports the transport's part of each node's configuration
    */
-  public Beacons(String cluster, Function<String, Map<String, String>> transports) {
+  public Beacons(
+      String cluster, Function<String, Map<String, String>> transports, LinkRelays relays) {
     this.cluster = cluster;
     this.transports = transports;
+    this.relays = relays;
   }
 
   @Override
@@ -71,7 +76,7 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   }
 
   /** Writes JSON, which is valid YAML and handles quoting. */
-  private String config(String node, String boot, Path directory) {
+  private String config(String node, String boot, Path directory) throws IOException {
     JsonObject transport = new JsonObject();
     JsonObject config = new JsonObject();
     config.addProperty("cluster", cluster);
@@ -83,7 +88,15 @@ public final class Beacons implements LabMachine.BeaconLauncher {
         .forEach((key, value) -> ("key".equals(key) ? config : transport).addProperty(key, value));
     config.add("transport", transport);
     config.add("allow", allowed());
+    config.add("link", link(relays.attach(node)));
     return config.toString();
+  }
+
+  private static JsonObject link(LinkRelays.Route route) {
+    JsonObject link = new JsonObject();
+    link.addProperty("listen", LinkConfig.format(route.listen()));
+    link.addProperty("advertise", LinkConfig.format(route.advertise()));
+    return link;
   }
 
   /** Allows everything: the spec's author owns the machine. */

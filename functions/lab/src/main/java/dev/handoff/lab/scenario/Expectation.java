@@ -34,6 +34,9 @@ public sealed interface Expectation {
   record AttributeIs(String node, String attribute, String value, Duration within)
       implements Expectation {}
 
+  /** The node's newest beat reports that the links to all peers are up, or not. */
+  record LinkIs(String node, boolean up, Duration within) implements Expectation {}
+
   /** A service never ran on two nodes at once since the scenario started. */
   record NeverTwo(String resource) implements Expectation {}
 
@@ -71,6 +74,8 @@ public sealed interface Expectation {
           "fail-count of " + e.resource + " on " + e.node + " is " + e.count + within(e.within);
       case ServiceIs e ->
           e.resource + " is " + Kebab.of(e.state) + " on " + e.node + within(e.within);
+      case LinkIs e ->
+          "the peer link of " + e.node + " " + (e.up ? "up" : "down") + within(e.within);
       case AttributeIs e -> e.attribute + " of " + e.node + " is " + e.value + within(e.within);
       case TakenOver e -> e.group + " active on a node other than " + e.from + within(e.within);
       case NeverTwo e -> e.resource + " never ran on two nodes at once";

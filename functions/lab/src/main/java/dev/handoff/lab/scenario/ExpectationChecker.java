@@ -7,6 +7,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
@@ -54,6 +55,7 @@ final class ExpectationChecker {
       case Expectation.FailCountIs e -> until(e.within(), () -> failCount(e));
       case Expectation.ServiceIs e -> until(e.within(), () -> service(e));
       case Expectation.AttributeIs e -> until(e.within(), () -> attribute(e));
+      case Expectation.LinkIs e -> until(e.within(), () -> link(e));
       case Expectation.TakenOver e -> until(e.within(), () -> takenOver(e));
       case Expectation.NeverTwo e -> neverTwo(e);
       case Expectation.Nowhere e -> until(e.within(), () -> nowhere(e));
@@ -194,6 +196,14 @@ final class ExpectationChecker {
             + expected.node()
             + (value == null ? " is not defined" : " is " + value);
     return new StepResult(expected.value().equals(value), message);
+  }
+
+  private StepResult link(Expectation.LinkIs expected) {
+    return target
+        .link(expected.node())
+        .map(LinkReport::isHealthy)
+        .map(up -> new StepResult(up == expected.up(), up ? "it is up" : "it is down"))
+        .orElse(StepResult.notMet(expected.node() + " reports no peer link"));
   }
 
   private StepResult neverTwo(Expectation.NeverTwo expected) {

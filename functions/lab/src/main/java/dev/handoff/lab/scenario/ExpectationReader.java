@@ -6,6 +6,7 @@ import dev.handoff.events.yaml.Forms;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.status.GroupState;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Parses an {@code expect} step. Its keys determine the kind. */
@@ -55,6 +56,10 @@ final class ExpectationReader {
       return new Expectation.AttributeIs(
           names.node(fields), names.attribute(fields), value == null ? "" : value, within(fields));
     }
+    if (fields.has("link")) {
+      boolean up = "up".equals(fields.oneOf("link", List.of("up", "down")));
+      return new Expectation.LinkIs(names.node(fields), up, within(fields));
+    }
     if (fields.has("alert")) {
       String about = fields.text("alert", Forms.ANY);
       String contains = fields.optionalText("contains", Forms.ANY);
@@ -85,7 +90,8 @@ final class ExpectationReader {
     problems.add(
         fields.place(),
         "'expect' does not say what is expected",
-        "one of: group, resource, address, alert, attribute, gap, still, never-two, nowhere, cluster");
+        "one of: group, resource, address, alert, attribute, gap, still, never-two, nowhere,"
+            + " cluster, link");
     return null;
   }
 

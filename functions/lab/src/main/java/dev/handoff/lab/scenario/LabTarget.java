@@ -4,10 +4,13 @@ import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
+import dev.handoff.events.Beat;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.Lab;
+import dev.handoff.lab.net.LinkRelays;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.node.LabMachine;
 import dev.handoff.lab.node.LabPlans;
@@ -47,6 +50,8 @@ public final class LabTarget implements ScenarioTarget {
         case ScenarioStep.FreezeNode d -> machine(d.node()).freeze();
         case ScenarioStep.ThawNode d -> machine(d.node()).thaw();
         case ScenarioStep.Cut d -> lab.connected(d.node(), d.from(), false);
+        case ScenarioStep.Delay d -> relays().delay(d.node(), d.by());
+        case ScenarioStep.Jam d -> relays().jam(d.node());
         case ScenarioStep.Join d -> lab.connected(d.node(), d.from(), true);
         case ScenarioStep.Run d -> {
           switch (lab.operate(d.command(), "the scenario")) {
@@ -59,6 +64,13 @@ public final class LabTarget implements ScenarioTarget {
     } catch (IOException | UnsupportedOperationException e) {
       throw new ActionFailed(String.valueOf(e.getMessage()));
     }
+  }
+
+  private LinkRelays relays() throws ActionFailed {
+    if (lab.spec().beat().link() == null) {
+      throw new ActionFailed("the cluster has no peer link; add 'link: {}' to its spec");
+    }
+    return lab.relays();
   }
 
   private LabMachine machine(String node) throws ActionFailed {
@@ -96,6 +108,11 @@ public final class LabTarget implements ScenarioTarget {
   @Override
   public Optional<ClusterView> view() {
     return lab.view();
+  }
+
+  @Override
+  public Optional<LinkReport> link(String node) {
+    return lab.beat(node).map(Beat::link);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.handoff.lab.scenario;
 
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.text.Durations;
 import dev.handoff.lab.net.Link;
 import java.time.Duration;
 
@@ -14,7 +15,16 @@ public sealed interface ScenarioStep {
     /** Returns whether the action is disruptive. */
     default boolean breaks() {
       return switch (this) {
-        case Kill _, Hang _, Fail _, StopNode _, ShutDownNode _, FreezeNode _, Cut _ -> true;
+        case Kill _,
+            Hang _,
+            Fail _,
+            StopNode _,
+            ShutDownNode _,
+            FreezeNode _,
+            Cut _,
+            Delay _,
+            Jam _ ->
+            true;
         case Resume _, Heal _, StartNode _, ThawNode _, Join _ -> false;
         case Run run ->
             switch (run.command) {
@@ -65,7 +75,13 @@ public sealed interface ScenarioStep {
   /** Cuts a link of the node. */
   record Cut(String node, Link from) implements Action {}
 
-  /** Undoes {@link Cut}. */
+  /** Delays the datagrams of the node's peer link, in each direction. */
+  record Delay(String node, Duration by) implements Action {}
+
+  /** Replaces the datagrams of the node's peer link with damaged and replayed ones. */
+  record Jam(String node) implements Action {}
+
+  /** Undoes {@link Cut}; with the peers, also {@link Delay} and {@link Jam}. */
   record Join(String node, Link from) implements Action {}
 
   /**
@@ -113,6 +129,9 @@ public sealed interface ScenarioStep {
       case FreezeNode s -> "freeze " + s.node;
       case ThawNode s -> "thaw " + s.node;
       case Cut s -> "cut " + s.node + " from " + target(s.from);
+      case Delay s ->
+          "delay " + s.node + " by " + Durations.format(s.by) + ": its peer link is slow";
+      case Jam s -> "jam " + s.node + ": its peer link carries only noise";
       case Join s -> "join " + s.node + " with " + target(s.from) + " again";
       case Run s -> "operator: " + s.line;
       case Wait s -> "wait " + DurationFormat.describe(s.duration);

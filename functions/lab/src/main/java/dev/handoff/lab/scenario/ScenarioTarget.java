@@ -3,6 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.status.ClusterView;
@@ -24,6 +25,9 @@ public interface ScenarioTarget {
 
   /** Returns the current state, or empty if it is missing or unreadable. */
   Optional<ClusterView> view();
+
+  /** Returns the peer link as the node's newest beat reports it, if it does. */
+  Optional<LinkReport> link(String node);
 
   /** Explains a group's placement. */
   List<String> explain(String group);

@@ -32,6 +32,8 @@ final class StepReader {
           "freeze-node",
           "thaw-node",
           "cut",
+          "delay",
+          "jam",
           "join",
           "run",
           "wait",
@@ -114,6 +116,13 @@ final class StepReader {
           case "freeze-node" -> new ScenarioStep.FreezeNode(names.node(fields));
           case "thaw-node" -> new ScenarioStep.ThawNode(names.node(fields));
           case "cut" -> new ScenarioStep.Cut(names.node(fields), from(fields));
+          case "delay" -> {
+            fields.required("by");
+            yield new ScenarioStep.Delay(
+                names.node(fields),
+                fields.duration("by", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
+          }
+          case "jam" -> new ScenarioStep.Jam(names.node(fields));
           case "join" -> new ScenarioStep.Join(names.node(fields), from(fields));
           default -> throw new IllegalStateException("no reader for step " + entry.key());
         };

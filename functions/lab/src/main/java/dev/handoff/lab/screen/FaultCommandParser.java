@@ -3,9 +3,11 @@ package dev.handoff.lab.screen;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.text.Durations;
 import dev.handoff.events.yaml.Suggestion;
 import dev.handoff.lab.net.Link;
 import dev.handoff.lab.scenario.ScenarioStep;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,8 @@ final class FaultCommandParser {
           "freeze",
           "thaw",
           "cut",
+          "delay",
+          "jam",
           "join");
 
   private static final int WRONG_STATUS = 503;
@@ -99,6 +103,8 @@ final class FaultCommandParser {
       case "freeze" -> new ScenarioStep.FreezeNode(nodeOnly(verb, target));
       case "thaw" -> new ScenarioStep.ThawNode(nodeOnly(verb, target));
       case "cut" -> new ScenarioStep.Cut(nodeOnly(verb, target), from(words));
+      case "delay" -> new ScenarioStep.Delay(nodeOnly(verb, target), delay(words));
+      case "jam" -> new ScenarioStep.Jam(nodeOnly(verb, target));
       case "join" -> new ScenarioStep.Join(nodeOnly(verb, target), from(words));
       case "hang" -> new ScenarioStep.Hang(node(words), service(target));
       case "resume" -> new ScenarioStep.Resume(node(words), service(target));
@@ -145,6 +151,13 @@ final class FaultCommandParser {
         .apply(group)
         .orElseThrow(
             () -> new NotUnderstood(target + " runs nowhere; name the node: " + words(nodes())));
+  }
+
+  private static Duration delay(List<String> words) throws NotUnderstood {
+    return Optional.ofNullable(Durations.parse(words.getLast()))
+        .filter(by -> by.isPositive() && by.compareTo(Duration.ofHours(1)) <= 0)
+        .orElseThrow(() ->
+            new NotUnderstood("by how much? 1ms to 1h, as in: delay " + words.get(1) + " 300ms"));
   }
 
   private static Link from(List<String> words) throws NotUnderstood {

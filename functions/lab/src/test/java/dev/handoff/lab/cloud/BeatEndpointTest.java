@@ -45,6 +45,15 @@ final class BeatEndpointTest {
   }
 
   @Test
+  void pollReturnsTheOrders() throws Exception {
+    assertEquals("[]", get("/orders", token).body());
+
+    channel.send(spec, Samples.node(spec, "n1"), Samples.orders(3));
+
+    assertEquals(Json.write(List.of(Samples.orders(3))), get("/orders", token).body());
+  }
+
+  @Test
   void aBeatBeforeAnyOrdersComesBackEmpty() {
     assertEquals(204, post("/beats", token, Json.write(beat("n1", false))).statusCode());
   }

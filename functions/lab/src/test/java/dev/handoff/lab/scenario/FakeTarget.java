@@ -10,6 +10,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Hold;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.InstanceCount;
 import dev.handoff.lab.net.OutageLog;
@@ -131,6 +132,11 @@ final class FakeTarget implements ScenarioTarget {
   public Optional<ClusterView> view() {
     return record()
         .map(found -> ClusterView.of(found, Map.of(), List.of(), Map.of(), Samples.NOON));
+  }
+
+  @Override
+  public Optional<LinkReport> link(String node) {
+    return Optional.empty();
   }
 
   @Override

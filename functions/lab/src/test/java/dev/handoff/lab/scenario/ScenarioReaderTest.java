@@ -63,6 +63,10 @@ final class ScenarioReaderTest {
         Arguments.of("cut: {node: a, from: store}", new ScenarioStep.Cut("a", Link.STORE)),
         Arguments.of("cut: {node: a, from: peers}", new ScenarioStep.Cut("a", Link.PEERS)),
         Arguments.of("cut: {node: a, from: clients}", new ScenarioStep.Cut("a", Link.CLIENTS)),
+        Arguments.of("jam: {node: a}", new ScenarioStep.Jam("a")),
+        Arguments.of("delay: {node: a, by: 10s}", new ScenarioStep.Delay("a", patience)),
+        Arguments.of(
+            "expect: {link: down, node: a}", expect(new Expectation.LinkIs("a", false, patience))),
         Arguments.of("join: {node: a, from: store}", new ScenarioStep.Join("a", Link.STORE)),
         Arguments.of(
             "run: \"cleanup front a\"",

@@ -10,6 +10,7 @@ import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.lab.net.Link;
 import dev.handoff.lab.scenario.ScenarioStep;
 import dev.handoff.lab.screen.FaultCommandParser.NotUnderstood;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -51,6 +52,9 @@ final class FaultCommandParserTest {
         Arguments.of("freeze node-a", new ScenarioStep.FreezeNode("node-a")),
         Arguments.of("thaw node-a", new ScenarioStep.ThawNode("node-a")),
         Arguments.of("cut node-a", new ScenarioStep.Cut("node-a", Link.STORE)),
+        Arguments.of("jam node-a", new ScenarioStep.Jam("node-a")),
+        Arguments.of(
+            "delay node-a 300ms", new ScenarioStep.Delay("node-a", Duration.ofMillis(300))),
         Arguments.of("cut node-a peers", new ScenarioStep.Cut("node-a", Link.PEERS)),
         Arguments.of("cut node-a clients", new ScenarioStep.Cut("node-a", Link.CLIENTS)),
         Arguments.of("join node-a", new ScenarioStep.Join("node-a", Link.STORE)));

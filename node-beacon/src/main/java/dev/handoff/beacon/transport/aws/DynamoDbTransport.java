@@ -183,6 +183,12 @@ public final class DynamoDbTransport implements Transport {
   }
 
   @Override
+  public @Nullable Orders orders() throws StoreUnavailable {
+    ItemKey item = new ItemKey(CONTROLLER + key.get(), "orders");
+    return orders(item, table.read(List.of(item)));
+  }
+
+  @Override
   public Plan plan(String version) throws StoreUnavailable {
     String own = key.get();
     String plan = table.read(new ItemKey(CONTROLLER + own, "plan"), "plan");

@@ -157,6 +157,11 @@ public final class OciTransport implements Transport {
   }
 
   @Override
+  public @Nullable Orders orders() throws StoreUnavailable {
+    return orders.read();
+  }
+
+  @Override
   public Plan plan(String version) throws StoreUnavailable {
     Plan held = plan.read();
     if (held == null) {

@@ -2,6 +2,7 @@ package dev.handoff.beacon.transport.aws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,9 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkPeer;
 import dev.handoff.events.requests.AwsRequestRecorder;
 import java.net.URI;
 import java.time.InstantSource;
@@ -78,6 +82,19 @@ class DynamoDbTransportTest {
             new ServerClock(InstantSource.system()),
             () -> new AwsKeys("node", "secret", node));
     transport = new DynamoDbTransport(nodeCall, "nodes", () -> node);
+  }
+
+  @Test
+  void pollsOrdersWithTheirPeers() throws Exception {
+    var peer =
+        new LinkPeer(
+            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
+    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
+    assertNull(transport.orders());
+
+    put("controller/" + node, "orders", "orders", Json.write(orders));
+
+    assertEquals(orders, transport.orders());
   }
 
   @Test

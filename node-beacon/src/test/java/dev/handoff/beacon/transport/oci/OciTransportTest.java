@@ -2,6 +2,7 @@ package dev.handoff.beacon.transport.oci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,9 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.link.BeatId;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkPeer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -58,6 +62,19 @@ class OciTransportTest {
   @AfterEach
   void closesTheCloud() {
     oci.close();
+  }
+
+  @Test
+  void pollsOrdersWithTheirPeers() throws Exception {
+    var peer =
+        new LinkPeer(
+            "b", "boot-b", new LinkEndpoint("10.0.0.6:7447", "a+/="), new BeatId("boot-b", 7));
+    Orders orders = new Orders("boot", 3, "v1", List.of(), List.of(peer));
+    assertNull(transport.orders());
+
+    oci.put("nodes/web/a/orders", Json.write(orders));
+
+    assertEquals(orders, transport.orders());
   }
 
   @Test

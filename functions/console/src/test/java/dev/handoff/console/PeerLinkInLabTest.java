@@ -1,0 +1,19 @@
+package dev.handoff.console;
+
+import dev.handoff.cli.ExitCode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the example of the peer link on real processes and sockets. */
+final class PeerLinkInLabTest {
+
+  @Test
+  void ownerServesThroughAStoreOutageUntilItsPeerDies(@TempDir Path home) {
+    LabRun run =
+        new LabRun(home, "lab", "--scenario", LabRun.EXAMPLES + "/peer-link/scenario.yaml");
+
+    run.assertExitCode(ExitCode.DONE);
+    LabRun.assertNoProcessIsLeft();
+  }
+}

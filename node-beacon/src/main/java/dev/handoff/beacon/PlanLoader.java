@@ -1,0 +1,115 @@
+package dev.handoff.beacon;
+
+import dev.handoff.beacon.host.Host;
+import dev.handoff.beacon.host.StateDirectory;
+import dev.handoff.beacon.loop.Action;
+import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.transport.FloatingAddresses;
+import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.Transport;
+import dev.handoff.events.Plan;
+import dev.handoff.events.text.PlainText;
+import dev.handoff.events.yaml.PlanChecks;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches, checks and saves plans, and registers their units with systemd. */
+final class PlanLoader {
+
+  /** The reason is sent in heartbeats, which should stay small. */
+  private static final int MAX_REASON_LENGTH = 200;
+
+  private final Transport transport;
+  private final StateDirectory state;
+  private final Host host;
+  private final Consumer<Event> events;
+  private final Consumer<String> log;
+  private volatile @Nullable Plan newest;
+
+  PlanLoader(
+      Transport transport,
+      StateDirectory state,
+      Host host,
+      Consumer<Event> events,
+      Consumer<String> log) {
+    this.transport = transport;
+    this.state = state;
+    this.host = host;
+    this.events = events;
+    this.log = log;
+  }
+
+  /** Posts the saved plan, if there is a valid one. */
+  void loadSaved() throws IOException {
+    state.plan().filter(plan -> planError(plan) == null).ifPresent(this::arrived);
+  }
+
+  void releaseUnits() {
+    callSystemd(host::releaseUnits);
+  }
+
+  /** Blocks until the store answers. */
+  void fetch(Action.FetchPlan action) {
+    try {
+      Plan plan = transport.plan(action.version());
+      String planError = planError(plan);
+      if (planError == null) {
+        keep(plan);
+        arrived(plan);
+      } else {
+        events.accept(new Event.PlanRefused(plan.version(), planError));
+      }
+    } catch (StoreUnavailable e) {
+      events.accept(new Event.PlanUnavailable(String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** Returns why a plan from any store is invalid, or null if it is valid. */
+  private static @Nullable String planError(Plan plan) {
+    List<String> problems = PlanChecks.problems(plan);
+    return problems.isEmpty()
+        ? null
+        : PlainText.line(String.join("; ", problems), MAX_REASON_LENGTH);
+  }
+
+  private void arrived(Plan plan) {
+    newest = plan;
+    FloatingAddresses.follow(plan);
+    events.accept(new Event.PlanArrived(plan));
+    Thread.startVirtualThread(this::manageUnits);
+  }
+
+  /** Synchronized, so that systemd ends up with the newest plan. */
+  private synchronized void manageUnits() {
+    Plan plan = newest;
+    if (plan != null) {
+      callSystemd(() -> host.manageUnits(plan));
+    }
+  }
+
+  /** A call to systemd. Returns null on success. */
+  private interface SystemdCall {
+    @Nullable String send() throws InterruptedException;
+  }
+
+  private void callSystemd(SystemdCall message) {
+    try {
+      String failure = message.send();
+      if (failure != null) {
+        log.accept("cannot register the cluster's units with systemd: " + failure);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void keep(Plan plan) {
+    try {
+      state.savePlan(plan);
+    } catch (IOException e) {
+      log.accept("cannot save the plan for the next start: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.handoff.beacon.link;
+
+import dev.handoff.beacon.loop.Identity;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
+
+/** The X25519 key pair of one process. The private key never leaves this object. */
+final class LinkKeys {
+
+  private static final String CURVE = "X25519";
+
+  private final Identity self;
+  private final KeyPair pair;
+
+  /** The codecs for both directions between this process and one other. */
+  record Codecs(DatagramCodec outgoing, DatagramCodec incoming) {}
+
+  LinkKeys(Identity self) {
+    this.self = self;
+    try {
+      pair = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java platform has X25519", e);
+    }
+  }
+
+  /** Returns the public key in the format of RFC 8410, in Base64. */
+  String publicKey() {
+    return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
+  }
+
+  /**
+   * Derives one key for each direction, with HKDF-SHA256 (RFC 5869).
+   *
+   * @throws IllegalArgumentException if the peer's key is malformed or has a small order
+   */
+  Codecs with(String peer, String peerKey) {
+    byte[] secret = DatagramCodec.hmac(bytes("handoff link 1")).doFinal(sharedSecret(peerKey));
+    String here = self.node() + " " + publicKey();
+    String there = peer + " " + peerKey;
+    return new Codecs(
+        new DatagramCodec(self.node(), expand(secret, here, there)),
+        new DatagramCodec(peer, expand(secret, there, here)));
+  }
+
+  /** Names and keys contain no spaces, so the context is unambiguous. */
+  private byte[] expand(byte[] secret, String from, String to) {
+    Mac mac = DatagramCodec.hmac(secret);
+    mac.update(bytes(String.join(" ", self.cluster(), from, to)));
+    return mac.doFinal(new byte[] {1});
+  }
+
+  private byte[] sharedSecret(String peerKey) {
+    try {
+      var encoded = new X509EncodedKeySpec(Base64.getDecoder().decode(peerKey));
+      KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
+      agreement.init(pair.getPrivate());
+      agreement.doPhase(KeyFactory.getInstance(CURVE).generatePublic(encoded), true);
+      return agreement.generateSecret();
+    } catch (GeneralSecurityException | RuntimeException e) {
+      throw new IllegalArgumentException("the key is not a usable X25519 key", e);
+    }
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}

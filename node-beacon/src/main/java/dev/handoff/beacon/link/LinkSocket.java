@@ -1,0 +1,226 @@
+package dev.handoff.beacon.link;
+
+import dev.handoff.beacon.config.LinkConfig;
+import dev.handoff.beacon.loop.Action;
+import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.Identity;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the datagrams of the peer link. One thread, the loop's, calls the methods, and
+ * none of them blocks. A second thread opens sockets and derives keys, and a third one receives.
+ * Neither exists in a cluster without a link.
+ *
+ * <p>Only the newest message of each peer waits for the loop, so a flood takes no memory.
+ */
+public final class LinkSocket implements AutoCloseable {
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Action.ConfigureLink CLOSED = new Action.ConfigureLink(0, Map.of());
+
+  private final Identity self;
+  private final LinkConfig config;
+  private final Consumer<Event> events;
+  private final Consumer<String> log;
+  private final BlockingQueue<Action.ConfigureLink> requests = new LinkedBlockingQueue<>();
+  private final Map<String, PeerChannel> peers = new ConcurrentHashMap<>();
+  private final Map<String, Event> inbox = new LinkedHashMap<>();
+  private final AtomicLong rejected = new AtomicLong();
+  private @Nullable Thread setup;
+
+  /**
+   * Creates a closed socket.
+   *
+   * @param events receives {@link Event.LinkOpened}, {@link Event.PeerRefused}, and a {@link
+   *     Event.Tick} when {@link #drainTo} has messages; from any thread
+   * @param log receives each problem once, from any thread
+   */
+  public LinkSocket(
+      Identity self, LinkConfig config, Consumer<Event> events, Consumer<String> log) {
+    this.self = self;
+    this.config = config;
+    this.events = events;
+    this.log = log;
+  }
+
+  /** Applies a configuration in the background. A socket that fails is retried every second. */
+  public void configure(Action.ConfigureLink wanted) {
+    requests.add(wanted);
+    if (setup == null) {
+      setup = Thread.ofPlatform().daemon().name("link-setup").start(() -> new Setup().run());
+    }
+  }
+
+  /** Passes a datagram to the kernel before it returns. Drops it if the peer is not set up. */
+  public void send(Action.SendToPeer action) {
+    PeerChannel peer = peers.get(action.node());
+    if (peer != null && peer.send(action.message())) {
+      events.accept(new Event.PeerRefused(action.node()));
+    }
+  }
+
+  /** Moves the waiting {@link Event.PeerMessage}s to the list. */
+  public void drainTo(List<Event> list) {
+    synchronized (inbox) {
+      if (!inbox.isEmpty()) {
+        list.addAll(inbox.values());
+        inbox.clear();
+      }
+    }
+  }
+
+  /** Returns how many datagrams were unauthentic, replayed or out of order. Thread-safe. */
+  public long rejected() {
+    return rejected.get();
+  }
+
+  /** Closes all sockets in the background, for good. */
+  @Override
+  public void close() {
+    if (setup != null) {
+      setup.interrupt();
+    }
+  }
+
+  private void receive(DatagramChannel socket) {
+    ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_SIZE);
+    byte[] datagram = new byte[DatagramCodec.MAX_SIZE];
+    while (socket.isOpen()) {
+      try {
+        socket.receive(buffer.clear());
+        buffer.get(0, datagram, 0, buffer.position());
+        deliver(datagram, buffer.position());
+      } catch (IOException _) {
+        // The socket was closed, or the kernel is short of memory.
+        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+      }
+    }
+  }
+
+  private void deliver(byte[] datagram, int length) {
+    String node = DatagramCodec.sender(datagram, length);
+    PeerChannel peer = peers.get(node);
+    LinkMessage message = peer == null ? null : peer.accept(datagram, length);
+    if (peer == null || message == null) {
+      rejected.incrementAndGet();
+      return;
+    }
+    boolean first;
+    synchronized (inbox) {
+      first = inbox.isEmpty();
+      inbox.put(node, new Event.PeerMessage(node, peer.endpoint(), message));
+    }
+    if (first) {
+      events.accept(new Event.Tick());
+    }
+  }
+
+  /** The state of the thread that makes the sockets match the requests. */
+  private final class Setup {
+
+    private final LinkKeys keys = new LinkKeys(self);
+    private Action.ConfigureLink wanted = CLOSED;
+    private @Nullable DatagramChannel listener;
+    private Set<String> problems = new HashSet<>();
+    private boolean retry;
+
+    void run() {
+      try {
+        while (true) {
+          var next = retry ? requests.poll(RETRY.toNanos(), TimeUnit.NANOSECONDS) : requests.take();
+          apply(next == null ? wanted : next);
+        }
+      } catch (InterruptedException _) {
+        apply(CLOSED);
+      }
+    }
+
+    private void apply(Action.ConfigureLink next) {
+      boolean moved = next.port() != wanted.port();
+      wanted = next;
+      peers.forEach((node, peer) -> {
+        if (moved || !peer.endpoint().equals(next.peers().get(node))) {
+          peers.remove(node);
+          peer.close();
+        }
+      });
+      if (moved && listener != null) {
+        PeerChannel.close(listener);
+        listener = null;
+      }
+      Set<String> logged = problems;
+      problems = new HashSet<>();
+      retry = false;
+      if (next.port() != 0) {
+        open();
+      }
+      problems.stream().filter(problem -> !logged.contains(problem)).forEach(log);
+    }
+
+    private void open() {
+      try {
+        if (listener == null) {
+          listener = listen();
+        }
+        InetAddress source = ((InetSocketAddress) listener.getLocalAddress()).getAddress();
+        wanted.peers().forEach((node, endpoint) -> connect(source, node, endpoint));
+      } catch (IOException e) {
+        retry = true;
+        problems.add("the link cannot listen, and keeps trying: " + e.getMessage());
+      }
+    }
+
+    private DatagramChannel listen() throws IOException {
+      InetSocketAddress local =
+          config.listen() == null
+              ? new InetSocketAddress(PrimaryAddress.find(), wanted.port())
+              : withPort(config.listen(), wanted.port());
+      InetSocketAddress published =
+          config.advertise() == null ? local : withPort(config.advertise(), local.getPort());
+      DatagramChannel socket = PeerChannel.bind(local);
+      Thread.ofPlatform().daemon().name("link-receive").start(() -> receive(socket));
+      log.accept("the link listens on UDP " + LinkConfig.format(local));
+      events.accept(
+          new Event.LinkOpened(new LinkEndpoint(LinkConfig.format(published), keys.publicKey())));
+      return socket;
+    }
+
+    private void connect(InetAddress source, String node, LinkEndpoint endpoint) {
+      try {
+        if (!peers.containsKey(node)) {
+          peers.put(node, new PeerChannel(source, endpoint, keys.with(node, endpoint.key())));
+        }
+      } catch (IllegalArgumentException e) {
+        problems.add("the link ignores the malformed endpoint of " + node + ": " + e.getMessage());
+      } catch (IOException e) {
+        retry = true;
+        problems.add(
+            "the link cannot reach " + node + " at " + endpoint.address() + ": " + e.getMessage());
+      }
+    }
+
+    private static InetSocketAddress withPort(InetSocketAddress address, int absent) {
+      return address.getPort() == 0 ? new InetSocketAddress(address.getAddress(), absent) : address;
+    }
+  }
+}
