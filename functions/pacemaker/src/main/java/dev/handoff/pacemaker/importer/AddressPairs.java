@@ -85,6 +85,10 @@ record AddressPairs(Layout layout, Remarks findings) {
       findings.leftOut(
           dropped.line(), what, "only one of them is stopped or unmanaged: check the state");
     }
+    if (!lost.isCritical() || !meta.isCritical()) {
+      findings.leftOut(
+          dropped.line(), what, "despite critical=false, the scores of both now move the address");
+    }
     if (layout.isOptIn() && !Layout.ids(home).contains(dropped.id())) {
       findings.leftOut(
           dropped.line(), what, "a location of either one now allows a node: check the locations");

@@ -160,7 +160,16 @@ final class Constraints {
     for (Entry member : Stream.ofNullable(group).flatMap(Entry::primitives).toList()) {
       managed &= layout.meta(member).isManaged();
     }
-    if (agrees && !managed) {
+    boolean doubles =
+        constraint instanceof Colocation c
+            && layout.constraints().stream()
+                .anyMatch(
+                    other -> other instanceof Location l && l.resource().equals(c.resource()));
+    if (agrees && doubles) {
+      remarks.leftOut(
+          constraint,
+          "within a group, it makes Pacemaker count the member's locations again: check their scores");
+    } else if (agrees && !managed) {
       remarks.leftOut(constraint, "the group replaces it only if all members are managed");
     } else if (agrees) {
       remarks.notNeeded(constraint, "the resources of a group run together and in order");

@@ -194,6 +194,12 @@ final class MetaAttributes {
       fields.removeIf(field -> field.key().equals("resource-stickiness"));
       fields.add(Field.of("resource-stickiness", "INFINITY"));
     }
+    if (member.isManaged() && !group.isManaged()) {
+      remarks.leftOut(
+          0,
+          member.id() + " is managed, but its group is not",
+          "Pacemaker 2.1 may fail to start or stop such a member; Handoff does both");
+    }
     Setting priority = member.get("priority");
     if (priority != null
         && member.score("priority").value() != 0

@@ -181,6 +181,9 @@ final class CasesTest {
           primitive b lsb:b/group g b vip/clone c web/colocation x inf: vip c | only a part of g needs web
           primitive b lsb:b/clone c web/colocation x inf: vip c/colocation y 5: b vip | now that web is regrouped
           primitive a awsvip secondary_private_ip=10.0.0.5 meta target-role=Stopped | only one of them is stopped
+          primitive a awsvip secondary_private_ip=10.0.0.5 meta critical=false | despite critical=false
+          primitive b lsb:b meta maintenance=false/group g web b meta maintenance=true | b is managed, but its group is not
+          group g vip web/colocation x inf: web vip/location l web 5: n1 | locations again
           property fencing-on=1 | fencing-on=1: not a known property
           """)
   void marksALossInTheSpec(String statements, String mark) {

@@ -63,7 +63,7 @@ class ImportDifferentialTest {
       String cib = ImportableCib.of(seed);
       // Schema validation takes half of crm_simulate's time, so only the first seeds have it.
       Outcome outcome =
-          compare("seed " + seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"));
+          compare("seed " + seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"), true);
       int seen = outcomes.merge(outcome, 1, Integer::sum);
       if (outcome == Outcome.MARKED_LOSS) {
         assertTrue(seen < 10 + count / 2, "too many imports are incomplete");
@@ -87,16 +87,16 @@ class ImportDifferentialTest {
   void rareClustersAgree(String name) throws IOException {
     CrmSimulate.assumeInstalled();
     String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
-    assertEquals(Outcome.AGREE, compare(name, cib), differences::toString);
+    assertEquals(Outcome.AGREE, compare(name, cib, false), differences::toString);
   }
 
-  private Outcome compare(String name, String document) throws IOException {
+  private Outcome compare(String name, String document, boolean skipLosses) throws IOException {
     Path file = Files.writeString(folder.resolve("cib.xml"), document);
     Imported imported =
         assertInstanceOf(
             Imported.class, new Importer("in", "spec", TargetCloud.AWS).read(file), name);
     assertEquals(List.of(), imported.problems(), name);
-    if (!imported.complete()) {
+    if (skipLosses && !imported.complete()) {
       return Outcome.MARKED_LOSS;
     }
     PlacementProblem cib =
