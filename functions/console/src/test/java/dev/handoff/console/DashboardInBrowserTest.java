@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the lab's dashboard in a real browser while real services fail. Screenshots go to {@code
- * target/dashboard}, the source of the one in {@code docs}.
+ * target/dashboard}.
  */
 final class DashboardInBrowserTest {
 
