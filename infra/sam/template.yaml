@@ -32,6 +32,18 @@ Parameters:
     Default: "false"
     AllowedValues: ["true", "false"]
     Description: Whether "handoff destroy --addresses release" may disassociate Elastic IPs. Not needed for failover. See docs/reference/permissions.md.
+  LinkVpcId:
+    Type: String
+    Default: ""
+    AllowedPattern: "|vpc-[0-9a-f]+"
+    ConstraintDescription: the ID of a VPC, or nothing
+    Description: The VPC of the nodes. The stack then creates a security group that opens the peer link between its members.
+  LinkPort:
+    Type: Number
+    Default: 7447
+    MinValue: 1
+    MaxValue: 65535
+    Description: The UDP port of the peer link (link.port in the spec).
   DeletionProtection:
     Type: String
     Default: "true"
@@ -50,6 +62,16 @@ Parameters:
     Default: 30
     AllowedValues: [1, 3, 5, 7, 14, 30, 60, 90, 180, 365, 731]
     Description: Retention of the controller's log. The table keeps the journal for 90 days.
+  AllAlarms:
+    Type: String
+    Default: "false"
+    AllowedValues: ["true", "false"]
+    Description: Six more alarms and two metrics, for 1.20 USD a month. Four alarms are always installed. See docs/reference/alerts.md.
+  CreateDashboard:
+    Type: String
+    Default: "false"
+    AllowedValues: ["true", "false"]
+    Description: A CloudWatch dashboard, for 3.00 USD a month. Two of its lines need AllAlarms.
   ClusterMetrics:
     Type: String
     Default: "false"
@@ -83,13 +105,15 @@ Metadata:
   AWS::CloudFormation::Interface:
     ParameterGroups:
       - Label: {default: This installation}
-        Parameters: [Name, AlertEmail, AlarmTopicArn, Fence, Release]
+        Parameters: [Name, AlertEmail, AlarmTopicArn, Fence, Release, LinkVpcId, LinkPort]
       - Label: {default: Operation}
         Parameters:
           - DeletionProtection
           - KmsKeyArn
           - OperationsKmsKeyArn
           - LogRetentionDays
+          - AllAlarms
+          - CreateDashboard
           - ClusterMetrics
           - MemoryMegabytes
           - ReservedConcurrency
@@ -104,6 +128,9 @@ Conditions:
   HasOperationsKey: !Not [!Equals [!Ref OperationsKmsKeyArn, ""]]
   HasReserved: !Not [!Equals [!Ref ReservedConcurrency, ""]]
   HasWriteLimit: !Not [!Equals [!Ref MaxWritesPerSecond, ""]]
+  HasAllAlarms: !Equals [!Ref AllAlarms, "true"]
+  HasDashboard: !Equals [!Ref CreateDashboard, "true"]
+  HasLink: !Not [!Equals [!Ref LinkVpcId, ""]]
   MayFence: !Equals [!Ref Fence, "true"]
   MayRelease: !Equals [!Ref Release, "true"]
 
@@ -641,6 +668,58 @@ Resources:
             Resource:
               - !Sub "arn:${AWS::Partition}:lambda:${AWS::Region}:${AWS::AccountId}:function:${Name}:live"
 
+  # ------------------------------------------------------------------ the peer link
+
+  LinkGroup:
+    Type: AWS::EC2::SecurityGroup
+    Condition: HasLink
+    Properties:
+      GroupDescription: Handoff peer link - UDP and ICMP port unreachable between the nodes
+      VpcId: !Ref LinkVpcId
+      # This rule matches no traffic. It replaces the default rule, which allows all outbound traffic.
+      SecurityGroupEgress: [{IpProtocol: "-1", CidrIp: 127.0.0.1/32}]
+      Tags: [{Key: Name, Value: !Sub "${Name}-link"}]
+
+  LinkDatagramsIngress:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasLink
+    Properties:
+      GroupId: !GetAtt LinkGroup.GroupId
+      SourceSecurityGroupId: !GetAtt LinkGroup.GroupId
+      IpProtocol: udp
+      FromPort: !Ref LinkPort
+      ToPort: !Ref LinkPort
+
+  LinkDatagramsEgress:
+    Type: AWS::EC2::SecurityGroupEgress
+    Condition: HasLink
+    Properties:
+      GroupId: !GetAtt LinkGroup.GroupId
+      DestinationSecurityGroupId: !GetAtt LinkGroup.GroupId
+      IpProtocol: udp
+      FromPort: !Ref LinkPort
+      ToPort: !Ref LinkPort
+
+  LinkPortUnreachableIngress:
+    Type: AWS::EC2::SecurityGroupIngress
+    Condition: HasLink
+    Properties:
+      GroupId: !GetAtt LinkGroup.GroupId
+      SourceSecurityGroupId: !GetAtt LinkGroup.GroupId
+      IpProtocol: icmp
+      FromPort: 3
+      ToPort: 3
+
+  LinkPortUnreachableEgress:
+    Type: AWS::EC2::SecurityGroupEgress
+    Condition: HasLink
+    Properties:
+      GroupId: !GetAtt LinkGroup.GroupId
+      DestinationSecurityGroupId: !GetAtt LinkGroup.GroupId
+      IpProtocol: icmp
+      FromPort: 3
+      ToPort: 3
+
   # ------------------------------------------------------------------ alarms
 
   ControllerSilent:
@@ -679,6 +758,7 @@ Resources:
 
   ControllerThrottled:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-controller-throttled"
       AlarmDescription: Lambda is throttling the controller, because the account's concurrency is used up. Reserve concurrency or raise the quota.
@@ -695,6 +775,7 @@ Resources:
 
   BeatsWait:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-beats-wait"
       AlarmDescription: Urgent beats wait for more than twenty seconds before the controller gets them.
@@ -712,6 +793,7 @@ Resources:
 
   SomethingFailed:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-dead-letters"
       AlarmDescription: An event for the controller failed and is in the dead-letter queue. Read it, fix the cause and purge the queue.
@@ -729,6 +811,7 @@ Resources:
   # Counts stream and asynchronous events that Lambda could not send to the dead-letter queue.
   FailureLost:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-failures-lost"
       AlarmDescription: An event for the controller failed and could not be sent to the dead-letter queue. The schedule still evaluates all clusters. Check that the queue exists, and check its policy and key.
@@ -763,6 +846,7 @@ Resources:
   # The controller logs a summary of all clusters every minute.
   GroupsDownFilter:
     Type: AWS::Logs::MetricFilter
+    Condition: HasAllAlarms
     Properties:
       LogGroupName: !Ref Log
       FilterPattern: '{ $.event = "schedule" }'
@@ -771,6 +855,7 @@ Resources:
 
   ClustersHeldFilter:
     Type: AWS::Logs::MetricFilter
+    Condition: HasAllAlarms
     Properties:
       LogGroupName: !Ref Log
       FilterPattern: '{ $.event = "schedule" }'
@@ -804,6 +889,7 @@ Resources:
 
   GroupsDown:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-groups-down"
       AlarmDescription: A group that should be served is not. "handoff explain GROUP" shows the cause and the fix.
@@ -820,6 +906,7 @@ Resources:
 
   ClustersHeld:
     Type: AWS::CloudWatch::Alarm
+    Condition: HasAllAlarms
     Properties:
       AlarmName: !Sub "${Name}-clusters-held"
       AlarmDescription: A cluster is on hold until an operator acts or there is better evidence. "handoff status" shows why.
@@ -836,36 +923,42 @@ Resources:
 
   Dashboard:
     Type: AWS::CloudWatch::Dashboard
+    Condition: HasDashboard
     Properties:
       DashboardName: !Ref Name
-      DashboardBody: !Sub |
-        {"widgets": [
-          {"type": "alarm", "x": 0, "y": 0, "width": 24, "height": 3, "properties": {"title": "Handoff ${Name}",
-            "alarms": [
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-silent",
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-fails",
+      DashboardBody: !Sub
+        - |
+          {"widgets": [
+            {"type": "alarm", "x": 0, "y": 0, "width": 24, "height": 3, "properties": {"title": "Handoff ${Name}",
+              "alarms": [${OptionalAlarms}
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-silent",
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-fails",
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-flood",
+                "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-troubles"]}},
+            {"type": "metric", "x": 0, "y": 3, "width": 12, "height": 6, "properties": {"title": "The controller", "region": "${AWS::Region}",
+              "stat": "Sum", "period": 60, "metrics": [
+                ["AWS/Lambda", "Invocations", "FunctionName", "${Controller}"], [".", "Errors", ".", "."], [".", "Throttles", ".", "."]]}},
+            {"type": "metric", "x": 12, "y": 3, "width": 12, "height": 6, "properties": {"title": "Latency (ms)", "region": "${AWS::Region}",
+              "period": 60, "metrics": [
+                ["AWS/Lambda", "Duration", "FunctionName", "${Controller}", {"stat": "p50"}], ["...", {"stat": "p99"}],
+                [".", "IteratorAge", ".", ".", {"stat": "Maximum"}]]}},
+            {"type": "metric", "x": 0, "y": 9, "width": 12, "height": 6, "properties": {"title": "Needs attention", "region": "${AWS::Region}",
+              "stat": "Maximum", "period": 60, "metrics": [
+                ["Handoff/${Name}", "GroupsDown"], [".", "ClustersHeld"],
+                ["AWS/SQS", "ApproximateNumberOfMessagesVisible", "QueueName", "${Failed.QueueName}"]]}},
+            {"type": "log", "x": 12, "y": 9, "width": 12, "height": 6, "properties": {"title": "Journal", "region": "${AWS::Region}", "view": "table",
+              "query": "SOURCE '${Log}' | fields @timestamp, cluster, happening.type, happening.group, happening.from, happening.to, happening.node | filter event = 'journal' | sort @timestamp desc | limit 50"}}
+          ]}
+        - OptionalAlarms: !If
+            - HasAllAlarms
+            - !Sub |
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-controller-throttled",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-wait",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-dead-letters",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-failures-lost",
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-beats-flood",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-groups-down",
               "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-clusters-held",
-              "arn:${AWS::Partition}:cloudwatch:${AWS::Region}:${AWS::AccountId}:alarm:${Name}-troubles"]}},
-          {"type": "metric", "x": 0, "y": 3, "width": 12, "height": 6, "properties": {"title": "The controller", "region": "${AWS::Region}",
-            "stat": "Sum", "period": 60, "metrics": [
-              ["AWS/Lambda", "Invocations", "FunctionName", "${Controller}"], [".", "Errors", ".", "."], [".", "Throttles", ".", "."]]}},
-          {"type": "metric", "x": 12, "y": 3, "width": 12, "height": 6, "properties": {"title": "Latency (ms)", "region": "${AWS::Region}",
-            "period": 60, "metrics": [
-              ["AWS/Lambda", "Duration", "FunctionName", "${Controller}", {"stat": "p50"}], ["...", {"stat": "p99"}],
-              [".", "IteratorAge", ".", ".", {"stat": "Maximum"}]]}},
-          {"type": "metric", "x": 0, "y": 9, "width": 12, "height": 6, "properties": {"title": "Needs attention", "region": "${AWS::Region}",
-            "stat": "Maximum", "period": 60, "metrics": [
-              ["Handoff/${Name}", "GroupsDown"], [".", "ClustersHeld"],
-              ["AWS/SQS", "ApproximateNumberOfMessagesVisible", "QueueName", "${Failed.QueueName}"]]}},
-          {"type": "log", "x": 12, "y": 9, "width": 12, "height": 6, "properties": {"title": "Journal", "region": "${AWS::Region}", "view": "table",
-            "query": "SOURCE '${Log}' | fields @timestamp, cluster, happening.type, happening.group, happening.from, happening.to, happening.node | filter event = 'journal' | sort @timestamp desc | limit 50"}}
-        ]}
+            - ""
 
 Outputs:
   Deployment:
@@ -895,6 +988,11 @@ Outputs:
   FailedQueueUrl:
     Description: Dead-letter queue
     Value: !Ref Failed
+  LinkSecurityGroup:
+    Condition: HasLink
+    Description: Add this security group to each node's primary interface
+    Value: !GetAtt LinkGroup.GroupId
   DashboardUrl:
+    Condition: HasDashboard
     Description: The dashboard
     Value: !Sub "https://console.aws.amazon.com/cloudwatch/home?region=${AWS::Region}#dashboards:name=${Name}"

@@ -17,3 +17,8 @@ output "beacons" {
   description = "Each node's /etc/handoff/beacon.yaml, for other provisioning tools."
   value       = local.beacons
 }
+
+output "link_security_group" {
+  description = "ID of the security group to add to each node's primary interface. Null without `link`."
+  value       = one(aws_security_group.link[*].id)
+}

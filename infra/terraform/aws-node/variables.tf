@@ -112,3 +112,17 @@ variable "settings" {
     error_message = "Allowed keys: allow, interface, key, reboot, state-directory."
   }
 }
+
+variable "link" {
+  description = <<-EOT
+    The network of the nodes and `link.port` of the spec. The module then creates a security group that opens the peer
+    link between its members. Null creates none.
+  EOT
+  type        = object({ vpc_id = string, port = optional(number, 7447) })
+  default     = null
+
+  validation {
+    condition     = var.link == null ? true : var.link.port >= 1 && var.link.port <= 65535
+    error_message = "The port must be from 1 to 65535."
+  }
+}

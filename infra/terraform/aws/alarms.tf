@@ -80,11 +80,15 @@ locals {
     }
   }
 
+  # These report what the controller cannot: that it is dead, has no store or cannot send alerts, and a runaway bill.
+  essential = ["controller-silent", "controller-fails", "troubles", "beats-flood"]
+  installed = { for name, alarm in local.alarms : name => alarm if var.all_alarms || contains(local.essential, name) }
+
   who_hears = setunion([aws_sns_topic.alerts.arn], var.alarm_topics)
 }
 
 resource "aws_cloudwatch_log_metric_filter" "taken" {
-  for_each = local.taken
+  for_each = { for name, metric in local.taken : name => metric if var.all_alarms || name == "Troubles" }
 
   name           = "${var.name}-${each.key}"
   log_group_name = aws_cloudwatch_log_group.function.name
@@ -99,7 +103,7 @@ resource "aws_cloudwatch_log_metric_filter" "taken" {
 }
 
 resource "aws_cloudwatch_metric_alarm" "this" {
-  for_each = local.alarms
+  for_each = local.installed
 
   alarm_name        = "${var.name}-${each.key}"
   alarm_description = "${each.value.what} ${each.value.then}"

@@ -62,9 +62,9 @@ output "log_group" {
 }
 
 output "dashboard" {
-  description = "URL of the dashboard."
-  value = format(
+  description = "URL of the dashboard. Null unless `dashboard` is set."
+  value = !var.dashboard ? null : format(
     "https://%s.console.aws.amazon.com/cloudwatch/home?region=%s#dashboards/dashboard/%s",
-    local.region, local.region, aws_cloudwatch_dashboard.this.dashboard_name
+    local.region, local.region, aws_cloudwatch_dashboard.this[0].dashboard_name
   )
 }

@@ -185,6 +185,21 @@ variable "log_retention_days" {
   }
 }
 
+variable "all_alarms" {
+  description = <<-EOT
+    Whether to add six alarms and two metrics, for 1.20 USD a month: controller-throttled, beats-wait, dead-letters,
+    failures-lost, groups-down and clusters-held. Four alarms are always installed. See docs/reference/alerts.md.
+  EOT
+  type        = bool
+  default     = false
+}
+
+variable "dashboard" {
+  description = "Whether to add a CloudWatch dashboard, for 3.00 USD a month. Two of its lines need `all_alarms`."
+  type        = bool
+  default     = false
+}
+
 variable "cluster_metrics" {
   description = <<-EOT
     Whether to publish six CloudWatch metrics per cluster: moves, time to detect, time to move, unreachable nodes,

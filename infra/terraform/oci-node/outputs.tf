@@ -17,3 +17,8 @@ output "statements" {
   description = "Policy statements for each node's beacon."
   value       = { for node, policy in oci_identity_policy.node : node => policy.statements }
 }
+
+output "link_security_group" {
+  description = "ID of the security group to add to each node's primary interface. Null without `link`."
+  value       = one(oci_core_network_security_group.link[*].id)
+}

@@ -17,6 +17,10 @@ module "handoff" {
   runtime             = var.local ? "java21" : "java25"
   emails              = var.emails
   deletion_protection = false
+
+  # The run also shows that AWS accepts the optional parts.
+  all_alarms = true
+  dashboard  = true
 }
 
 # One subnet, because a private IP cannot move between subnets.
@@ -36,6 +40,9 @@ module "node" {
   cluster    = local.cluster
   nodes      = local.nodes
   setup      = file("${path.module}/../nodes/service.sh")
+
+  # The nodes of a local run share one machine and one port range, so they use no link.
+  link = var.local ? null : { vpc_id = module.network.vpc }
 
   package = {
     url    = "s3://${local.bucket}/${local.package}"
@@ -86,7 +93,7 @@ resource "aws_instance" "node" {
   ami                    = local.image
   instance_type          = var.instance_type
   subnet_id              = module.network.subnets[0]
-  vpc_security_group_ids = [module.network.security_group]
+  vpc_security_group_ids = compact([module.network.security_group, module.node.link_security_group])
   iam_instance_profile   = module.node.instance_profile
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = "${var.run}-${each.key}" })

@@ -33,6 +33,7 @@ module "node" {
   nodes      = local.nodes
   instances  = { for name, instance in oci_core_instance.node : name => instance.id }
   setup      = "${file("${path.module}/../nodes/service.sh")}\n${local.firewall}"
+  link       = { compartment_id = var.compartment_id, vcn_id = oci_core_vcn.this.id }
 
   package = {
     url    = local.urls["beacon"]
@@ -65,6 +66,7 @@ locals {
 
   firewall = <<-EOT
     firewall-offline-cmd --add-service=http
+    firewall-offline-cmd --add-port=7447/udp
     systemctl restart firewalld
   EOT
 
@@ -103,6 +105,7 @@ resource "oci_core_instance" "node" {
 
   create_vnic_details {
     subnet_id        = oci_core_subnet.this.id
+    nsg_ids          = [module.node.link_security_group]
     assign_public_ip = true
     # The node is the target of a route.
     skip_source_dest_check = true

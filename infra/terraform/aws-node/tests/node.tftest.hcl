@@ -190,3 +190,25 @@ run "a_node_with_a_blank_is_refused" {
 
   expect_failures = [var.nodes]
 }
+
+run "no_port_is_opened_by_default" {
+  assert {
+    condition     = length(aws_security_group.link) == 0
+    error_message = "Without `link` there must be no security group."
+  }
+}
+
+run "the_link_is_open_only_between_the_nodes" {
+  variables {
+    link = { vpc_id = "vpc-1", port = 9000 }
+  }
+
+  assert {
+    condition = alltrue([
+      for rules in [aws_security_group.link[0].ingress, aws_security_group.link[0].egress] :
+      toset([for r in rules : "${r.protocol} ${r.from_port} ${r.to_port} ${r.self} ${try(length(r.cidr_blocks), 0)}"])
+      == toset(["udp 9000 9000 true 0", "icmp 3 3 true 0"])
+    ])
+    error_message = "The group must allow the port and ICMP port unreachable, for its members only."
+  }
+}

@@ -10,6 +10,9 @@ variables {
   artifact = "function.tf"
   # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
+
+  all_alarms = true
+  dashboard  = true
 }
 
 run "silence_of_the_controller_is_the_alarm" {
@@ -104,7 +107,7 @@ run "everything_that_bills_carries_the_name" {
 run "the_dashboard_shows_the_alarms_and_the_journal" {
   assert {
     condition = (
-      [for widget in jsondecode(aws_cloudwatch_dashboard.this.dashboard_body).widgets : widget.type]
+      [for widget in jsondecode(aws_cloudwatch_dashboard.this[0].dashboard_body).widgets : widget.type]
       == ["alarm", "log", "metric", "metric", "metric", "metric"]
     )
     error_message = "Alarms first, then what happened, then the machinery."
@@ -112,7 +115,7 @@ run "the_dashboard_shows_the_alarms_and_the_journal" {
 
   assert {
     condition = alltrue([
-      for widget in jsondecode(aws_cloudwatch_dashboard.this.dashboard_body).widgets :
+      for widget in jsondecode(aws_cloudwatch_dashboard.this[0].dashboard_body).widgets :
       widget.x + widget.width <= 24
     ])
     error_message = "A dashboard is 24 wide."

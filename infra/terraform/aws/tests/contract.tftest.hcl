@@ -10,6 +10,9 @@ variables {
   artifact = "function.tf"
   # The newest runtime that the oldest supported provider knows.
   runtime = "java21"
+
+  all_alarms = true
+  dashboard  = true
 }
 
 run "everything_is_called_after_the_installation" {
@@ -26,7 +29,7 @@ run "everything_is_called_after_the_installation" {
       aws_lambda_function.controller.function_name == "duty" &&
       aws_lambda_alias.live.name == "live" &&
       aws_scheduler_schedule.minute.name == "duty" &&
-      aws_cloudwatch_dashboard.this.dashboard_name == "duty"
+      aws_cloudwatch_dashboard.this[0].dashboard_name == "duty"
     )
     error_message = "Function, schedule and dashboard have the installation's name."
   }

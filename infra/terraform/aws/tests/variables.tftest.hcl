@@ -131,3 +131,16 @@ run "a_boundary_that_is_no_policy_is_refused" {
 
   expect_failures = [var.permissions_boundary]
 }
+
+run "the_default_has_four_alarms_one_metric_and_no_dashboard" {
+  command = plan
+
+  assert {
+    condition = (
+      keys(aws_cloudwatch_metric_alarm.this) == ["beats-flood", "controller-fails", "controller-silent", "troubles"] &&
+      keys(aws_cloudwatch_log_metric_filter.taken) == ["Troubles"] &&
+      length(aws_cloudwatch_dashboard.this) == 0
+    )
+    error_message = "The default must match what `handoff cost` counts."
+  }
+}

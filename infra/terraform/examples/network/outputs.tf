@@ -22,3 +22,8 @@ output "route_table_tags" {
   description = "Tags of the route table."
   value       = aws_route_table.this.tags
 }
+
+output "vpc" {
+  description = "Id of the VPC."
+  value       = aws_vpc.this.id
+}

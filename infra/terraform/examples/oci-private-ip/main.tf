@@ -31,11 +31,13 @@ module "node" {
   nodes      = keys(local.nodes)
   instances  = { for name, instance in oci_core_instance.node : name => instance.id }
   package    = var.package
+  link       = { compartment_id = var.compartment_id, vcn_id = oci_core_vcn.this.id }
   setup      = <<-EOT
     dnf install --assumeyes httpd
     # Without an index page httpd returns 403, which is unhealthy.
     echo "$(hostname) is up" >/var/www/html/index.html
     firewall-offline-cmd --add-service=http
+    firewall-offline-cmd --add-port=7447/udp
     systemctl restart firewalld
   EOT
 }
@@ -85,6 +87,7 @@ resource "oci_core_instance" "node" {
   create_vnic_details {
     subnet_id        = oci_core_subnet.this.id
     private_ip       = each.value.address
+    nsg_ids          = [module.node.link_security_group]
     assign_public_ip = true
     # Needed where the node is the target of a route, which this one is not:
     # skip_source_dest_check = true

@@ -25,6 +25,7 @@ module "node" {
   cluster    = "web"
   nodes      = keys(local.nodes)
   package    = var.package
+  link       = { vpc_id = module.network.vpc }
   setup      = "dnf install --assumeyes nginx"
 }
 
@@ -45,7 +46,7 @@ resource "aws_network_interface" "node" {
   for_each = local.nodes
 
   subnet_id       = module.network.subnets[0]
-  security_groups = [module.network.security_group]
+  security_groups = [module.network.security_group, module.node.link_security_group]
   tags            = merge(module.handoff.tag, { Name = each.key })
 
   # The list is ordered: the first entry is the primary IP. The shared address starts on the first node, so it is

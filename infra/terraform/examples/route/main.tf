@@ -26,6 +26,7 @@ module "node" {
   cluster    = "web"
   nodes      = keys(local.nodes)
   package    = var.package
+  link       = { vpc_id = module.network.vpc }
   setup      = "dnf install --assumeyes nginx"
 }
 
@@ -44,7 +45,7 @@ resource "aws_instance" "node" {
   ami                    = coalesce(var.ami, nonsensitive(data.aws_ssm_parameter.ami.value))
   instance_type          = var.instance_type
   subnet_id              = module.network.subnets[each.value]
-  vpc_security_group_ids = [module.network.security_group]
+  vpc_security_group_ids = [module.network.security_group, module.node.link_security_group]
   iam_instance_profile   = module.node.instance_profile
   user_data              = module.node.user_data[each.key]
   tags                   = merge(module.handoff.tag, { Name = each.key })

@@ -280,3 +280,34 @@ run "a_setting_that_belongs_elsewhere_is_refused" {
   }
   expect_failures = [var.settings]
 }
+
+run "no_port_is_opened_by_default" {
+  assert {
+    condition     = length(oci_core_network_security_group.link) == 0
+    error_message = "Without `link` there must be no security group."
+  }
+}
+
+run "the_link_is_open_only_between_the_nodes" {
+  variables {
+    link = { compartment_id = "ocid1.compartment.oc1..c", vcn_id = "ocid1.vcn.oc1..v", port = 9000 }
+  }
+
+  assert {
+    condition = alltrue([
+      for rules in [
+        oci_core_network_security_group_security_rule.datagrams,
+        oci_core_network_security_group_security_rule.port_unreachable,
+      ] : rules.INGRESS.source == output.link_security_group && rules.EGRESS.destination == output.link_security_group
+    ])
+    error_message = "Each rule must name the group itself."
+  }
+
+  assert {
+    condition = alltrue([
+      for rule in oci_core_network_security_group_security_rule.datagrams :
+      rule.udp_options[0].destination_port_range[0] == { min = 9000, max = 9000 }
+    ])
+    error_message = "Only the port of the link may be open."
+  }
+}

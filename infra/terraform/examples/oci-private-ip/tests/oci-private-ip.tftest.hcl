@@ -126,6 +126,13 @@ run "the_spec_names_what_was_made" {
     condition     = yamldecode(output.spec).alerts.topic == output.deployment.topic
     error_message = "Alerts go to the installation's topic."
   }
+
+  assert {
+    condition = can(yamldecode(output.spec).link) && alltrue([
+      for node in oci_core_instance.node : contains(node.create_vnic_details[0].nsg_ids, module.node.link_security_group)
+    ])
+    error_message = "The spec must turn the link on, and each node must be in its security group."
+  }
 }
 
 run "the_web_servers_have_the_page_that_the_monitor_asks_for" {

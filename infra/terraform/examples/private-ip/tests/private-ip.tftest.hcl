@@ -35,6 +35,13 @@ run "the_spec_names_what_was_made" {
     condition     = yamldecode(output.spec).alerts.topic == output.deployment.topic
     error_message = "Alerts go to the installation's topic."
   }
+
+  assert {
+    condition = can(yamldecode(output.spec).link) && alltrue([
+      for node in aws_network_interface.node : contains(node.security_groups, module.node.link_security_group)
+    ])
+    error_message = "The spec must turn the link on, and each node must be in its security group."
+  }
 }
 
 run "only_the_first_node_has_the_address_at_first" {

@@ -36,6 +36,13 @@ run "the_spec_names_what_was_made" {
     condition     = yamldecode(output.spec).alerts.topic == output.deployment.topic
     error_message = "Alerts go to the installation's topic."
   }
+
+  assert {
+    condition = can(yamldecode(output.spec).link) && alltrue([
+      for node in aws_instance.node : contains(node.vpc_security_group_ids, module.node.link_security_group)
+    ])
+    error_message = "The spec must turn the link on, and each node must be in its security group."
+  }
 }
 
 run "nodes_take_what_is_not_sent_to_their_own_address" {

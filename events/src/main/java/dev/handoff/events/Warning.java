@@ -56,7 +56,7 @@ public record Warning(
       case PLAN_REFUSED -> node + " refuses the spec";
       case CANNOT_START -> node + " would not be able to start " + resource;
       case FAILURE_NOT_HANDLED -> resource + " is down on " + node + " and is not restarted";
-      case FAILSAFE -> node + " cannot reach the store and keeps serving";
+      case FAILSAFE -> node + " cannot reach the store and keeps its groups";
       case LINK_DOWN -> "the peer link is down";
       case GROUP_DOWN -> group + " is still not running";
       case ADDRESS_CONTESTED -> "something else keeps taking " + resource;

@@ -31,8 +31,7 @@ final class CostCommandTest {
     assertTrue(
         told.contains("    1.64  beats: an item below 1 KB each: 2,628,000 write units, 0.625 a"),
         told);
-    assertTrue(
-        told.contains("orders and peers' beats: 5,256,000 read units, 0.125 a million"), told);
+    assertTrue(told.contains("of peers' beats: 2,628,000 read units, 0.125 a million"), told);
     assertTrue(told.contains("USD a month"), told);
   }
 
@@ -42,9 +41,7 @@ final class CostCommandTest {
 
     String told = out.toString();
     assertTrue(told.contains("list prices of Oracle Cloud found in 2026-11"), told);
-    assertTrue(
-        told.contains("    0.89  each node asks for its orders at each beat: 2,628,000 requests,"),
-        told);
+    assertTrue(told.contains("    0.89  node reads of orders: 2,628,000 requests,"), told);
     assertTrue(told.contains("Oracle gives every tenancy"), told);
   }
 
@@ -87,6 +84,9 @@ final class CostCommandTest {
         "--beat 1ms",
         "--nodes two",
         "--cloud moon",
+        "--link --nodes 1",
+        "--link --nodes 17",
+        "--cloud oci --dashboard",
         "--cloud oci --metrics"
       })
   void rejectsInvalidOptions(String options) {

@@ -28,7 +28,7 @@ class FaultTableTest {
 
       The tables show each fault in each phase of a handover: the alerts, and the state four minutes later if no operator acts.
       The cluster has two nodes and a group `web` with an Elastic IP and a service. It has 1 s beats, a 4 s timeout, a threshold of 2,
-      no isolation and no [peer link](../explanation/peer-link.md).
+      no isolation and no peer link. The link has [a table of its own](../explanation/peer-link.md#what-happens-when).
 
       Times above 60 s include a wait for the next scheduled run. On AWS the stream retries a killed function, which is usually faster.
 

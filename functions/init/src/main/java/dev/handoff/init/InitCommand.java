@@ -139,7 +139,7 @@ public final class InitCommand implements Callable<Integer> {
     command
         .commandLine()
         .getOut()
-        .append(NextSteps.of(cloud, options.output, draft.spec(), notes))
+        .append(NextSteps.of(options.output, draft.spec(), notes))
         .flush();
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }

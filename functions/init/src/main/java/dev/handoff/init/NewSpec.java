@@ -2,6 +2,7 @@ package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.InvalidInput;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.yaml.Forms;
 import java.io.IOException;
@@ -12,6 +13,16 @@ import java.util.Map;
 record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
 
   private static final String ADDRESS = "address";
+  private static final String LINK =
+      """
+
+      # The beacons also hear each other. They detect a lost node sooner and write fewer beats.
+      link: {}
+      """;
+  private static final String FIREWALL =
+      "If the nodes run a host firewall, allow UDP port "
+          + LinkSpec.DEFAULT.port()
+          + " between them.";
 
   Draft draft() throws InvalidInput, IOException {
     String cluster =
@@ -20,11 +31,14 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
             options.cluster,
             "What is the name of the cluster? [web]",
             text -> text.isEmpty() ? "web" : Prompter.require(text, Forms.CLUSTER_NAME));
+    String nodes = nodes();
+    boolean linked =
+        nodes.lines().filter(line -> !line.startsWith(" ")).count() <= LinkSpec.MAX_NODES;
     String text =
         """
         # Check changes with 'handoff validate cluster.yaml'. Terraform reads this file, too.
         cluster: %1$s
-
+        %5$s
         nodes:
         %2$s
         groups:
@@ -36,10 +50,11 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
         """
             .formatted(
                 Draft.scalar(cluster),
-                nodes().indent(2),
+                nodes.indent(2),
                 address().indent(8),
-                services().indent(6));
-    return Draft.of(text, List.of(), true);
+                services().indent(6),
+                linked ? LINK : "");
+    return Draft.of(text, linked ? List.of(FIREWALL) : List.of(), true);
   }
 
   private String nodes() throws InvalidInput, IOException {

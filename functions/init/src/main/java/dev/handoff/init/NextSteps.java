@@ -1,6 +1,5 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.CloudName;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -15,7 +14,7 @@ final class NextSteps {
 
   private NextSteps() {}
 
-  static String of(CloudName cloud, Path directory, ClusterSpec spec, List<String> notes) {
+  static String of(Path directory, ClusterSpec spec, List<String> notes) {
     String nodes = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(" "));
     String addresses = spec.addresses().map(Address::displayName).collect(Collectors.joining(", "));
     return """
@@ -24,10 +23,10 @@ final class NextSteps {
     %5$s
     Run these three commands in that directory.
 
-    1. Install the controller.%6$s
+    1. Install the controller. If the output 'todo' lists commands, run them, too.
          terraform init && terraform apply &&
            terraform output -raw alerts >> cluster.yaml &&
-           terraform output -json deployment > %7$s
+           terraform output -json deployment > %6$s
 
     2. Start the beacons. Each node needs the handoff-beacon package first.
          for node in %4$s; do
@@ -35,8 +34,8 @@ final class NextSteps {
          done
 
     3. Start the cluster. Handoff now moves the address, and starts and stops services.
-         handoff apply cluster.yaml --deployment %7$s &&
-           handoff doctor --deployment %7$s
+         handoff apply cluster.yaml --deployment %6$s &&
+           handoff doctor --deployment %6$s
     """
         .formatted(
             directory.toAbsolutePath().normalize(),
@@ -44,7 +43,6 @@ final class NextSteps {
             addresses,
             nodes,
             notes.isEmpty() ? "" : "\nBefore you continue:\n- " + String.join("\n- ", notes) + "\n",
-            cloud == CloudName.aws ? " If the output 'todo' lists commands, run them, too." : "",
             DEPLOYMENT);
   }
 }

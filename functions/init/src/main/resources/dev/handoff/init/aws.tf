@@ -23,6 +23,9 @@ module "handoff" {
   artifact = var.artifact
   emails   = var.emails
   fence    = local.fence
+
+  all_alarms = false # Six more alarms, for 1.20 USD a month.
+  dashboard  = false # A CloudWatch dashboard, for 3.00 USD a month.
 }
 
 # The configuration of the beacons, and an instance profile for nodes that have none.
@@ -36,6 +39,20 @@ module "node" {
   nodes      = keys(local.spec.nodes)
   package    = var.package
   settings   = var.beacon_settings
+  link       = local.linked ? { vpc_id = data.aws_subnet.first.vpc_id, port = local.link_port } : null
+}
+
+data "aws_subnet" "first" {
+  id = values(data.aws_instance.node)[0].subnet_id
+}
+
+# Opens the peer link between the nodes. They keep their other security groups. If another Terraform configuration
+# lists those groups, add this one there. Otherwise it removes the group, and the link goes down.
+resource "aws_network_interface_sg_attachment" "link" {
+  for_each = { for name, node in local.spec.nodes : name => node.interface if local.linked }
+
+  network_interface_id = each.value
+  security_group_id    = module.node.link_security_group
 }
 
 # The controller may change only resources with this tag. If another Terraform configuration manages them, add

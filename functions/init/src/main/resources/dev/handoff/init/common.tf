@@ -1,10 +1,12 @@
 # Installs Handoff for the existing instances in cluster.yaml. It does not create, replace or restart an instance.
-# Apply it again after you change nodes, addresses or fencing in cluster.yaml.
+# Apply it again after you change nodes, addresses, fencing or the link in cluster.yaml.
 
 locals {
   spec      = yamldecode(file("${path.module}/cluster.yaml"))
   resources = flatten([for group in values(local.spec.groups) : values(group.resources)])
   fence     = try(local.spec.fence, "none") == "stop"
+  linked    = can(local.spec.link)
+  link_port = try(local.spec.link.port, null)
 }
 
 variable "name" {

@@ -69,4 +69,32 @@ module "node" {
   instances  = { for name, node in local.spec.nodes : name => node.instance }
   package    = var.package
   settings   = var.beacon_settings
+
+  link = local.linked ? {
+    compartment_id = var.compartment_id
+    vcn_id         = data.oci_core_subnet.first[0].vcn_id
+    port           = local.link_port
+  } : null
+}
+
+data "oci_core_vnic" "linked" {
+  for_each = { for name, node in local.spec.nodes : name => node.interface if local.linked }
+
+  vnic_id = each.value
+}
+
+data "oci_core_subnet" "first" {
+  count = local.linked ? 1 : 0
+
+  subnet_id = values(data.oci_core_vnic.linked)[0].subnet_id
+}
+
+output "todo" {
+  description = "Commands that open the peer link. Terraform cannot add a group to a VNIC that it does not manage."
+  value = join("", [
+    for vnic in data.oci_core_vnic.linked : format(
+      "oci network vnic update --region %s --vnic-id %s --nsg-ids '%s'\n",
+      var.region, vnic.vnic_id, jsonencode(concat(vnic.nsg_ids, [module.node.link_security_group])),
+    ) if !contains(vnic.nsg_ids, module.node.link_security_group)
+  ])
 }

@@ -45,6 +45,7 @@ public record BeatSnapshot(
    * @param sequence grows with every beat of a boot; zero: no beat is there
    * @param uptime the machine's monotonic clock when it was made; zero: no beat is there
    * @param urgent sent at once because something changed
+   * @param quietDelay how much later than usual the next beat may come, because the link is healthy
    */
   public record NodePulse(
       String node,
@@ -52,7 +53,8 @@ public record BeatSnapshot(
       @Nullable String boot,
       long sequence,
       Duration uptime,
-      boolean urgent) {}
+      boolean urgent,
+      Duration quietDelay) {}
 
   /**
    * Takes a snapshot.
@@ -81,8 +83,14 @@ public record BeatSnapshot(
     NodeState presence = NodeState.of(record.node(node.name()).presence());
     return reading instanceof NodeReading.Heard(Beat beat, _)
         ? new NodePulse(
-            node.name(), presence, beat.boot(), beat.sequence(), beat.uptime(), beat.urgent())
-        : new NodePulse(node.name(), presence, null, 0, Duration.ZERO, false);
+            node.name(),
+            presence,
+            beat.boot(),
+            beat.sequence(),
+            beat.uptime(),
+            beat.urgent(),
+            beat.quietDelay(record.spec().beat()))
+        : new NodePulse(node.name(), presence, null, 0, Duration.ZERO, false, Duration.ZERO);
   }
 
   /** Hashes the state that changes as beats age. */
@@ -100,7 +108,12 @@ public record BeatSnapshot(
       int one =
           readings.get(node.name()) instanceof NodeReading.Heard(Beat beat, _)
               ? Objects.hash(
-                  beat.boot(), beat.leaving(), beat.groups(), beat.resources(), beat.attributes())
+                  beat.boot(),
+                  beat.leaving(),
+                  beat.groups(),
+                  beat.resources(),
+                  beat.attributes(),
+                  beat.link())
               : 0;
       all = 31 * all + one;
     }

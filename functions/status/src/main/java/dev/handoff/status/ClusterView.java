@@ -9,6 +9,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
@@ -59,20 +60,23 @@ public record ClusterView(
    *
    * @param attributes what location rules can ask for: of the spec, and of probes
    * @param lastHeard when an overdue node sent its last beat; otherwise null
+   * @param link its link to each peer, by name; null without a link or without a recent beat
    */
   public record NodeView(
       String name,
       NodeState presence,
       boolean standby,
       Map<String, String> attributes,
-      @Nullable Instant lastHeard) {
+      @Nullable Instant lastHeard,
+      @Nullable Map<String, LinkReport.State> link) {
     public NodeView(
         String name, NodeState presence, boolean standby, Map<String, String> attributes) {
-      this(name, presence, standby, attributes, null);
+      this(name, presence, standby, attributes, null, null);
     }
 
     public NodeView {
       attributes = SortedCopy.of(attributes);
+      link = link == null ? null : SortedCopy.of(link);
     }
   }
 

@@ -17,6 +17,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
@@ -132,9 +133,26 @@ final class ClusterViewBuilder {
           NodeState.OVERDUE,
           known.standby(),
           attributes,
-          beat(node.name()).map(Beat::sent).orElse(null));
+          beat(node.name()).map(Beat::sent).orElse(null),
+          null);
     }
-    return new NodeView(node.name(), NodeState.of(known.presence()), known.standby(), attributes);
+    return new NodeView(
+        node.name(),
+        NodeState.of(known.presence()),
+        known.standby(),
+        attributes,
+        null,
+        link(node.name()));
+  }
+
+  private @Nullable Map<String, LinkReport.State> link(String node) {
+    LinkReport report = beat(node).map(Beat::link).orElse(null);
+    return report == null || !isPresent(node) || record.spec().nodes().size() < 2
+        ? null
+        : record.spec().nodes().stream()
+            .map(NodeSpec::name)
+            .filter(peer -> !peer.equals(node))
+            .collect(Collectors.toMap(peer -> peer, report::state));
   }
 
   private boolean isPresent(String node) {

@@ -13,6 +13,7 @@ import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Meta;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.IncidentView;
 import dev.handoff.status.ClusterView.IneligibleNode;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -144,7 +146,15 @@ public final class StatusText {
           case SILENT -> Mark.BROKEN;
           default -> Mark.LOOK;
         };
-    return named(mark, node.name(), node.standby() ? presence + ", standby" : presence);
+    return named(mark, node.name(), presence + (node.standby() ? ", standby" : "") + link(node));
+  }
+
+  private static String link(NodeView node) {
+    return node.link() == null
+        ? ""
+        : node.link().entrySet().stream()
+            .map(peer -> peer.getKey() + " " + Kebab.of(peer.getValue()))
+            .collect(Collectors.joining(", ", "; link: ", ""));
   }
 
   private Stream<Row> group(GroupView group) {

@@ -15,6 +15,8 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
@@ -26,7 +28,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the reasons shown while a newly added service waits. */
+/** Tests the reasons shown while a newly added service waits, and the peer link. */
 class ClusterViewBuilderTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T03:00:00Z");
@@ -57,6 +59,40 @@ class ClusterViewBuilderTest {
     assertEquals(
         List.of("worker waits: node-b has not reported yet whether it runs there"),
         front(Presence.PRESENT, beat(State.UNKNOWN)).reasons());
+  }
+
+  @Test
+  void showsTheLinkOnlyAsAPresentNodeReportsIt() {
+    var link =
+        new LinkReport(null, List.of(new LinkReport.Peer("node-a", LinkReport.State.UP, null)));
+    Beat beat =
+        new Beat(
+            "web",
+            "node-b",
+            "boot-1",
+            1,
+            Duration.ZERO,
+            NOW,
+            false,
+            false,
+            "",
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of(),
+            link);
+    ClusterView view = view(Presence.PRESENT, beat);
+
+    assertTrue(StatusText.lines(view).toString().contains("online; link: node-a up"));
+    assertTrue(Json.write(view).contains("\"link\":{\"node-a\":\"up\"}"));
+    assertFalse(StatusText.lines(view(Presence.SILENT, beat)).toString().contains("link:"));
+  }
+
+  @Test
+  void nodesWithoutALinkSurviveJson() throws Exception {
+    ClusterView view = view(Presence.PRESENT, beat());
+
+    assertEquals(view.nodes(), Json.read(Json.write(view), ClusterView.class).nodes());
   }
 
   @Test

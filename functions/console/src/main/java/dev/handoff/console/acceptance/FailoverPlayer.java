@@ -6,6 +6,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
@@ -59,6 +60,11 @@ final class FailoverPlayer {
     }
     if (group.standbyCandidates().isEmpty()) {
       return Poller.PollResult.missing("no other node could take over " + group.ineligible());
+    }
+    for (Warning warning : view.warnings()) {
+      if (warning.kind() == Warning.Kind.LINK_DOWN) {
+        return Poller.PollResult.missing(warning.describe());
+      }
     }
     for (AddressView address : view.addresses()) {
       if (!group.owner().equals(address.node())) {

@@ -61,13 +61,17 @@ final class BeatChecks {
    */
   static List<Check> of(ClusterSpec spec, @Nullable String version, Readings readings) {
     BeatChecks checker = new BeatChecks(spec, version);
-    boolean anyMoved = false;
+    List<Beat> live = new ArrayList<>();
     for (var node : spec.nodes()) {
       NodeReading before = readings.first.getOrDefault(node.name(), new NodeReading.NotHeard());
       NodeReading after = readings.second.getOrDefault(node.name(), new NodeReading.NotHeard());
-      anyMoved |= checker.node(node.name(), before, after, readings);
+      if (checker.node(node.name(), before, after, readings)
+          && after instanceof NodeReading.Heard heard) {
+        live.add(heard.beat());
+      }
     }
-    checker.checkSchedule(readings, anyMoved);
+    checker.checks.addAll(LinkChecks.of(spec, live));
+    checker.checkSchedule(readings, !live.isEmpty());
     return List.copyOf(checker.checks);
   }
 
@@ -137,7 +141,8 @@ final class BeatChecks {
       return;
     }
     Duration age = Duration.between(beat.sent(), server);
-    Duration oldest = spec.beat().interval().plus(CLOCK_TOLERANCE);
+    Duration oldest =
+        spec.beat().interval().plus(beat.quietDelay(spec.beat())).plus(CLOCK_TOLERANCE);
     if (age.compareTo(CLOCK_TOLERANCE.negated()) < 0 || age.compareTo(oldest) > 0) {
       checks.add(
           Check.warn(

@@ -5,6 +5,7 @@ import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,7 +116,8 @@ final class ClusterChecks {
   }
 
   private void beats(ClusterReading reading, Supplier<@Nullable Instant> clock) {
-    Duration enough = reading.spec().beat().interval().plus(GRACE);
+    BeatSpec beat = reading.spec().beat();
+    Duration enough = beat.interval().plus(beat.quietDelay()).plus(GRACE);
     Duration wait = enough.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : enough;
     Duration left = wait.minusNanos(installation.time().nanos() - readAt);
     if (left.isPositive()) {

@@ -8,9 +8,14 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
+import dev.handoff.events.link.LinkEndpoint;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.link.LinkReport.State;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.LinkSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -173,5 +178,76 @@ final class BeatChecksTest {
     NodeReading same = heard(7, "plan-1", ORDERS);
 
     says(Outcome.WARN, "no beats arrive", of("schedule", checks(same, same)));
+  }
+
+  @Test
+  void rareBeatIsNotMistakenForASlowClock() {
+    server = SENT.plus(SPEC.beat().interval()).plusSeconds(4);
+
+    List<Check> checks = linked(LinkSpec.DEFAULT, State.UP, true);
+
+    assertTrue(checks.stream().allMatch(check -> check.outcome() == Outcome.OK), checks::toString);
+    says(Outcome.OK, "between n1 and n2 is up", of("link", checks));
+  }
+
+  @Test
+  void closedPortIsNamed() {
+    Check check = of("link", linked(LinkSpec.DEFAULT, State.DOWN, true));
+
+    says(Outcome.WARN, "is down", check);
+    assertTrue(String.valueOf(check.fix()).contains("UDP port 7447"), check::toString);
+  }
+
+  @Test
+  void beaconThatDoesNotListenIsNotBlamedOnAFirewall() {
+    says(
+        Outcome.WARN,
+        "n1 does not listen",
+        of("link", linked(LinkSpec.DEFAULT, State.DOWN, false)));
+  }
+
+  @Test
+  void nodeWithoutTheStoreIsReportedByItsPeer() {
+    says(
+        Outcome.FAIL,
+        "n2 is alive, but",
+        of("link", linked(LinkSpec.DEFAULT, State.FAILSAFE, true).reversed()));
+  }
+
+  @Test
+  void linkThatIsOffIsSuggestedWithoutAWarning() {
+    says(Outcome.OK, "the peer link is off", of("link", linked(null, State.DOWN, false)));
+  }
+
+  private List<Check> linked(@Nullable LinkSpec link, State state, boolean listens) {
+    Map<String, NodeReading> nodes = new HashMap<>();
+    Map.of("n1", "n2", "n2", "n1")
+        .forEach((node, peer) -> {
+          var report =
+              new LinkReport(
+                  listens ? new LinkEndpoint("10.0.0.1:7447", "key") : null,
+                  List.of(new LinkReport.Peer(peer, state, null)));
+          var beat =
+              new Beat(
+                  "web",
+                  node,
+                  "boot",
+                  1,
+                  Duration.ZERO,
+                  SENT,
+                  false,
+                  false,
+                  "plan-1",
+                  List.of(),
+                  List.of(),
+                  Map.of(),
+                  List.of(),
+                  report);
+          nodes.put(node, new NodeReading.Heard(beat, ORDERS));
+        });
+    return BeatChecks.of(
+        Samples.spec("web", 2).withLink(link),
+        "2.0",
+        new BeatChecks.Readings(Map.of(), nodes, Duration.ofSeconds(11), server, committed));
   }
 }

@@ -35,8 +35,10 @@ record BeatAge(Duration reported, Duration certain, boolean overdue) {
       }
       certain = counted.compareTo(reported) < 0 ? counted : reported;
     }
+    // With the link a node can be declared lost long before the beat timeout.
+    Duration proven = beat.link() == null ? spec.timeout() : Duration.ZERO;
     return silent
-        ? new BeatAge(longer(reported, spec.timeout()), longer(certain, spec.timeout()), true)
+        ? new BeatAge(longer(reported, proven), longer(certain, proven), true)
         : new BeatAge(
             reported,
             certain,

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Judges whether one node runs the services of a group, by its newest beat. */
-record NodeService(ClusterRecord record, GroupSpec group, Beat beat, Instant now) {
+record NodeService(
+    ClusterRecord record, GroupSpec group, Beat beat, PeerReports peers, Instant now) {
 
   ServiceStatus judge() {
     ServiceStatus reported =
@@ -33,14 +34,29 @@ record NodeService(ClusterRecord record, GroupSpec group, Beat beat, Instant now
           : ServiceStatus.unknown(node(), "the beacon of " + node() + " has shut down")
               .from(beat.sent());
     }
+    String witness = isLinked() ? peers.failsafeWitness(node()).orElse(null) : null;
+    if (witness != null && reported.isServed()) {
+      // A peer learns of a failed group, but not of the state of each service.
+      return ServiceStatus.unknown(
+              node(),
+              "%s cannot reach the store; %s hears it, and it reports no failed group"
+                  .formatted(node(), witness))
+          .from(beat.sent());
+    }
     BeatAge age = BeatAge.of(beat, record.node(node()), record.spec().beat(), now);
-    boolean mayBeIsolated =
-        isolates() && age.reported().compareTo(record.spec().isolation().after()) > 0;
+    Duration silence = age.reported().minus(beat.quietDelay(record.spec().beat()));
+    boolean mayBeIsolated = isolates() && silence.compareTo(record.spec().isolation().after()) > 0;
     return age.overdue() || mayBeIsolated ? unheard(age, reported) : reported;
   }
 
   private String node() {
     return beat.node();
+  }
+
+  /** Peers can postpone the isolation of such a node, so the age of its beat proves no stop. */
+  private boolean isLinked() {
+    return beat.link() != null
+        && (record.spec().nodes().size() > 1 || !beat.link().peers().isEmpty());
   }
 
   private Assignment assignment() {
@@ -77,11 +93,16 @@ record NodeService(ClusterRecord record, GroupSpec group, Beat beat, Instant now
     String silence = "no beat from " + node() + " for " + TimeText.span(age.reported());
     String rule = "; with isolation: " + Kebab.of(isolation.action());
     Duration stopped = isolation.stoppedAfter(group.stopTime());
-    if (isolates() && age.certain().compareTo(stopped) >= 0) {
+    if (isolates()
+        && (isLinked() ? peers.isReleased(node()) : age.certain().compareTo(stopped) >= 0)) {
       return ServiceStatus.notServed(node(), silence + rule + " it has stopped serving")
-          .from(heard.plus(stopped));
+          .from(isLinked() ? null : heard.plus(stopped));
     }
-    String outlook = isolates() ? rule + " it stops serving" : "; it may still serve";
+    String stops =
+        isLinked()
+            ? " it serves only while all its peers confirm it over the link"
+            : " it stops serving";
+    String outlook = isolates() ? rule + stops : "; it may still serve";
     boolean doubtful =
         age.reported().minus(age.certain()).compareTo(record.spec().beat().timeout()) >= 0
             && !record.node(node()).hasSeen(beat);

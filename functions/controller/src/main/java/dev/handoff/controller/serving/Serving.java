@@ -70,7 +70,7 @@ public final class Serving {
     return all;
   }
 
-  /** Whether a node that the record lists as present has no beat younger than the timeout. */
+  /** Whether a node that the record lists as present has no recent beat. */
   public boolean isOverdue(String node) {
     return record.node(node).presence() == NodeRecord.Presence.PRESENT
         && (!(readings.get(node) instanceof NodeReading.Heard(Beat beat, _))
@@ -137,7 +137,8 @@ public final class Serving {
 
   private ServiceStatus on(String node, GroupSpec group) {
     return switch (readings.get(node)) {
-      case NodeReading.Heard(Beat beat, _) -> new NodeService(record, group, beat, now).judge();
+      case NodeReading.Heard(Beat beat, _) ->
+          new NodeService(record, group, beat, new PeerReports(record, readings, now), now).judge();
       case NodeReading.NotHeard _ -> ServiceStatus.unknown(node, "there is no beat of " + node);
       case null, default -> ServiceStatus.unknown(node, "the beat of " + node + " cannot be read");
     };

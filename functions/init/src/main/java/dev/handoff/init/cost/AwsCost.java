@@ -1,12 +1,12 @@
 package dev.handoff.init.cost;
 
 import dev.handoff.init.cost.Cost.Line;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The monthly cost on AWS. */
-public final class AwsCost {
+final class AwsCost {
 
   private static final double EVALUATIONS = Cost.MONTH.toMinutes();
 
@@ -23,6 +23,8 @@ public final class AwsCost {
 
   private static final int ALARMS = 10;
   private static final int METRICS = 3;
+  private static final int DEFAULT_ALARMS = 4;
+  private static final int DEFAULT_METRICS = 1;
 
   /** Metrics per cluster, if enabled. Most cost less in a quiet cluster. */
   private static final int CLUSTER_METRICS = 6;
@@ -32,23 +34,22 @@ public final class AwsCost {
 
   private AwsCost() {}
 
-  /**
-   * Calculates the cost.
-   *
-   * @param nodes the node count, at least 1
-   * @param beat the beat interval, positive
-   * @param clusterMetrics whether per-cluster metrics are enabled
-   */
-  public static Cost of(int nodes, Duration beat, boolean clusterMetrics) {
-    double beats = Cost.beats(nodes, beat);
+  /** The parts of an installation that are off by default. */
+  enum Extra {
+    ALL_ALARMS,
+    DASHBOARD,
+    CLUSTER_METRICS
+  }
+
+  static Cost of(Traffic traffic, Set<Extra> extras) {
+    int nodes = traffic.nodes();
     List<Line> lines =
         new ArrayList<>(
             List.of(
-                Line.of("beats: an item below 1 KB each", beats, AwsPrice.DYNAMODB_WRITE),
                 Line.of(
-                    "node reads at each beat: orders and peers' beats",
-                    beats * (1 + Math.min(Cost.PEERS, nodes - 1)),
-                    AwsPrice.DYNAMODB_READ),
+                    "beats: an item below 1 KB each", traffic.writes(), AwsPrice.DYNAMODB_WRITE),
+                Line.of("node reads of orders", traffic.orderReads(), AwsPrice.DYNAMODB_READ),
+                Line.of("node reads of peers' beats", traffic.peerReads(), AwsPrice.DYNAMODB_READ),
                 Line.of(
                     "function reads, each minute",
                     EVALUATIONS * (0.5 + Math.ceil(recordKilobytes(nodes) / 4.0) + ITEMS * nodes),
@@ -67,11 +68,21 @@ public final class AwsCost {
                     EVALUATIONS * SECONDS_PER_EVALUATION * GIGABYTES_OF_MEMORY,
                     AwsPrice.LAMBDA_TIME),
                 Line.of("schedule", EVALUATIONS, AwsPrice.SCHEDULE),
-                Line.of("log", EVALUATIONS * LOG_BYTES_PER_EVALUATION / 1e9, AwsPrice.LOG),
-                Line.of("alarms", ALARMS, AwsPrice.ALARM),
-                Line.of("metrics", METRICS, AwsPrice.METRIC),
-                Line.of("dashboard", 1, AwsPrice.DASHBOARD)));
-    if (clusterMetrics) {
+                Line.of("log", EVALUATIONS * LOG_BYTES_PER_EVALUATION / 1e9, AwsPrice.LOG)));
+    lines.addAll(monitoring(extras));
+    return new Cost(
+        lines,
+        "list prices of us-east-1 found in " + AwsPrice.AS_OF + ", no taxes, 730 hours",
+        AwsPrice.FREE);
+  }
+
+  private static List<Line> monitoring(Set<Extra> extras) {
+    boolean all = extras.contains(Extra.ALL_ALARMS);
+    List<Line> lines = new ArrayList<>();
+    lines.add(Line.of("alarms", all ? ALARMS : DEFAULT_ALARMS, AwsPrice.ALARM));
+    lines.add(Line.of("metrics", all ? METRICS : DEFAULT_METRICS, AwsPrice.METRIC));
+    lines.add(Line.of("dashboard", extras.contains(Extra.DASHBOARD) ? 1 : 0, AwsPrice.DASHBOARD));
+    if (extras.contains(Extra.CLUSTER_METRICS)) {
       lines.add(Line.of("metrics of the cluster, at most", CLUSTER_METRICS, AwsPrice.METRIC));
       lines.add(
           Line.of(
@@ -79,10 +90,7 @@ public final class AwsCost {
               EVALUATIONS * METRIC_BYTES_PER_EVALUATION / 1e9,
               AwsPrice.LOG));
     }
-    return new Cost(
-        lines,
-        "list prices of us-east-1 found in " + AwsPrice.AS_OF + ", no taxes, 730 hours",
-        AwsPrice.FREE);
+    return lines;
   }
 
   /** Returns the size of a cluster record, rounded up as DynamoDB does for writes. */

@@ -1,8 +1,10 @@
 package dev.handoff.init.cost;
 
+import dev.handoff.init.cost.AwsCost.Extra;
 import dev.handoff.init.cost.Cost.Line;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The hourly cost of an acceptance run on AWS. */
 public final class AwsRunCost {
@@ -31,7 +33,11 @@ public final class AwsRunCost {
                 1,
                 "hours",
                 "prorated monthly cost",
-                AwsCost.of(NODES, BEAT, false).usd() / hours,
+                AwsCost.of(
+                            new Traffic(NODES, BEAT, true),
+                            Set.of(Extra.ALL_ALARMS, Extra.DASHBOARD))
+                        .usd()
+                    / hours,
                 false)),
         "list prices of us-east-1 found in " + AwsPrice.AS_OF + ", no taxes",
         AwsPrice.FREE);

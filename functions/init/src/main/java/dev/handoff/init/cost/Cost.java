@@ -15,9 +15,6 @@ public record Cost(List<Line> lines, String prices, String free) {
   /** AWS counts 730 hours per month. */
   static final Duration MONTH = Duration.ofHours(730);
 
-  /** The maximum number of peers whose beats a node reads. */
-  static final int PEERS = 2;
-
   public Cost {
     lines = List.copyOf(lines);
   }
@@ -44,18 +41,6 @@ public record Cost(List<Line> lines, String prices, String free) {
           price.of(quantity),
           price.isCoveredForFree(quantity));
     }
-  }
-
-  /**
-   * Returns the monthly beats of all nodes.
-   *
-   * @throws IllegalArgumentException if an argument is not positive
-   */
-  static double beats(int nodes, Duration beat) {
-    if (nodes < 1 || !beat.isPositive()) {
-      throw new IllegalArgumentException("the node count and the beat interval must be positive");
-    }
-    return nodes * (MONTH.toMillis() / (double) beat.toMillis());
   }
 
   /** Returns the total in USD. */

@@ -6,9 +6,13 @@ import dev.handoff.cli.ExitCode;
 import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.events.json.JsonBuilder;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.text.Durations;
+import dev.handoff.init.cost.AwsCost.Extra;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,7 +24,7 @@ import picocli.CommandLine.Option;
       "The estimate uses built-in list prices and needs no account. It excludes your"
           + " instances, their addresses and their traffic."
     },
-    footer = "handoff cost --nodes 2 --beat 2s")
+    footer = "handoff cost --nodes 2 --beat 2s --link")
 public final class CostCommand extends BaseCommand {
 
   private static final int MAX_NODES = 1_000;
@@ -56,6 +60,19 @@ public final class CostCommand extends BaseCommand {
               + " cluster_metrics).")
   private boolean metrics;
 
+  @Option(names = "--link", description = "Assume a healthy peer link (link in the spec).")
+  private boolean link;
+
+  @Option(
+      names = "--all-alarms",
+      description = "AWS: include the optional alarms (AllAlarms, all_alarms).")
+  private boolean allAlarms;
+
+  @Option(
+      names = "--dashboard",
+      description = "AWS: include the CloudWatch dashboard (CreateDashboard, dashboard).")
+  private boolean dashboard;
+
   @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
@@ -67,14 +84,13 @@ public final class CostCommand extends BaseCommand {
     if (beat.compareTo(MIN_BEAT) < 0) {
       throw usageError("--beat must be at least 100ms");
     }
-    if (metrics && cloud != CloudName.aws) {
-      throw usageError("--metrics are CloudWatch's; leave it out with --cloud " + cloud);
+    if (link && (nodes < 2 || nodes > LinkSpec.MAX_NODES)) {
+      throw usageError("--link needs 2 to " + LinkSpec.MAX_NODES + " nodes");
     }
-    Cost cost =
-        switch (cloud) {
-          case aws -> AwsCost.of(nodes, beat, metrics);
-          case oci -> OciCost.of(nodes, beat);
-        };
+    if (!extras().isEmpty() && cloud != CloudName.aws) {
+      throw usageError("--metrics, --all-alarms and --dashboard apply only to --cloud aws");
+    }
+    Cost cost = cost(link);
     if (json) {
       cost.lines().forEach(line -> out().println(json(line)));
       out().println(result(cost));
@@ -84,11 +100,33 @@ public final class CostCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
+  private Cost cost(boolean linked) {
+    Traffic traffic = new Traffic(nodes, beat, linked);
+    return switch (cloud) {
+      case aws -> AwsCost.of(traffic, extras());
+      case oci -> OciCost.of(traffic);
+    };
+  }
+
+  private Set<Extra> extras() {
+    Set<Extra> extras = EnumSet.allOf(Extra.class);
+    extras.removeIf(extra ->
+        switch (extra) {
+          case ALL_ALARMS -> !allAlarms;
+          case DASHBOARD -> !dashboard;
+          case CLUSTER_METRICS -> !metrics;
+        });
+    return extras;
+  }
+
   private void print(Cost cost) {
     out()
         .printf(
-            "A month of one cluster: nodes %d, a beat every %s%n(%s)%n%n",
-            nodes, Durations.format(beat), cost.prices());
+            "A month of one cluster: nodes %d, a beat every %s%s%n(%s)%n%n",
+            nodes,
+            Durations.format(new Traffic(nodes, beat, link).writeInterval()),
+            link ? " with the peer link" : "",
+            cost.prices());
     for (Cost.Line line : cost.lines()) {
       String quantity =
           line.quantity() < 100 && line.quantity() != Math.rint(line.quantity())
@@ -108,9 +146,16 @@ public final class CostCommand extends BaseCommand {
     out()
         .printf(
             Locale.ROOT,
-            "%8.2f with the full free tier that %s%n",
+            "%8.2f  with the full free tier that %s%n",
             cost.usdAfterFreeTier(),
             cost.free());
+    if (!link && nodes > 1 && nodes <= LinkSpec.MAX_NODES) {
+      out()
+          .printf(
+              Locale.ROOT,
+              "%8.2f  with the peer link (--link) and no free tier%n",
+              cost(true).usd());
+    }
   }
 
   private static JsonBuilder json(Cost.Line line) {

@@ -1,12 +1,11 @@
 package dev.handoff.init.cost;
 
 import dev.handoff.init.cost.Cost.Line;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The monthly cost on Oracle Cloud. */
-public final class OciCost {
+final class OciCost {
 
   /**
    * The billed size of a beat per read or write. A beat is about 1 KB, but Streaming reportedly
@@ -41,22 +40,17 @@ public final class OciCost {
 
   private OciCost() {}
 
-  /**
-   * Calculates the cost.
-   *
-   * @param nodes the node count, at least 1
-   * @param beat the beat interval, positive
-   */
-  public static Cost of(int nodes, Duration beat) {
-    double beats = Cost.beats(nodes, beat);
+  static Cost of(Traffic traffic) {
+    int nodes = traffic.nodes();
+    double beats = traffic.writes();
     double calls = nodes * CALLS_PER_NODE;
-    double read = beats * Math.min(Cost.PEERS, nodes - 1) * MESSAGES_PER_READ;
+    double read = traffic.peerReads() * MESSAGES_PER_READ;
     List<Line> lines =
         new ArrayList<>(
             List.of(
                 Line.of("beats", beats * GIGABYTES_PER_BEAT, OciPrice.STREAMING_TRANSFER),
                 Line.of(
-                    "node reads at each beat: peers' beats",
+                    "node reads of peers' beats",
                     read * GIGABYTES_PER_BEAT,
                     OciPrice.STREAMING_TRANSFER),
                 Line.of(
@@ -67,8 +61,7 @@ public final class OciCost {
                     "beats, kept for a day",
                     beats * RETENTION_HOURS * STORED_BYTES_PER_BEAT / 1e9,
                     OciPrice.STREAMING_STORAGE),
-                Line.of(
-                    "each node asks for its orders at each beat", beats, OciPrice.STORAGE_REQUEST),
+                Line.of("node reads of orders", traffic.orderReads(), OciPrice.STORAGE_REQUEST),
                 Line.of(
                     "the function's requests to the bucket",
                     calls * (REQUESTS_PER_CALL + nodes * REQUESTS_PER_NODE),

@@ -28,7 +28,7 @@ public final class OciRunCost {
                 1,
                 "hours",
                 "prorated monthly cost",
-                OciCost.of(NODES, BEAT).usd() / hours,
+                OciCost.of(new Traffic(NODES, BEAT, true)).usd() / hours,
                 false)),
         "list prices of Oracle Cloud found in " + OciPrice.AS_OF + ", no taxes",
         OciPrice.FREE);

@@ -25,7 +25,7 @@ final class OciCostTest {
 
   @Test
   void twoNodesAtTwoSecondsWriteTwoAndAHalfMillionTimesFourKilobytes() {
-    Line beats = line(OciCost.of(2, TWO_SECONDS), "beats");
+    Line beats = line(OciCost.of(new Traffic(2, TWO_SECONDS, false)), "beats");
 
     assertEquals(2_628_000L * 4_096 / 1e9, beats.quantity(), 1e-6);
     assertEquals(0.27, beats.usd(), CENT);
@@ -33,7 +33,7 @@ final class OciCostTest {
 
   @Test
   void eachBeatAsksForOrders() {
-    Line orders = line(OciCost.of(2, TWO_SECONDS), "each node asks");
+    Line orders = line(OciCost.of(new Traffic(2, TWO_SECONDS, false)), "node reads of orders");
 
     assertEquals(2_628_000, orders.quantity(), 0.5);
     assertEquals(0.89, orders.usd(), CENT);
@@ -42,15 +42,22 @@ final class OciCostTest {
 
   @Test
   void eachNodeReadsTwoPeersAtMost() {
-    double one = line(OciCost.of(2, TWO_SECONDS), "node reads").quantity();
+    double one =
+        line(OciCost.of(new Traffic(2, TWO_SECONDS, false)), "node reads of peers").quantity();
 
-    assertEquals(0, line(OciCost.of(1, TWO_SECONDS), "node reads").quantity(), 1e-9);
-    assertEquals(5 * one, line(OciCost.of(5, TWO_SECONDS), "node reads").quantity(), 1e-6);
+    assertEquals(
+        0,
+        line(OciCost.of(new Traffic(1, TWO_SECONDS, false)), "node reads of peers").quantity(),
+        1e-9);
+    assertEquals(
+        5 * one,
+        line(OciCost.of(new Traffic(5, TWO_SECONDS, false)), "node reads of peers").quantity(),
+        1e-6);
   }
 
   @Test
   void freeTierCoversFunctionOfSmallCluster() {
-    Cost cost = OciCost.of(2, TWO_SECONDS);
+    Cost cost = OciCost.of(new Traffic(2, TWO_SECONDS, false));
 
     assertEquals(2 * 43_800, line(cost, "function, each minute").quantity(), 0.5);
     assertTrue(line(cost, "function, each minute").coveredForFree());
@@ -61,7 +68,7 @@ final class OciCostTest {
 
   @Test
   void freeTierDoesNotCoverFunctionOfLargeCluster() {
-    Cost cost = OciCost.of(60, TWO_SECONDS);
+    Cost cost = OciCost.of(new Traffic(60, TWO_SECONDS, false));
 
     assertFalse(line(cost, "function, each minute").coveredForFree());
     assertFalse(line(cost, "function, 0.3 s").coveredForFree());
@@ -69,21 +76,25 @@ final class OciCostTest {
 
   @Test
   void fiftyPartitionsHaveAMinimum() {
-    assertTrue(find(OciCost.of(49, TWO_SECONDS), "minimum").isEmpty());
-    assertEquals(182.50, line(OciCost.of(50, TWO_SECONDS), "minimum").usd(), CENT);
-    assertEquals(2 * 182.50, line(OciCost.of(100, TWO_SECONDS), "minimum").usd(), CENT);
+    assertTrue(find(OciCost.of(new Traffic(49, TWO_SECONDS, false)), "minimum").isEmpty());
+    assertEquals(
+        182.50, line(OciCost.of(new Traffic(50, TWO_SECONDS, false)), "minimum").usd(), CENT);
+    assertEquals(
+        2 * 182.50, line(OciCost.of(new Traffic(100, TWO_SECONDS, false)), "minimum").usd(), CENT);
   }
 
   @Test
   void totalIsSumOfLines() {
-    Cost cost = OciCost.of(2, TWO_SECONDS);
+    Cost cost = OciCost.of(new Traffic(2, TWO_SECONDS, false));
 
     assertEquals(cost.lines().stream().mapToDouble(Line::usd).sum(), cost.usd(), 1e-9);
   }
 
   @Test
   void rejectsEmptyCluster() {
-    assertThrows(IllegalArgumentException.class, () -> OciCost.of(0, TWO_SECONDS));
-    assertThrows(IllegalArgumentException.class, () -> OciCost.of(2, Duration.ZERO));
+    assertThrows(
+        IllegalArgumentException.class, () -> OciCost.of(new Traffic(0, TWO_SECONDS, false)));
+    assertThrows(
+        IllegalArgumentException.class, () -> OciCost.of(new Traffic(2, Duration.ZERO, false)));
   }
 }

@@ -60,7 +60,7 @@ public final class Mailbox {
    *
    * @param orders as they were read. Beat and orders are two items, so they may be of two moments
    */
-  NodeReading reading(ClusterSpec spec, String node, @Nullable Orders orders) {
+  public NodeReading reading(ClusterSpec spec, String node, @Nullable Orders orders) {
     if (garbage != null) {
       return garbled(garbage, orders);
     }

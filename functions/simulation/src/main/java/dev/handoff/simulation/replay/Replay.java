@@ -54,7 +54,7 @@ public final class Replay {
   private final Map<String, String> owners = new TreeMap<>();
 
   /** The faults injected for node absences, which are needed to end them. */
-  private final Map<Occurrence.NodeGoes, Fault> absences = new HashMap<>();
+  private final Map<Occurrence.NodeGoes, List<Fault>> absences = new HashMap<>();
 
   private final Map<Occurrence.StartFails, Fault> failing = new HashMap<>();
 
@@ -229,7 +229,9 @@ public final class Replay {
     switch (occurrence) {
       case Occurrence.ServiceFails o -> begin(o.node(), FaultKind.SERVICE_CRASH, o.resource());
       case Occurrence.StartFails o -> failStarts(o);
-      case Occurrence.NodeGoes o -> absences.put(o, begin(o.node(), kind(o.absence()), null));
+      case Occurrence.NodeGoes o ->
+          absences.put(
+              o, kinds(o.absence()).stream().map(kind -> begin(o.node(), kind, null)).toList());
       case Occurrence.NodeComes o -> comes(o);
       case Occurrence.NodeReboots o -> begin(o.node(), FaultKind.NODE_REBOOT, null);
       case Occurrence.Commanded o ->
@@ -250,18 +252,19 @@ public final class Replay {
     }
   }
 
-  private static FaultKind kind(Occurrence.Absence absence) {
+  /** A cut includes the link: with it up, the journal of an owner would show no silence. */
+  private static List<FaultKind> kinds(Occurrence.Absence absence) {
     return switch (absence) {
-      case OFF -> FaultKind.NODE_CRASH;
-      case CUT -> FaultKind.CUT;
-      case LEFT -> FaultKind.NODE_LEAVE;
+      case OFF -> List.of(FaultKind.NODE_CRASH);
+      case CUT -> List.of(FaultKind.CUT, FaultKind.LINK_CUT);
+      case LEFT -> List.of(FaultKind.NODE_LEAVE);
     };
   }
 
   private void comes(Occurrence.NodeComes comes) {
-    Fault absence = comes.gone() == null ? null : absences.remove(comes.gone());
+    List<Fault> absence = comes.gone() == null ? null : absences.remove(comes.gone());
     if (absence != null) {
-      injector(comes.node()).end(absence);
+      absence.forEach(injector(comes.node())::end);
     }
     stage.machine(comes.node()).powerOn();
   }

@@ -45,7 +45,8 @@ function showAll() {
   showNews();
   text(byId("cluster"), scene.view.cluster);
   text(byId("where"), scene.where);
-  text(byId("window"), `the last ${span(shown(millis(scene.beat.interval)))}; unreachable after ${span(millis(scene.beat.timeout))}`);
+  const byLink = scene.beat.link ? `, or ${span(2 * millis(scene.beat.link.timeout))} with the peer link up` : "";
+  text(byId("window"), `the last ${span(shown(millis(scene.beat.interval)))}; unreachable after ${span(millis(scene.beat.timeout))}${byLink}`);
   byId("cut").hidden = !scene.cut;
 }
 
@@ -92,7 +93,8 @@ function showTables() {
       [s.name, s.kind, g.name, `${s.state} on ${s.node}` + (s.failCount ? `, failed ${picture.count(s)}` : "")])),
   ]);
   rows(byId("nodes"), (view.nodes ?? []).map((n) => [
-    n.name, picture.PRESENCE[n.presence] + (n.standby ? ", standby" : ""),
+    n.name, picture.PRESENCE[n.presence] + (n.standby ? ", standby" : "")
+      + picture.links(n).map((link) => `; link: ${link}`).join(""),
     Object.entries(n.attributes ?? {}).map(([k, v]) => `${k}: ${v}`).join(", ")]));
   rows(byId("handovers"), (scene.handovers ?? []).map(({handover, text: words}) => {
     const time = (iso) => handover.course ? span(millis(iso)) : "";

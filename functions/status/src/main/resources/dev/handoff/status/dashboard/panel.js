@@ -1,7 +1,7 @@
 /** The detail panel for a group, node or handover. */
 
 import {ago, at, clock, html, millis, span, stamp} from "./dom.js";
-import {PRESENCE, count} from "./picture.js";
+import {PRESENCE, count, links} from "./picture.js";
 
 const paragraphs = (lines) => (lines ?? []).map((line) => html("p", {}, line));
 
@@ -48,6 +48,7 @@ export function node(name, scene, now) {
     title: `${name} is ${PRESENCE[found.presence]}${found.standby ? ", on standby" : ""}`,
     body: [
       facts(Object.entries(found.attributes ?? {})),
+      ...list("Peer link", links(found)),
       ...list("Services", services.map((s) =>
         `${s.name} (${s.group}): ${s.state}` + (s.failCount ? `, failed ${count(s)}` : "")
         + (s.lastFailure ? `, last ${ago(now - at(s.lastFailure))}` : "")

@@ -138,6 +138,9 @@ function look({state, service}) {
   return {word: SERVICE[service.state], colour: service.state};
 }
 
+/** Returns the state of a node's link to each peer, as text. */
+export const links = (node) => Object.entries(node.link ?? {}).map(([peer, state]) => `${peer} ${state}`);
+
 export const PRESENCE = {present: "online", overdue: "no recent beat", silent: "UNREACHABLE", left: "shut down", unseen: "never seen"};
 
 function drawNode(element, {node, x, y, width, height: tall}, view, chosen) {

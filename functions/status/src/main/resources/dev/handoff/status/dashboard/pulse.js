@@ -1,6 +1,6 @@
 /** Draws each node's beats as a scrolling strip. */
 
-import {at, fit, html, keyed, set, span, svg, text} from "./dom.js";
+import {at, fit, html, keyed, millis, set, span, svg, text} from "./dom.js";
 
 const HEIGHT = 40;
 const BASE = 26;
@@ -70,7 +70,8 @@ export class Strips {
   }
 
   #isQuiet(node) {
-    return node.latest.boot == null || node.presence !== "present" || this.#quiet(node) > this.#beat.timeout;
+    return node.latest.boot == null || node.presence !== "present"
+      || this.#quiet(node) > this.#beat.timeout + millis(node.latest.quietDelay);
   }
 
   #draw(row, node) {

@@ -84,7 +84,8 @@ final class BeatTraceTest {
   @Test
   void anUrgentBeatIsSeen() {
     NodePulse urgent =
-        new NodePulse("a", NodeState.PRESENT, "boot", 11, Duration.ofMillis(1_300), true);
+        new NodePulse(
+            "a", NodeState.PRESENT, "boot", 11, Duration.ofMillis(1_300), true, Duration.ZERO);
 
     BeatTrace strip =
         BeatTrace.first(beat("boot", 10, 1_000), NOON).next(urgent, NOON, NOON.plusMillis(400));
@@ -114,6 +115,12 @@ final class BeatTraceTest {
 
   private static NodePulse beat(@Nullable String boot, long sequence, long uptimeMillis) {
     return new NodePulse(
-        "a", NodeState.PRESENT, boot, sequence, Duration.ofMillis(uptimeMillis), false);
+        "a",
+        NodeState.PRESENT,
+        boot,
+        sequence,
+        Duration.ofMillis(uptimeMillis),
+        false,
+        Duration.ZERO);
   }
 }

@@ -57,8 +57,9 @@ final class FakeClient implements ClusterClient {
         newestEntry,
         new BeatSpec(Duration.ofSeconds(2), Duration.ofSeconds(8)),
         List.of(
-            new NodePulse("a", NodeState.PRESENT, "boot-a", sequence, uptime, false),
-            new NodePulse("b", NodeState.PRESENT, "boot-b", sequence, uptime, false)));
+            new NodePulse("a", NodeState.PRESENT, "boot-a", sequence, uptime, false, Duration.ZERO),
+            new NodePulse(
+                "b", NodeState.PRESENT, "boot-b", sequence, uptime, false, Duration.ZERO)));
   }
 
   @Override

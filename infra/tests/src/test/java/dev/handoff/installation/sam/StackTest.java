@@ -143,11 +143,15 @@ class StackTest {
     JsonObject resources = template.getAsJsonObject("Resources");
     for (String name : Set.copyOf(resources.keySet())) {
       JsonObject resource = resources.getAsJsonObject(name);
-      boolean conditional = resource.has("Condition"); // no mail and no fencing
+      boolean conditional = resource.has("Condition"); // All options are off.
       if (conditional || UNKNOWN_TO_MOTO.contains(resource.get("Type").getAsString())) {
         resources.remove(name);
       }
     }
+    template
+        .getAsJsonObject("Outputs")
+        .entrySet()
+        .removeIf(output -> output.getValue().getAsJsonObject().has("Condition"));
     return new TreeSet<>(resources.keySet());
   }
 

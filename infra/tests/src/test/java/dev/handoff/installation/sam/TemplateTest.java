@@ -136,6 +136,23 @@ class TemplateTest {
     assertEquals("false", template.parameter("ClusterMetrics").get("Default").getAsString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "LinkDatagramsIngress, Source, udp, {Ref: LinkPort}",
+    "LinkDatagramsEgress, Destination, udp, {Ref: LinkPort}",
+    "LinkPortUnreachableIngress, Source, icmp, 3",
+    "LinkPortUnreachableEgress, Destination, icmp, 3"
+  })
+  void theLinkIsOpenOnlyWithinItsGroup(String rule, String peer, String protocol, String port) {
+    String group = "{'Fn::GetAtt': 'LinkGroup.GroupId'}";
+
+    assertEquals(
+        JsonParser.parseString(
+            "{GroupId: %s, %sSecurityGroupId: %s, IpProtocol: %s, FromPort: %s, ToPort: %s}"
+                .formatted(group, peer, group, protocol, port, port)),
+        template.properties(rule));
+  }
+
   @Test
   void cliSettingsAreOneOutput() {
     JsonObject deployment = JsonParser.parseString(template.output("Deployment")).getAsJsonObject();

@@ -58,6 +58,9 @@ class InitIT {
       assertTrue(
           iam(server, "ListAttachedRolePolicies&RoleName=proxy-role")
               .contains("handoff-shop-node"));
+      assertEquals(
+          2,
+          terraform.state().stream().filter(name -> name.contains("sg_attachment.link")).count());
       String todo = terraform.program("output", "todo").output(project);
       assertTrue(
           todo.contains("" + without.instance()) && !todo.contains("" + withRole.instance()), todo);

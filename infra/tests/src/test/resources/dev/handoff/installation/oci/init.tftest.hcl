@@ -14,7 +14,17 @@ variables {
   subnet_id  = "ocid1.subnet.oc1..s"
 }
 
+override_data {
+  target = data.oci_core_vnic.linked
+  values = { nsg_ids = ["existing"] }
+}
+
 run "route" {
+  assert {
+    condition     = strcontains(output.todo, "--nsg-ids '[\"existing\",\"${module.node.link_security_group}\"]'")
+    error_message = "The command must add the group of the link and keep the others."
+  }
+
   assert {
     condition     = strcontains(join(" ", module.handoff.statements), "route-tables in compartment id ocid1.compartment.oc1..c")
     error_message = "The controller cannot change the route tables of the nodes."

@@ -384,6 +384,26 @@ resources:
     state: computed string
     time_created: computed string
 
+  oci_core_network_security_group:
+    partial: true  # tags
+    compartment_id: required string
+    vcn_id: required string
+    display_name: either string
+
+  oci_core_network_security_group_security_rule:
+    partial: true  # TCP, source ports, description, stateless
+    network_security_group_id: required string
+    direction: required string
+    protocol: required string
+    destination: either string
+    destination_type: either string
+    source: optional string
+    source_type: either string
+    icmp_options: {block: list 0..1, type: required number, code: optional number}
+    udp_options:
+      block: list 0..1
+      destination_port_range: {block: list 0..1, max: required number, min: required number}
+
   oci_core_subnet:
     cidr_block: required string
     compartment_id: required string
@@ -525,6 +545,17 @@ data:
     sort_by: optional string
     sort_order: optional string
     images: {objects: computed, id: string, display_name: string, operating_system: string}
+
+  oci_core_subnet:
+    partial: true
+    subnet_id: required string
+    vcn_id: computed string
+
+  oci_core_vnic:
+    partial: true
+    vnic_id: required string
+    nsg_ids: computed list
+    subnet_id: computed string
 
   oci_core_vnic_attachments:
     compartment_id: required string

@@ -38,10 +38,13 @@ final class PeerStream {
   /** How far back the first cursor starts. Doubles each time nothing is found. */
   private static final Duration INITIAL_LOOKBACK = Duration.ofSeconds(15);
 
+  /** A peer that was alive until now has written within this time, even with rare beats. */
+  private static final Duration BACKLOG_LOOKBACK = Duration.ofMinutes(1);
+
   /** Limits the lookback. Beats older than a quarter of an hour do not matter. */
   private static final int DOUBLINGS = 6;
 
-  /** An older cursor is discarded: the beacon was paused. */
+  /** An older cursor is discarded: the beacon was paused, or the link watched the peer. */
   static final Duration MAX_CURSOR_AGE = Duration.ofMinutes(4);
 
   /** A cursor is always advanced after this time. */
@@ -174,6 +177,9 @@ final class PeerStream {
         if (now.isSearched()) {
           return now;
         }
+      } else if (old && from.offset >= 0 && i == 0) {
+        // A healthy link suspends these reads for days. Skip the backlog of that time.
+        now = now.at(cursorBefore(BACKLOG_LOOKBACK), nanos.getAsLong());
       }
       keep(now);
     }
@@ -192,7 +198,11 @@ final class PeerStream {
     if (from.offset >= 0) {
       return cursor("AFTER_OFFSET", from.offset, null);
     }
-    Duration back = INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searched, DOUBLINGS));
+    return cursorBefore(INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searched, DOUBLINGS)));
+  }
+
+  private CachedSignatureGet cursorBefore(Duration back)
+      throws IOException, StoreUnavailable, Inaccessible {
     Instant time = call.clock().instant().minus(back).truncatedTo(ChronoUnit.MILLIS);
     return cursor("AT_TIME", null, time);
   }

@@ -102,6 +102,7 @@ final class FakeOci implements AutoCloseable {
   private final Map<String, Integer> cursors = new HashMap<>();
   private int made;
   private boolean onlyFreshSignatures;
+  private int aged;
   private Duration oldest = Duration.ZERO;
   private volatile Consumer<Call> afterReply = call -> {};
 
@@ -154,6 +155,11 @@ final class FakeOci implements AutoCloseable {
 
   synchronized void delete(String object) {
     objects.remove(object);
+  }
+
+  /** A cursor by time no longer finds the messages that the stream has now. */
+  synchronized void age(String stream) {
+    aged = messages(stream).size();
   }
 
   /** A cursor by time finds messages only if it begins at least so far back. */
@@ -282,7 +288,7 @@ final class FakeOci implements AutoCloseable {
       case "AT_TIME" ->
           Instant.parse(wanted.get("time").getAsString()).isAfter(Instant.now().minus(oldest))
               ? messages(stream).size()
-              : 0;
+              : aged;
       default -> messages(stream).size();
     };
   }

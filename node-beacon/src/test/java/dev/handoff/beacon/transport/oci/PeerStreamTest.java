@@ -126,6 +126,18 @@ class PeerStreamTest {
   }
 
   @Test
+  void skipsTheBacklogOfHoursWithoutARead() throws Exception {
+    beats(1, 1);
+    peer.newest();
+    beats(2, 720);
+    oci.age(STREAM);
+    beats(721, 726);
+    nanos += Duration.ofHours(2).toNanos();
+
+    assertEquals(beat(726), peer.newest());
+  }
+
+  @Test
   void resumesAtEndIfLastMessageIsGone() throws Exception {
     beats(1, 2);
     peer.newest();

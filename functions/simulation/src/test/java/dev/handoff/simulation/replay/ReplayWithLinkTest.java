@@ -1,0 +1,31 @@
+package dev.handoff.simulation.replay;
+
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.LinkSpec;
+import org.junit.jupiter.api.Test;
+
+class ReplayWithLinkTest {
+
+  @Test
+  void cutOfFiveSecondsMovesTheGroupOnlyWithTheLink() {
+    ClusterSpec linked = Told.spec().withLink(LinkSpec.DEFAULT);
+    Past past =
+        new Told()
+            .created()
+            .tell(ofSeconds(302), new ClusterEvent.NodeSilent("node-a", ofSeconds(2)))
+            .changed(ofSeconds(302), "node-a", "node-b", new Cause.NodeSilent("node-a"))
+            .tell(ofSeconds(305), new ClusterEvent.NodeReturned("node-a"))
+            .past();
+
+    Comparison comparison = Comparison.of(past, linked, Told.spec());
+
+    comparison.rows().forEach(row -> assertTrue(row.isReproduced(), row::toString));
+    assertEquals(0, comparison.changed().moves());
+  }
+}
