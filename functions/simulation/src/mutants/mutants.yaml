@@ -180,7 +180,7 @@ controller/liveness/Liveness:
     was: "&& evidence.sinceFirstLook().compareTo(apart) >= 0;"
     becomes: ";"
   - name: two looks a beat apart are enough where no watcher has measured anything
-    was: "peerReport.isPresent() ? spec.interval() : confirmationTime(spec)"
+    was: "confirmationTime(spec).plus(delay)"
     becomes: "spec.interval()"
   - name: no fresh window after a hold
     was: " || inGraceWindow(evidence, spec)"
