@@ -32,7 +32,8 @@ class ClassListTest {
 
   @Test
   void listsNameNearlyAllClassesThatABeaconLoads() throws Exception {
-    Map<String, Set<String>> loaded = Map.of("aws", record("dynamodb"), "oci", record("oci"));
+    Map<String, Set<String>> loaded =
+        Map.of("aws", record("dynamodb+link"), "oci", record("oci+link"));
     if ("write".equals(System.getProperty("handoff.golden"))) {
       write(loaded);
     }
