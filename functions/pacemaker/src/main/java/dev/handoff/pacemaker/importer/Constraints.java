@@ -104,6 +104,9 @@ final class Constraints {
     } else if (colocated.closes(dependent.group(), primary.group())) {
       remarks.leftOut(c, "it forms a cycle with other constraints");
     } else {
+      if (sortsDifferently(c.resource(), c.with()) || sortsDifferently(c.with(), c.resource())) {
+        remarks.leftOut(c, "it is kept, but colocations apply in the order of names, and a new name changes that order");
+      }
       Setting influence = c.settings().get("influence");
       influence = influence == null ? criticalOfGroup(c.resource()) : influence;
       String more = influence == null ? "" : ", influence: " + Values.bool("influence", influence);
@@ -119,6 +122,27 @@ final class Constraints {
                       c.score(),
                       more));
     }
+  }
+
+  /** Returns whether an id's new name changes its rank among all that is colocated with another. */
+  private boolean sortsDifferently(String id, String partner) {
+    if (id.equals(nameOf(id))) {
+      return false;
+    }
+    Entry root = layout.rootOf(partner);
+    Set<String> group = root == null ? Set.of(partner) : Layout.ids(root);
+    Stream<String> others =
+        layout.constraints().stream()
+            .filter(c -> c instanceof Colocation && c.ends().stream().anyMatch(group::contains))
+            .flatMap(c -> c.ends().stream());
+    return Stream.concat(group.stream(), others)
+        .filter(other -> !other.equals(partner))
+        .anyMatch(other -> (id.compareTo(other) < 0) != (nameOf(id).compareTo(nameOf(other)) < 0));
+  }
+
+  private String nameOf(String id) {
+    Named named = names.of(id);
+    return named == null ? id : named.name();
   }
 
   private void order(Order o, Named first, Named then) throws Malformed {
@@ -160,16 +184,7 @@ final class Constraints {
     for (Entry member : Stream.ofNullable(group).flatMap(Entry::primitives).toList()) {
       managed &= layout.meta(member).isManaged();
     }
-    boolean doubles =
-        constraint instanceof Colocation c
-            && layout.constraints().stream()
-                .anyMatch(
-                    other -> other instanceof Location l && l.resource().equals(c.resource()));
-    if (agrees && doubles) {
-      remarks.leftOut(
-          constraint,
-          "within a group, it makes Pacemaker count the member's locations again: check their scores");
-    } else if (agrees && !managed) {
+    if (agrees && !managed) {
       remarks.leftOut(constraint, "the group replaces it only if all members are managed");
     } else if (agrees) {
       remarks.notNeeded(constraint, "the resources of a group run together and in order");

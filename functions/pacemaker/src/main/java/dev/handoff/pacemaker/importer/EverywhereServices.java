@@ -17,6 +17,7 @@ import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -153,23 +154,23 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
    * The first member chooses a group's node, so the group takes over what the former one wanted.
    */
   private void passToGroup(String former, Group group) throws Malformed {
-    boolean optIn = layout.isOptIn();
-    // In an opt-in cluster, a location of the group would also allow the other members.
-
-    layout
-        .constraints()
-        .replaceAll(c ->
-            c instanceof Order
-                    || (optIn && c instanceof Location)
-                    || !c.ends().getFirst().equals(former)
-                ? c
-                : c.renamed(id -> id.equals(former) ? group.id() : id));
-    for (ConfiguredConstraint c : layout.constraints()) {
-      if (c instanceof Location l
-          && l.resource().equals(group.id())
-          && l.score().value() < 0
-          && !l.score().isMinusInfinity()
-          && group.members().size() > 2) {
+    String first = group.members().getFirst().id();
+    for (ListIterator<ConfiguredConstraint> all = layout.constraints().listIterator(); all.hasNext(); ) {
+      ConfiguredConstraint c = all.next();
+      String subject = c.ends().getFirst();
+      if (c instanceof Order || !(subject.equals(former) || subject.equals(group.id()))) {
+        continue;
+      }
+      boolean avoids = c instanceof Location l && l.score().value() < 0 && !l.score().isMinusInfinity();
+      if (!(c instanceof Location location) || !layout.isOptIn()) {
+        all.set(c.renamed(id -> id.equals(former) ? group.id() : id));
+      } else if (avoids && subject.equals(former)) {
+        // A location of the group would also allow the other members. So the new first member
+        // gets the score, and the former one only stays allowed.
+        all.set(c.renamed(_ -> first));
+        all.add(new Location(location.id(), c.line(), former, location.where(), location.settings().without("score")));
+      }
+      if (avoids && group.members().size() > 2) {
         remarks.leftOut(
             c, "it is kept, but if no node scores 0 or more, stickiness may no longer outweigh it");
       }

@@ -63,6 +63,12 @@ final class Locations {
         throw new UnsupportedFeature("unknown node " + Quoting.shortened(id));
       }
       case Where.By(Rule rule) -> {
+        for (String id : nodes(location).toList()) {
+          String node = names.node(id);
+          if (node != null && !node.equals(id)) {
+            throw new UnsupportedFeature("its rule names a node that is now '" + node + "'");
+          }
+        }
         AttributeCondition.in(rule).forEach(test -> checkAttribute(test.attribute(), location));
         String text = written(rule);
         if (text != null) {

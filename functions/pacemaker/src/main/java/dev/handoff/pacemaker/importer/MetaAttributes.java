@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.importer;
 
 import dev.handoff.pacemaker.importer.SettingValues.Range;
+import dev.handoff.pacemaker.model.Configuration;
 import dev.handoff.pacemaker.model.EffectiveMeta;
 import dev.handoff.pacemaker.model.Entry.Primitive;
 import dev.handoff.pacemaker.model.Malformed;
@@ -29,12 +30,12 @@ final class MetaAttributes {
     this.remarks = conversion.findings();
     this.defaults =
         new EffectiveMeta(
-            "rsc_defaults", withObsolete(conversion.from().defaults().meta(), conversion));
+            "rsc_defaults", conversion.from().defaults().meta());
   }
 
   /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
-  private static Settings withObsolete(Settings meta, Conversion conversion) {
-    Settings properties = conversion.from().defaults().properties();
+  static Configuration withObsoleteDefaults(Configuration from) {
+    Settings properties = from.defaults().properties();
     Map<String, Setting> more = new LinkedHashMap<>();
     Setting stickiness = properties.get("default-resource-stickiness");
     Setting managed = properties.get("is-managed-default");
@@ -44,7 +45,9 @@ final class MetaAttributes {
     if (managed != null) {
       more.put("is-managed", managed);
     }
-    return meta.orElse(new Settings(more));
+    Settings meta = from.defaults().meta().orElse(new Settings(more));
+    return new Configuration(from.source(), from.clusterName(), from.nodes(), from.resources(),
+        new Configuration.Defaults(meta, from.defaults().operations(), properties), from.constraints(), from.unread());
   }
 
   /** Returns the fields under {@code defaults} and reports the rest. */

@@ -22,14 +22,16 @@ final class PacemakerImport {
    * @throws Malformed if a value is malformed, or if no resource can be carried over
    */
   static ImportResult convert(
-      Configuration from, @Nullable TargetCloud cloud, Remarks remarks, String specName)
+      Configuration input, @Nullable TargetCloud cloud, Remarks remarks, String specName)
       throws Malformed {
+    Configuration from = MetaAttributes.withObsoleteDefaults(input);
     reportUnread(from, remarks);
     Conversion conversion =
         new Conversion(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
     Layout layout = new Layout(from, remarks);
     List<Dependencies.Need> needs = Dependencies.of(layout);
     Probes probes = new Probes(conversion);
+    new RepeatedColocations(layout, remarks).convert();
     new AddressPairs(layout, remarks).merge();
     new Clones(conversion, layout, probes).convert();
     layout.reportRegrouped(remarks);
@@ -55,16 +57,20 @@ final class PacemakerImport {
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
     text.section("nodes", nodes);
+    noteTies(layout, text);
+    text.section("groups", groups.byName());
+    text.constraints(constraints.lines());
+    text.section("probes", probes.byAttribute());
+    return text.result();
+  }
+
+  private static void noteTies(Layout layout, SpecWriter text) {
     if (layout.changesLoad()) {
       text.comment(
           "Between nodes with equal scores, Handoff may choose another one than Pacemaker:",
           "it counts clones, fence devices and merged addresses differently.",
           "Add a location if the node matters.");
     }
-    text.section("groups", groups.byName());
-    text.constraints(constraints.lines());
-    text.section("probes", probes.byAttribute());
-    return text.result();
   }
 
   private static List<Field> head(Conversion conversion, MetaAttributes meta) throws Malformed {

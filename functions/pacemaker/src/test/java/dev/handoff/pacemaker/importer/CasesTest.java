@@ -184,6 +184,13 @@ final class CasesTest {
           primitive a awsvip secondary_private_ip=10.0.0.5 meta critical=false | despite critical=false
           primitive b lsb:b meta maintenance=false/group g web b meta maintenance=true | b is managed, but its group is not
           group g vip web/colocation x inf: web vip/location l web 5: n1 | locations again
+          primitive b lsb:b/group g vip web b/colocation x inf: web vip/location l b 5: n1 | locations again
+          primitive b lsb:b/group g vip web/colocation x inf: web vip/colocation y 5: b g | locations again
+          group g vip web/colocation x 500: web vip/location l g 5: n1 | locations again
+          clone c web/colocation x inf: vip c/property is-managed-default=false | vip is unmanaged
+          primitive _z lsb:z/colocation x 5: _z vip/colocation y 5: web vip | a new name changes that order
+          node n+3/location l vip rule -inf: #uname eq n+3 | names a node that is now
+          group g vip web meta critical=false/colocation x inf: web vip influence=true | locations again
           property fencing-on=1 | fencing-on=1: not a known property
           """)
   void marksALossInTheSpec(String statements, String mark) {
@@ -199,6 +206,9 @@ final class CasesTest {
       textBlock =
           """
           primitive a awsvip secondary_private_ip=10.0.0.5/rsc_defaults resource-stickiness=100 | vip: resource-stickiness: 200
+          primitive a awsvip secondary_private_ip=10.0.0.5/property default-resource-stickiness=100 | vip: resource-stickiness: 200
+          group g vip web meta resource-stickiness=7/colocation x inf: web vip/location l g 20: n1 | resource-stickiness: 14
+          group g vip/clone c web/colocation x inf: g c/property symmetric-cluster=false/location a c 0: n1/location b c 0: n2/location l vip -5: n1 | group: web, node: n1, score: -5} - {type: location, group: vip, node: n1, score: 0}
           clone c web/colocation x inf: vip c/rsc_defaults critical=false | runs: everywhere vip: type: private-ip
           group g vip/clone c web/colocation x inf: g c/location l vip 5: n1 | group: g, node: n1
           location l vip rule $role=Started -inf: #uname eq n1/location m vip 5: n2 | constraints: - {type: location, group: vip, node: n2

@@ -62,15 +62,15 @@ class ImportDifferentialTest {
     for (long seed = Long.parseLong(range[0]); compared < count; seed++) {
       String cib = ImportableCib.of(seed);
       // Schema validation takes half of crm_simulate's time, so only the first seeds have it.
-      Outcome outcome =
-          compare("seed " + seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"), true);
+      CibVariant variant = CibVariant.of(seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"));
+      Outcome outcome = compare("seed " + seed, variant, true);
       int seen = outcomes.merge(outcome, 1, Integer::sum);
       if (outcome == Outcome.MARKED_LOSS) {
         assertTrue(seen < 10 + count / 2, "too many imports are incomplete");
         continue;
       }
       compared++;
-      XmlTree.read(cib.getBytes(StandardCharsets.UTF_8))
+      XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8))
           .children()
           .getFirst()
           .all()
@@ -83,15 +83,15 @@ class ImportDifferentialTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"follower-of-blocked-primitive", "managed-member-of-unmanaged-group"})
+  @ValueSource(strings = {"follower-of-blocked-primitive", "managed-member-of-unmanaged-group", "colocation-within-group", "opt-in-location-behind-clone"})
   void rareClustersAgree(String name) throws IOException {
     CrmSimulate.assumeInstalled();
     String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
-    assertEquals(Outcome.AGREE, compare(name, cib, false), differences::toString);
+    assertEquals(Outcome.AGREE, compare(name, new CibVariant(cib), false), differences::toString);
   }
 
-  private Outcome compare(String name, String document, boolean skipLosses) throws IOException {
-    Path file = Files.writeString(folder.resolve("cib.xml"), document);
+  private Outcome compare(String name, CibVariant variant, boolean skipLosses) throws IOException {
+    Path file = Files.writeString(folder.resolve("cib.xml"), variant.imported());
     Imported imported =
         assertInstanceOf(
             Imported.class, new Importer("in", "spec", TargetCloud.AWS).read(file), name);
@@ -99,9 +99,10 @@ class ImportDifferentialTest {
     if (skipLosses && !imported.complete()) {
       return Outcome.MARKED_LOSS;
     }
+    byte[] simulated = variant.simulated().getBytes(StandardCharsets.UTF_8);
     PlacementProblem cib =
-        assertInstanceOf(Reading.Understood.class, CibReader.read(file, RandomCib.NOW)).problem();
-    Map<String, String> theirs = CrmSimulate.placement(file);
+        assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW)).problem();
+    Map<String, String> theirs = CrmSimulate.placement(Files.writeString(file, variant.reference()));
     if (!SpecPlacement.place(cib).equals(theirs)) {
       return different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
     }
@@ -127,7 +128,8 @@ class ImportDifferentialTest {
   }
 
   private static Map<String, String> placed(PlacementProblem problem) {
-    Map<String, String> nodes = SpecPlacement.place(problem);
+    Map<String, String> nodes = new TreeMap<>();
+    SpecPlacement.place(problem).forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
     // An address is down if one of its two agents is.
     if ("-".equals(nodes.get("x8"))) {
       nodes.put("v8", "-");
@@ -142,7 +144,8 @@ class ImportDifferentialTest {
             switch (a.getKey()) {
               case "id" ->
                   element.name()
-                      + Stream.of("resource_set", "group", "rule")
+                      + (CibVariant.plain(a.getValue()).equals(a.getValue()) ? "" : " renamed")
+ + Stream.of("resource_set", "group", "rule", "instance_attributes")
                           .filter(child -> element.child(child) != null)
                           .map(child -> " of " + child)
                           .collect(Collectors.joining());

@@ -1,5 +1,7 @@
 package dev.handoff.pacemaker.simulate;
 
+import static dev.handoff.pacemaker.simulate.CibVariant.plain;
+
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Operations;
@@ -35,7 +37,7 @@ final class SpecPlacement {
                 new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()))
             .problem();
     Map<String, Member.Observed> seen = new HashMap<>();
-    cib.units().forEach(unit -> unit.members().forEach(m -> seen.put(m.name(), m.observed())));
+    cib.units().forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));
     List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
     List<Candidate> nodes =
         IntStream.range(0, cib.nodes().size())
@@ -55,7 +57,7 @@ final class SpecPlacement {
   private static Unit observed(Unit unit, Map<String, Member.Observed> seen) {
     List<String> owner =
         unit.members().stream()
-            .flatMap(m -> seen.getOrDefault(m.name(), m.observed()).activeOn().stream())
+            .flatMap(m -> seen.getOrDefault(plain(m.name()), m.observed()).activeOn().stream())
             .limit(1)
             .toList();
     List<Member> members = new ArrayList<>();
@@ -66,7 +68,7 @@ final class SpecPlacement {
               m.name(),
               m.settings(),
               clone == null
-                  ? seen.getOrDefault(m.name(), m.observed())
+                  ? seen.getOrDefault(plain(m.name()), m.observed())
                   : new Member.Observed(owner, clone.failCounts(), List.of())));
     }
     return new Unit(unit.name(), unit.priority(), members, unit.group());
