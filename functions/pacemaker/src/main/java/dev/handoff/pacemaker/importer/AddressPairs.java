@@ -2,6 +2,7 @@ package dev.handoff.pacemaker.importer;
 
 import dev.handoff.events.spec.Score;
 import dev.handoff.pacemaker.model.ConfiguredConstraint;
+import dev.handoff.pacemaker.model.ConfiguredConstraint.Colocation;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Order;
 import dev.handoff.pacemaker.model.EffectiveMeta;
 import dev.handoff.pacemaker.model.Entry;
@@ -49,6 +50,7 @@ record AddressPairs(Layout layout, Remarks findings) {
       return;
     }
     reportDifferences(dropped, other, ofOther);
+    reportNegativeLocations(dropped, other, ofOther);
     Primitive kept = withStickinessOf(dropped, other, ofOther);
     Entry home = Objects.requireNonNull(layout.rootOf(dropped.id()));
     findings
@@ -92,6 +94,29 @@ record AddressPairs(Layout layout, Remarks findings) {
     if (layout.isOptIn() && !Layout.ids(home).contains(dropped.id())) {
       findings.leftOut(
           dropped.line(), what, "a location of either one now allows a node: check the locations");
+    }
+  }
+
+  /**
+   * Pacemaker stops adding the scores of dependents at the first one that leaves no node with 0 or
+   * more. That can be the second agent, which the spec does not have.
+   */
+  private void reportNegativeLocations(Primitive dropped, Primitive kept, Entry home)
+      throws Malformed {
+    List<String> ids = List.of(dropped.id(), kept.id(), home.id());
+    boolean hasDependents =
+        home.primitives().anyMatch(p -> !ids.contains(p.id()))
+            || layout.constraints().stream()
+                .anyMatch(c ->
+                    c instanceof Colocation o
+                        && ids.contains(o.with())
+                        && !ids.contains(o.resource()));
+    for (ConfiguredConstraint c : layout.constraints()) {
+      if (hasDependents && ids.contains(c.ends().getFirst()) && Layout.avoids(c)) {
+        findings.leftOut(
+            c,
+            "it is kept, but if no node scores 0 or more, dependents of the merged address may now outweigh it");
+      }
     }
   }
 

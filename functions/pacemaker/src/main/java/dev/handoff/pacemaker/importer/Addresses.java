@@ -59,13 +59,20 @@ final class Addresses {
     if (!"private-ip".equals(kind(primitive)) && !isRoute(primitive)) {
       return null;
     }
-    for (String name : List.of("ip", "secondary_private_ip", "private_ip", "address")) {
+    for (String name : addressParameters(primitive)) {
       Setting setting = primitive.parameters().get(name);
       if (setting != null) {
         return setting.value();
       }
     }
     return null;
+  }
+
+  /** The agent's own parameter comes first, because a group may pass on that of another agent. */
+  private static String[] addressParameters(Primitive primitive) {
+    return primitive.agent().type().matches("awsvip|ocivip")
+        ? new String[] {"secondary_private_ip", "ip", "private_ip", "address"}
+        : new String[] {"ip", "secondary_private_ip", "private_ip", "address"};
   }
 
   /** Returns the fields of an address; empty if no cloud can move it. */
@@ -164,7 +171,7 @@ final class Addresses {
   }
 
   private List<Field> privateIp(Primitive primitive, ConsumableSettings settings) {
-    Setting ip = settings.takeFirst("ip", "secondary_private_ip", "private_ip", "address");
+    Setting ip = settings.takeFirst(addressParameters(primitive));
     Setting mask = settings.takeFirst("cidr_netmask", "netmask", "prefix");
     if (ip != null && !IPV4.matcher(ip.value()).matches()) {
       return none(primitive, ip, "only IPv4 addresses can be moved between interfaces");

@@ -105,7 +105,9 @@ final class Constraints {
       remarks.leftOut(c, "it forms a cycle with other constraints");
     } else {
       if (sortsDifferently(c.resource(), c.with()) || sortsDifferently(c.with(), c.resource())) {
-        remarks.leftOut(c, "it is kept, but colocations apply in the order of names, and a new name changes that order");
+        remarks.leftOut(
+            c,
+            "it is kept, but colocations apply in the order of names, and a new name changes that order");
       }
       Setting influence = c.settings().get("influence");
       influence = influence == null ? criticalOfGroup(c.resource()) : influence;

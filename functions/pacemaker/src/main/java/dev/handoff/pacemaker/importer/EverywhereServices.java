@@ -155,20 +155,27 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
    */
   private void passToGroup(String former, Group group) throws Malformed {
     String first = group.members().getFirst().id();
-    for (ListIterator<ConfiguredConstraint> all = layout.constraints().listIterator(); all.hasNext(); ) {
+    for (ListIterator<ConfiguredConstraint> all = layout.constraints().listIterator();
+        all.hasNext(); ) {
       ConfiguredConstraint c = all.next();
       String subject = c.ends().getFirst();
       if (c instanceof Order || !(subject.equals(former) || subject.equals(group.id()))) {
         continue;
       }
-      boolean avoids = c instanceof Location l && l.score().value() < 0 && !l.score().isMinusInfinity();
+      boolean avoids = Layout.avoids(c);
       if (!(c instanceof Location location) || !layout.isOptIn()) {
         all.set(c.renamed(id -> id.equals(former) ? group.id() : id));
       } else if (avoids && subject.equals(former)) {
         // A location of the group would also allow the other members. So the new first member
         // gets the score, and the former one only stays allowed.
         all.set(c.renamed(_ -> first));
-        all.add(new Location(location.id(), c.line(), former, location.where(), location.settings().without("score")));
+        all.add(
+            new Location(
+                location.id(),
+                c.line(),
+                former,
+                location.where(),
+                location.settings().without("score")));
       }
       if (avoids && group.members().size() > 2) {
         remarks.leftOut(

@@ -154,6 +154,13 @@ final class Layout {
     };
   }
 
+  /** Returns whether it is a location with a finite negative score. */
+  static boolean avoids(ConfiguredConstraint constraint) throws Malformed {
+    return constraint instanceof Location l
+        && l.score().value() < 0
+        && !l.score().isMinusInfinity();
+  }
+
   /** Replaces one resource with another in all constraints. */
   void redirect(String from, String to) {
     constraints.replaceAll(constraint -> constraint.renamed(id -> id.equals(from) ? to : id));

@@ -28,9 +28,7 @@ final class MetaAttributes {
 
   MetaAttributes(Conversion conversion) {
     this.remarks = conversion.findings();
-    this.defaults =
-        new EffectiveMeta(
-            "rsc_defaults", conversion.from().defaults().meta());
+    this.defaults = new EffectiveMeta("rsc_defaults", conversion.from().defaults().meta());
   }
 
   /** Adds the resource defaults that Pacemaker 1 keeps in the cluster properties. */
@@ -46,8 +44,14 @@ final class MetaAttributes {
       more.put("is-managed", managed);
     }
     Settings meta = from.defaults().meta().orElse(new Settings(more));
-    return new Configuration(from.source(), from.clusterName(), from.nodes(), from.resources(),
-        new Configuration.Defaults(meta, from.defaults().operations(), properties), from.constraints(), from.unread());
+    return new Configuration(
+        from.source(),
+        from.clusterName(),
+        from.nodes(),
+        from.resources(),
+        new Configuration.Defaults(meta, from.defaults().operations(), properties),
+        from.constraints(),
+        from.unread());
   }
 
   /** Returns the fields under {@code defaults} and reports the rest. */

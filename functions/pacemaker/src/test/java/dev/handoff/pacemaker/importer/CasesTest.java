@@ -134,6 +134,14 @@ final class CasesTest {
   }
 
   @Test
+  void anAgentKeepsItsAddressIfItAlsoHasTheParameterOfAnother() {
+    Imported imported =
+        Samples.imported(TWO + "primitive a awsvip ip=10.0.0.5 secondary_private_ip=10.0.0.6");
+
+    Samples.assertSpecContains(imported, "address: 10.0.0.6");
+  }
+
+  @Test
   void operationsThatAreNotNeededShareOneRemark() {
     assertEquals(
         1,
@@ -191,6 +199,7 @@ final class CasesTest {
           primitive _z lsb:z/colocation x 5: _z vip/colocation y 5: web vip | a new name changes that order
           node n+3/location l vip rule -inf: #uname eq n+3 | names a node that is now
           group g vip web meta critical=false/colocation x inf: web vip influence=true | locations again
+          primitive a awsvip secondary_private_ip=10.0.0.5/group g a vip web/location l g -50: n1 | may now outweigh it
           property fencing-on=1 | fencing-on=1: not a known property
           """)
   void marksALossInTheSpec(String statements, String mark) {

@@ -1,5 +1,6 @@
 package dev.handoff.pacemaker.simulate;
 
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,7 +45,7 @@ record CibVariant(String imported, String simulated, String reference) {
 
   /** Returns the id in {@link ImportableCib} for a varied id, or for its name in the spec. */
   static String plain(String name) {
-    return name.replaceFirst("^_|[.-]x+$", "");
+    return name.replaceFirst("^_|[.-]x+(-2)?$", "");
   }
 
   private static String withOtherIds(String cib, RandomXml random) {
@@ -63,7 +64,12 @@ record CibVariant(String imported, String simulated, String reference) {
   private static String withGroupParameters(String cib) {
     String added =
         "<instance_attributes id='of$2'><nvpair id='port$2' name='port' value='81'/></instance_attributes>\n";
-    return GROUP.matcher(cib).replaceAll(m -> "$1" + (m.group(4) == null ? added : "$4") + "$3");
+    // An eip that inherits an allocation is the same address again, which a spec refuses.
+    Predicate<String> stays = set -> set.contains("allocation_id") && cib.contains("type='eip'");
+    return GROUP
+        .matcher(cib)
+        .replaceAll(m ->
+            m.group(4) == null ? "$1" + added + "$3" : stays.test(m.group(4)) ? "$0" : "$1$4$3");
   }
 
   private static CibVariant ofPacemaker3(String cib) {

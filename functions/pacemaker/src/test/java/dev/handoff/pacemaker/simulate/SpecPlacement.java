@@ -37,7 +37,8 @@ final class SpecPlacement {
                 new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()))
             .problem();
     Map<String, Member.Observed> seen = new HashMap<>();
-    cib.units().forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));
+    cib.units()
+        .forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));
     List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
     List<Candidate> nodes =
         IntStream.range(0, cib.nodes().size())
