@@ -31,6 +31,8 @@ class SpecFilesTest {
           "isolation-does-not-fit",
           "isolation-too-soon",
           "isolation-with-default-stop-timeout",
+          "link-timeout-too-long",
+          "link-timeout-too-short",
           "loopback-of-a-network",
           "nodes-that-oracle-cannot-tell-apart",
           "oracle-routes",

@@ -48,11 +48,14 @@ public final class LinkSocket implements AutoCloseable {
   private final AtomicLong rejected = new AtomicLong();
   private @Nullable Thread setup;
 
+  /** Whether the loop was woken for the messages in the inbox. */
+  private boolean woken;
+
   /**
    * Creates a closed socket.
    *
    * @param events receives {@link Event.LinkOpened}, {@link Event.PeerRefused}, and a {@link
-   *     Event.Tick} when {@link #drainTo} has messages; from any thread
+   *     Event.Tick} when {@link #drainTo} has an urgent message; from any thread
    * @param log receives each problem once, from any thread
    */
   public LinkSocket(
@@ -85,6 +88,7 @@ public final class LinkSocket implements AutoCloseable {
       if (!inbox.isEmpty()) {
         list.addAll(inbox.values());
         inbox.clear();
+        woken = false;
       }
     }
   }
@@ -125,12 +129,14 @@ public final class LinkSocket implements AutoCloseable {
       rejected.incrementAndGet();
       return;
     }
-    boolean first;
+    // A routine message waits until the loop sends its own. That halves the wake-ups.
+    boolean wake;
     synchronized (inbox) {
-      first = inbox.isEmpty();
+      wake = peer.hasChanged() && !woken;
+      woken |= wake;
       inbox.put(node, new Event.PeerMessage(node, peer.endpoint(), message));
     }
-    if (first) {
+    if (wake) {
       events.accept(new Event.Tick());
     }
   }

@@ -22,7 +22,8 @@ final class PeerChannel {
   private final LinkKeys.Codecs codecs;
   private final DatagramChannel socket;
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_SIZE);
-  private long newest;
+  private @Nullable LinkMessage newest;
+  private boolean changed;
 
   /**
    * Opens the socket.
@@ -80,11 +81,18 @@ final class PeerChannel {
   /** Returns the message; null unless it is authentic and newer than all earlier ones. */
   @Nullable LinkMessage accept(byte[] datagram, int length) {
     LinkMessage message = codecs.incoming().decode(datagram, length);
-    if (message == null || message.sentAt() <= newest) {
+    if (message == null || (newest != null && message.sentAt() <= newest.sentAt())) {
       return null;
     }
-    newest = message.sentAt();
+    changed =
+        newest == null || message.nudges() != newest.nudges() || message.mode() != newest.mode();
+    newest = message;
     return message;
+  }
+
+  /** Whether the message that was accepted last is the first, a nudge, or a change of mode. */
+  boolean hasChanged() {
+    return changed;
   }
 
   void close() {

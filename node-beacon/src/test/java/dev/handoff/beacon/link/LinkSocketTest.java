@@ -157,6 +157,20 @@ class LinkSocketTest {
     assertEquals(1, lines.stream().filter(line -> line.contains("endpoint of b:")).count());
   }
 
+  @Test
+  void nudgeWakesTheLoopAndARoutineMessageDoesNot() throws Exception {
+    DatagramCodec codec = connect().outgoing();
+    inject(codec.encode(message(1)));
+    events.take();
+    drain();
+    inject(codec.encode(message(2)));
+    inject(new byte[1]);
+    awaitRejected(1);
+    assertNull(events.poll());
+    inject(codec.encode(new LinkMessage(3, 0, true, 1, 1, LinkMessage.Mode.NORMAL)));
+    assertEquals(new Event.Tick(), events.take());
+  }
+
   private LinkKeys.Codecs connect() throws InterruptedException {
     configure(Map.of("b", peer), "first");
     return keys.with("a", opened().key());
