@@ -18,7 +18,7 @@ steps:
   - kill: {node: node-a, resource: httpd}
   - expect: {group: web, node: node-b, state: active, within: 10s}
   - expect: {address: address, node: node-b}
-  - expect: {alert: "web", contains: "node-b"}
+  - expect: {alert: "web", contains: "node-a -> node-b"}
   - expect: {gap: address, under: 5s}
 
   # An operator clears the failures of node-a. Nothing moves back by itself.
@@ -30,7 +30,7 @@ steps:
   - stop-node: {node: node-b}
   - expect: {group: web, node: node-a, state: active, within: 15s}
   - expect: {address: address, node: node-a}
-  - expect: {alert: "web", contains: "node-a"}
+  - expect: {alert: "web", contains: "node-b -> node-a"}
   - expect: {gap: address, under: 8s}
 
   # The dead node returns as a standby.

@@ -248,11 +248,11 @@ controller/OutboxRelay:
     was: "if (notified(record, entry, waiting)) {"
     becomes: "notified(record, entry, waiting);\n      {"
   - name: takes a failed delivery for one that came through
-    was: "troubles.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield waiting > MAX_FAILED;"
-    becomes: "troubles.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield true;"
+    was: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield waiting > MAX_FAILED;"
+    becomes: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield true;"
   - name: sends mail although the journal has nothing of it
-    was: "troubles.add(\"journal: \" + e.getMessage());\n      return;"
-    becomes: "troubles.add(\"journal: \" + e.getMessage());"
+    was: "problems.add(\"journal: \" + e.getMessage());\n      return;"
+    becomes: "problems.add(\"journal: \" + e.getMessage());"
 placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
@@ -276,7 +276,7 @@ placement/LocalScores:
     was: "&& stickiness >= 1"
     becomes: "&& stickiness > 1"
   - name: a ban outlives its time
-    was: "&& !wish.isOver(table.problem.now())"
+    was: "&& !constraint.isOver(table.problem.now())"
     becomes: ""
 beacon/loop/AcceptedOrders:
   - name: follows orders for another boot

@@ -141,8 +141,8 @@ class BeaconMainTest {
 
     assertEquals(1, metrics());
 
-    String said = err.toString(StandardCharsets.UTF_8);
-    assertTrue(said.startsWith("no beacon answers at " + folder.resolve("state")), said);
+    String output = err.toString(StandardCharsets.UTF_8);
+    assertTrue(output.startsWith("no beacon answers at " + folder.resolve("state")), output);
     assertEquals(0, out.size());
   }
 
@@ -178,8 +178,8 @@ class BeaconMainTest {
 
     assertTrue(beacon.waitFor(20, TimeUnit.SECONDS), "the beacon does not end");
     assertEquals(2, beacon.exitValue());
-    String said = Files.readString(folder.resolve("beacon.log"));
-    assertTrue(said.contains("beacon.yaml:3:1: unknown key 'state-directry'"), said);
+    String output = Files.readString(folder.resolve("beacon.log"));
+    assertTrue(output.contains("beacon.yaml:3:1: unknown key 'state-directry'"), output);
   }
 
   private Process beacon() throws IOException {

@@ -28,7 +28,7 @@ public final class FakeCloud implements AutoCloseable {
 
   public static final String TOKEN = "t0ken";
 
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private final HttpServer server;
   private final List<Beat> beats = new ArrayList<>();
@@ -76,7 +76,7 @@ public final class FakeCloud implements AutoCloseable {
 
   /** Waits until the newest beat is as wanted; fails with that beat when it never is. */
   public synchronized Beat await(String what, Predicate<Beat> wanted) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (beats.isEmpty() || !wanted.test(beats.getLast())) {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       if (left <= 0) {

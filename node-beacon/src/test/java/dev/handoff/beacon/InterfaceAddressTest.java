@@ -95,7 +95,7 @@ class InterfaceAddressTest {
 
       long sequence = cloud.beats().getLast().sequence();
       Beat after = cloud.await("later", beat -> beat.sequence() > sequence + 1 && isActive(beat));
-      assertEquals(0, after.resource("vip").orElseThrow().failures(), this::said);
+      assertEquals(0, after.resource("vip").orElseThrow().failures(), this::output);
       beacon.shutdown();
       running.join();
       assertFalse(isThere());
@@ -104,7 +104,7 @@ class InterfaceAddressTest {
     }
   }
 
-  private String said() {
+  private String output() {
     return log.toString(StandardCharsets.UTF_8);
   }
 

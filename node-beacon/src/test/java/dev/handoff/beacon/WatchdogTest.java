@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests notifications to systemd. */
 class WatchdogTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(9);
+  private static final Duration TIMEOUT = Duration.ofSeconds(9);
 
   @TempDir Path folder;
 
@@ -29,7 +29,7 @@ class WatchdogTest {
 
   @Test
   void sendsThreeKeepAlivesPerTimeout() {
-    Watchdog watchdog = new Watchdog(notifications::add, PATIENCE, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(101));
@@ -42,7 +42,7 @@ class WatchdogTest {
 
   @Test
   void sendsNoKeepAliveWhileLoopHangs() {
-    Watchdog watchdog = new Watchdog(notifications::add, PATIENCE, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
     watchdog.tick(seconds(100));
     notifications.clear();
 
@@ -98,7 +98,7 @@ class WatchdogTest {
         message -> {
           throw new IOException("no such socket");
         };
-    Watchdog watchdog = new Watchdog(deaf, PATIENCE, log::add);
+    Watchdog watchdog = new Watchdog(deaf, TIMEOUT, log::add);
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));

@@ -68,7 +68,7 @@ public final class Json {
       value = GSON.fromJson(json, type);
     } catch (RuntimeException | StackOverflowError e) {
       // Gson reports bad input by several runtime exceptions, a record's own constructor by others.
-      throw new MalformedEvent("not a " + what + ": " + Misread.reason(e), e);
+      throw new MalformedEvent("not a " + what + ": " + JsonMismatch.reason(e), e);
     }
     if (value == null) {
       throw new MalformedEvent("not a " + what + ": empty");
@@ -94,14 +94,14 @@ public final class Json {
       @Override
       public T read(JsonReader in) throws IOException {
         if (in.peek() != JsonToken.STRING) {
-          throw new Misread(in.getPath(), "a string was expected");
+          throw new JsonMismatch(in.getPath(), "a string was expected");
         }
         String path = in.getPath();
         String text = in.nextString();
         try {
           return parse.apply(text);
         } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-          throw new Misread(path, "'" + text + "' cannot be read", e);
+          throw new JsonMismatch(path, "'" + text + "' cannot be read", e);
         }
       }
     }.nullSafe();

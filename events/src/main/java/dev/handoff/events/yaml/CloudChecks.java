@@ -50,8 +50,8 @@ final class CloudChecks {
 
   void check(ClusterSpec spec) {
     spec.addresses().findFirst().ifPresent(address -> everyNodeHasAnInterface(spec, address));
-    eachOnce(spec, "instance", NodeSpec::instance);
-    eachOnce(spec, "interface", NodeSpec::networkInterface);
+    checkUnique(spec, "instance", NodeSpec::instance);
+    checkUnique(spec, "interface", NodeSpec::networkInterface);
     eachTargetOnce(spec);
     onePublicAddressForOnePrivate(spec);
     checkOciRoutesAreIpv4(spec);
@@ -77,12 +77,13 @@ final class CloudChecks {
                 + " has no 'interface' that "
                 + describe(address)
                 + " could move to",
-            Forms.INTERFACE.allowed());
+            Formats.INTERFACE.allowed());
       }
     }
   }
 
-  private void eachOnce(ClusterSpec spec, String key, Function<NodeSpec, @Nullable String> idOf) {
+  private void checkUnique(
+      ClusterSpec spec, String key, Function<NodeSpec, @Nullable String> idOf) {
     Map<String, String> owners = new HashMap<>();
     for (NodeSpec node : spec.nodes()) {
       String id = Objects.requireNonNullElse(idOf.apply(node), "");

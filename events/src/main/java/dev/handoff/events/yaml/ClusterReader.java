@@ -38,7 +38,7 @@ final class ClusterReader {
   /** Returns the spec, which must not be used if a problem was found. */
   ClusterSpec read(Node root) {
     Fields top = Fields.of(root, "the spec", problems);
-    String cluster = top.text("cluster", Forms.CLUSTER_NAME);
+    String cluster = top.text("cluster", Formats.CLUSTER_NAME);
     BeatSpec timing = beat(top);
     BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), link(top));
     Isolation isolation = isolation(top);
@@ -71,7 +71,7 @@ final class ClusterReader {
             probes,
             options,
             topic);
-    new Coherence(problems, names, top::placeOf).check(spec);
+    new ConsistencyChecks(problems, names, top::placeOf).check(spec);
     new CloudChecks(problems, names, placeOfInterval(top)).check(spec);
     new ConstraintChecks(problems, names).check(spec, constraints);
     return spec;
@@ -164,7 +164,7 @@ final class ClusterReader {
     }
     Fields fields = Fields.of(all, "nodes", problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a node", Forms.NODE_NAME);
+      fields.checkName(entry, "the name of a node", Formats.NODE_NAME);
       names.declareNode(entry);
       nodes.add(node(entry));
     }
@@ -180,9 +180,9 @@ final class ClusterReader {
     NodeSpec node =
         new NodeSpec(
             entry.key(),
-            fields.optionalText("instance", Forms.INSTANCE),
-            fields.optionalText("interface", Forms.INTERFACE),
-            fields.strings("attributes", Forms.ATTRIBUTE));
+            fields.optionalText("instance", Formats.INSTANCE),
+            fields.optionalText("interface", Formats.INTERFACE),
+            fields.strings("attributes", Formats.ATTRIBUTE));
     fields.refuseUnknown();
     return node;
   }
@@ -193,7 +193,7 @@ final class ClusterReader {
       return null;
     }
     Fields fields = Fields.of(node, "alerts", problems);
-    String topic = fields.text("topic", Forms.TOPIC);
+    String topic = fields.text("topic", Formats.TOPIC);
     fields.refuseUnknown();
     return topic;
   }

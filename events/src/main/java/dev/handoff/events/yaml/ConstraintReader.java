@@ -77,7 +77,7 @@ final class ConstraintReader {
   }
 
   private @Nullable Rule rule(Fields fields, Node node) {
-    String text = fields.text("rule", Forms.ANY);
+    String text = fields.text("rule", Formats.ANY);
     if (text.isEmpty() || !(node instanceof ScalarNode scalar)) {
       return null;
     }

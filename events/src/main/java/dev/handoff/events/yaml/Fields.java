@@ -142,13 +142,13 @@ public final class Fields {
   }
 
   /** A required text; empty after a problem. */
-  public String text(String key, Forms form) {
+  public String text(String key, Formats form) {
     Node node = required(key);
     return node == null ? "" : scalars.text(node, describeKey(key), form);
   }
 
   /** A text, or null if it is not there; empty after a problem. */
-  public @Nullable String optionalText(String key, Forms form) {
+  public @Nullable String optionalText(String key, Formats form) {
     Node node = optional(key);
     return node == null ? null : scalars.text(node, describeKey(key), form);
   }
@@ -239,7 +239,7 @@ public final class Fields {
   }
 
   /** A list of texts of one form, at least one. */
-  public List<String> texts(String key, Forms form, String example) {
+  public List<String> texts(String key, Formats form, String example) {
     return list(key, example).stream()
         .map(element -> scalars.text(element, "an element of " + describeKey(key), form))
         .toList();
@@ -267,7 +267,7 @@ public final class Fields {
   }
 
   /** Reads a mapping of user-defined names to strings. */
-  SortedMap<String, String> strings(String key, Forms names) {
+  SortedMap<String, String> strings(String key, Formats names) {
     SortedMap<String, String> strings = new TreeMap<>();
     Node node = optional(key);
     if (node != null) {
@@ -280,7 +280,7 @@ public final class Fields {
     return strings;
   }
 
-  void checkName(Entry entry, String name, Forms form) {
+  void checkName(Entry entry, String name, Formats form) {
     if (!form.matches(entry.key())) {
       String wrong = name + " cannot be " + Problems.quoted(entry.key());
       problems.add(entry.place(), wrong, form.allowed());

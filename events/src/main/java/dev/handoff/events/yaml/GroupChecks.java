@@ -14,20 +14,20 @@ record GroupChecks(ValueChecks values) {
 
   void check(GroupSpec group) {
     String what = "group " + Problems.quoted(group.name());
-    values.form("the name of a group", group.name(), Forms.NAME);
+    values.checkFormat("the name of a group", group.name(), Formats.NAME);
     values.notEmpty("the resources of " + what, group.resources());
     meta(what, group.meta());
     group
         .own()
         .forEach((name, options) -> {
           if (group.resource(name).isEmpty()) {
-            values.wrong(
+            values.report(
                 what + " has options for " + Problems.quoted(name), "one of its resources");
           }
           meta("resource " + Problems.quoted(name), options.meta());
         });
     for (Resource resource : group.resources()) {
-      values.form("the name of a resource", resource.name(), Forms.NAME);
+      values.checkFormat("the name of a resource", resource.name(), Formats.NAME);
       switch (resource) {
         case Address address -> address(address);
         case Service service -> service(group, service);
@@ -37,7 +37,8 @@ record GroupChecks(ValueChecks values) {
 
   private void meta(String what, Meta meta) {
     if (meta.migrationThreshold().value() < 0) {
-      values.wrong("the migration-threshold of " + what + " is negative", "0 or more, or INFINITY");
+      values.report(
+          "the migration-threshold of " + what + " is negative", "0 or more, or INFINITY");
     }
     values.within(
         "the failure-timeout of " + what, meta.failureTimeout(), Duration.ZERO, ValueChecks.YEAR);
@@ -47,21 +48,23 @@ record GroupChecks(ValueChecks values) {
     String what = "of " + Problems.quoted(address.name());
     switch (address) {
       case Address.ElasticIp ip -> {
-        values.form("the allocation " + what, ip.allocation(), Forms.ALLOCATION);
+        values.checkFormat("the allocation " + what, ip.allocation(), Formats.ALLOCATION);
         if (ip.privateIp() != null) {
           values.ipv4("the private-ip " + what, ip.privateIp());
         }
       }
       case Address.Route route -> {
         values.notEmpty("the tables " + what, route.tables());
-        route.tables().forEach(table -> values.form("a table " + what, table, Forms.ROUTE_TABLE));
+        route
+            .tables()
+            .forEach(table -> values.checkFormat("a table " + what, table, Formats.ROUTE_TABLE));
         if (!Networks.isDestination(route.destination())) {
-          values.wrong(
+          values.report(
               Problems.quoted(route.destination()) + " is not a destination",
               "an IPv4 or IPv6 block without bits beyond its prefix, or a prefix list pl-…");
         }
         if (route.loopback() && !Networks.isOneAddress(route.destination())) {
-          values.wrong(
+          values.report(
               Problems.quoted(route.destination()) + " is not one address to be put on lo",
               "a destination such as 10.9.0.1/32, or no 'loopback'");
         }
@@ -69,23 +72,23 @@ record GroupChecks(ValueChecks values) {
       case Address.PrivateIp ip -> {
         values.ipv4("the address " + what, ip.address());
         if (ip.prefix() != null && (ip.prefix() < 1 || ip.prefix() > 32)) {
-          values.wrong("the prefix " + what + " cannot be " + ip.prefix(), "from 1 to 32");
+          values.report("the prefix " + what + " cannot be " + ip.prefix(), "from 1 to 32");
         }
       }
       case Address.PublicIp ip -> {
-        values.form("the id " + what, ip.id(), Forms.PUBLIC_IP);
-        values.optional("the private-ip " + what, ip.privateIp(), Forms.PRIVATE_IP);
+        values.checkFormat("the id " + what, ip.id(), Formats.PUBLIC_IP);
+        values.optional("the private-ip " + what, ip.privateIp(), Formats.PRIVATE_IP);
       }
     }
   }
 
   private void service(GroupSpec group, Service service) {
     String what = "service " + Problems.quoted(service.name());
-    Duration least = ServiceReader.MIN_TIMEOUT;
+    Duration min = ServiceReader.MIN_TIMEOUT;
     values.within(
-        "the start-timeout of " + what, service.startTimeout(), least, ServiceReader.MAX_TIMEOUT);
+        "the start-timeout of " + what, service.startTimeout(), min, ServiceReader.MAX_TIMEOUT);
     values.within(
-        "the stop-timeout of " + what, service.stopTimeout(), least, ServiceReader.MAX_TIMEOUT);
+        "the stop-timeout of " + what, service.stopTimeout(), min, ServiceReader.MAX_TIMEOUT);
     kind(what, service.kind());
     if (!(service.kind() instanceof Kind.Supervised)) {
       values.notEmpty("the monitors of " + what, service.monitors());
@@ -93,7 +96,7 @@ record GroupChecks(ValueChecks values) {
     service.monitors().forEach(monitor -> monitor(what, monitor));
     boolean everywhere = service.runs() == Service.Runs.EVERYWHERE;
     if (everywhere && group.options(service.name()).targetRole() != group.targetRole()) {
-      values.wrong(what + " runs everywhere and has a target-role", "that of its group");
+      values.report(what + " runs everywhere and has a target-role", "that of its group");
     }
   }
 
@@ -104,14 +107,15 @@ record GroupChecks(ValueChecks values) {
         process
             .environment()
             .keySet()
-            .forEach(name -> values.form("a variable of " + what, name, Forms.VARIABLE));
+            .forEach(name -> values.checkFormat("a variable of " + what, name, Formats.VARIABLE));
       }
-      case Kind.Systemd systemd -> values.form("the unit of " + what, systemd.unit(), Forms.UNIT);
+      case Kind.Systemd systemd ->
+          values.checkFormat("the unit of " + what, systemd.unit(), Formats.UNIT);
       case Kind.Ocf ocf -> {
-        values.form("the agent of " + what, ocf.agent(), Forms.AGENT);
+        values.checkFormat("the agent of " + what, ocf.agent(), Formats.AGENT);
         ocf.parameters()
             .keySet()
-            .forEach(name -> values.form("a parameter of " + what, name, Forms.PARAMETER));
+            .forEach(name -> values.checkFormat("a parameter of " + what, name, Formats.PARAMETER));
       }
       case Kind.Command command -> {
         values.notEmpty("the start of " + what, command.start());
@@ -119,7 +123,7 @@ record GroupChecks(ValueChecks values) {
         values.notEmpty("the monitor of " + what, command.monitor());
       }
       case Kind.InterfaceAddress _ ->
-          values.wrong(what + " is an address", "declare it as an address resource");
+          values.report(what + " is an address", "declare it as an address resource");
       case Kind.External _ -> {}
     }
   }
@@ -141,10 +145,10 @@ record GroupChecks(ValueChecks values) {
       values.within(
           "the retry-interval of " + what, interval, shortest, MonitorReader.MAX_DURATION);
       if (fall < 2 || fall > Monitor.Retry.MAX_FALL) {
-        values.wrong("the fall of " + what + " is " + fall, "2 to " + Monitor.Retry.MAX_FALL);
+        values.report("the fall of " + what + " is " + fall, "2 to " + Monitor.Retry.MAX_FALL);
       }
     }
     QuestionReader.validate(monitor.check())
-        .forEach(mistake -> values.wrong("a monitor of " + what + ": " + mistake, ""));
+        .forEach(mistake -> values.report("a monitor of " + what + ": " + mistake, ""));
   }
 }

@@ -36,7 +36,7 @@ final class GroupReader {
     }
     Fields fields = Fields.of(all, "groups", problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a group", Forms.NAME);
+      fields.checkName(entry, "the name of a group", Formats.NAME);
       names.declareGroup(entry);
       groups.add(group(entry));
     }
@@ -91,7 +91,7 @@ final class GroupReader {
     String what = "the resources of group " + Problems.quoted(groupName);
     Fields fields = Fields.of(all, what, problems);
     for (Fields.Entry entry : fields.entries()) {
-      fields.checkName(entry, "the name of a resource", Forms.NAME);
+      fields.checkName(entry, "the name of a resource", Formats.NAME);
       names.declareResource(entry, groupName);
       ResourceReader.@Nullable Read one = resources.read(entry, shared);
       if (one != null) {

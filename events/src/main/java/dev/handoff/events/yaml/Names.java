@@ -94,12 +94,12 @@ final class Names {
   }
 
   String node(Fields fields, String key) {
-    String name = fields.text(key, Forms.NODE_NAME);
+    String name = fields.text(key, Formats.NODE_NAME);
     return known(fields, key, name, "node", nodes.keySet());
   }
 
   String groupOrResource(Fields fields, String key) {
-    String name = fields.text(key, Forms.NAME);
+    String name = fields.text(key, Formats.NAME);
     Set<String> both = new LinkedHashSet<>(groups.keySet());
     both.addAll(resources.keySet());
     return known(fields, key, name, "group or resource", both);

@@ -30,11 +30,11 @@ final class Networks {
 
   /** An IPv4 address. Clouds move no other kind from one interface to another. */
   String address(Fields fields, String key) {
-    return checkedAddress(fields, key, fields.text(key, Forms.ANY));
+    return checkedAddress(fields, key, fields.text(key, Formats.ANY));
   }
 
   @Nullable String optionalAddress(Fields fields, String key) {
-    String address = fields.optionalText(key, Forms.ANY);
+    String address = fields.optionalText(key, Formats.ANY);
     return address == null ? null : checkedAddress(fields, key, address);
   }
 
@@ -53,7 +53,7 @@ final class Networks {
    * has many spellings of one block; the one of RFC 5952, which clouds print, is returned.
    */
   String destination(Fields fields, String key) {
-    String text = fields.text(key, Forms.ANY);
+    String text = fields.text(key, Formats.ANY);
     if (text.isEmpty() || PREFIX_LIST.matcher(text).matches()) {
       return text;
     }
@@ -149,7 +149,7 @@ final class Networks {
 
   /** A URL that a monitor can get; empty after a problem. */
   String url(Fields fields, String key) {
-    String text = fields.text(key, Forms.ANY);
+    String text = fields.text(key, Formats.ANY);
     if (!text.isEmpty() && !isUrl(text)) {
       problems.add(
           fields.placeOf(key),

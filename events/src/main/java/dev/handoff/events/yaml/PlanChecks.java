@@ -17,8 +17,8 @@ public final class PlanChecks {
   /** Returns the errors of a plan, one per line; empty if it is valid. */
   public static List<String> problems(Plan plan) {
     ValueChecks values = new ValueChecks(new Problems("plan"));
-    values.form("the name of the cluster", plan.cluster(), Forms.CLUSTER_NAME);
-    values.form("the name of the node", plan.node(), Forms.NODE_NAME);
+    values.checkFormat("the name of the cluster", plan.cluster(), Formats.CLUSTER_NAME);
+    values.checkFormat("the name of the node", plan.node(), Formats.NODE_NAME);
     values.timing(plan.beat(), plan.isolation());
     plan.groups().forEach(new GroupChecks(values)::check);
     plan.probes().forEach(new ProbeChecks(values)::check);
@@ -30,7 +30,8 @@ public final class PlanChecks {
             .map(Resource::name)
             .toList());
     values.unique("probe", plan.probes().stream().map(Probe::name).toList());
-    plan.watch().forEach(peer -> values.form("the name of a peer", peer.node(), Forms.NODE_NAME));
+    plan.watch()
+        .forEach(peer -> values.checkFormat("the name of a peer", peer.node(), Formats.NODE_NAME));
     return values.found();
   }
 }

@@ -8,14 +8,14 @@ record ProbeChecks(ValueChecks values) {
 
   void check(Probe probe) {
     String what = "probe " + Problems.quoted(probe.name());
-    values.form("the name of a probe", probe.name(), Forms.ATTRIBUTE);
+    values.checkFormat("the name of a probe", probe.name(), Formats.ATTRIBUTE);
     switch (probe) {
       case Probe.Ping ping -> {
         values.notEmpty("the hosts of " + what, ping.hosts());
-        ping.hosts().forEach(host -> values.form("a host of " + what, host, Forms.HOST));
+        ping.hosts().forEach(host -> values.checkFormat("a host of " + what, host, Formats.HOST));
         multiplier(what, ping.multiplier());
         if (ping.tries() < 1 || ping.tries() > ProbeReader.MAX_ATTEMPTS) {
-          values.wrong(
+          values.report(
               what + " has " + ping.tries() + " attempts", "from 1 to " + ProbeReader.MAX_ATTEMPTS);
         }
       }
@@ -25,10 +25,10 @@ record ProbeChecks(ValueChecks values) {
         multiplier(what, tcp.multiplier());
       }
       case Probe.Command command -> values.notEmpty("the command of " + what, command.command());
-      case Probe.Disk disk -> values.form("the path of " + what, disk.path(), Forms.PATH);
+      case Probe.Disk disk -> values.checkFormat("the path of " + what, disk.path(), Formats.PATH);
       case Probe.Load load -> {
         if (!Probe.Load.AVERAGES.contains(load.minutes())) {
-          values.wrong(
+          values.report(
               what + " has an average of " + load.minutes() + " minutes", ProbeReader.MINUTES);
         }
       }
@@ -50,7 +50,7 @@ record ProbeChecks(ValueChecks values) {
 
   private void multiplier(String what, int multiplier) {
     if (multiplier < 1) {
-      values.wrong(what + " has an invalid multiplier", "a multiplier of at least 1");
+      values.report(what + " has an invalid multiplier", "a multiplier of at least 1");
     }
   }
 }

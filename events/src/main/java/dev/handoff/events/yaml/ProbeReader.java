@@ -41,7 +41,7 @@ final class ProbeReader {
     if (all != null) {
       Fields fields = Fields.of(all, "probes", problems);
       for (Fields.Entry entry : fields.entries()) {
-        fields.checkName(entry, "the name of a probe", Forms.ATTRIBUTE);
+        fields.checkName(entry, "the name of a probe", Formats.ATTRIBUTE);
         probes.add(probe(entry));
       }
     }
@@ -67,7 +67,7 @@ final class ProbeReader {
           default ->
               new Probe.Ping(
                   entry.key(),
-                  fields.texts("hosts", Forms.HOST, "[192.168.0.1]"),
+                  fields.texts("hosts", Formats.HOST, "[192.168.0.1]"),
                   multiplier(fields),
                   timing(fields),
                   fields.optionalInteger("attempts", 1, MAX_ATTEMPTS));
@@ -77,7 +77,7 @@ final class ProbeReader {
   }
 
   private List<Probe.Endpoint> endpoints(Fields fields) {
-    return fields.texts("endpoints", Forms.ANY, "[\"10.0.0.2:53\"]").stream()
+    return fields.texts("endpoints", Formats.ANY, "[\"10.0.0.2:53\"]").stream()
         .filter(text -> !text.isEmpty())
         .map(text -> networks.endpoint(fields.placeOf("endpoints"), text))
         .map(endpoint -> new Probe.Endpoint(endpoint.host(), endpoint.port()))
@@ -85,7 +85,7 @@ final class ProbeReader {
   }
 
   private static String path(Fields fields) {
-    String path = fields.optionalText("path", Forms.PATH);
+    String path = fields.optionalText("path", Formats.PATH);
     return path == null ? "/" : path;
   }
 

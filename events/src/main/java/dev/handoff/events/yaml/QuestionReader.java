@@ -48,7 +48,7 @@ final class QuestionReader {
             url,
             status(fields),
             body(fields),
-            fields.optionalText("host", Forms.HOST),
+            fields.optionalText("host", Formats.HOST),
             tls(fields, url));
     fields.refuseUnknown();
     return http;
@@ -88,7 +88,7 @@ final class QuestionReader {
   }
 
   private @Nullable String body(Fields fields) {
-    String body = fields.optionalText("body", Forms.ANY);
+    String body = fields.optionalText("body", Formats.ANY);
     String error = body == null ? null : Expressions.validate(body);
     if (error != null) {
       problems.add(fields.placeOf("body"), error, Expressions.ALLOWED);
@@ -103,7 +103,8 @@ final class QuestionReader {
     }
     Fields fields = Fields.of(node, "tls of http", problems);
     Tls tls =
-        new Tls(fields.bool("verify", true), fields.optionalText("server-name", Forms.SERVER_NAME));
+        new Tls(
+            fields.bool("verify", true), fields.optionalText("server-name", Formats.SERVER_NAME));
     fields.refuseUnknown();
     if (url.startsWith("http:")) {
       problems.add(
@@ -119,8 +120,8 @@ final class QuestionReader {
       return null;
     }
     Fields fields = Fields.of(node, "process", problems);
-    String file = fields.optionalText("pid-file", Forms.PATH);
-    String name = fields.optionalText("name", Forms.PROCESS);
+    String file = fields.optionalText("pid-file", Formats.PATH);
+    String name = fields.optionalText("name", Formats.PROCESS);
     Integer atLeast = fields.optionalInteger("at-least", 1, MAX_PROCESSES);
     fields.refuseUnknown();
     if (file != null && atLeast != null) {
@@ -143,11 +144,11 @@ final class QuestionReader {
     switch (check) {
       case Check.Http http -> validate(http, errors);
       case Check.PidFile file -> {
-        refuse(errors, "the pid-file", file.file(), Forms.PATH);
-        refuse(errors, "the name of the process", file.name(), Forms.PROCESS);
+        refuse(errors, "the pid-file", file.file(), Formats.PATH);
+        refuse(errors, "the name of the process", file.name(), Formats.PROCESS);
       }
       case Check.Processes processes -> {
-        refuse(errors, "the name of the process", processes.name(), Forms.PROCESS);
+        refuse(errors, "the name of the process", processes.name(), Formats.PROCESS);
         if (processes.atLeast() < 1 || processes.atLeast() > MAX_PROCESSES) {
           errors.add("at least " + processes.atLeast() + " processes is out of range");
         }
@@ -168,17 +169,18 @@ final class QuestionReader {
         errors.add(range.from() + "-" + range.to() + " is not a status (" + STATUS_ALLOWED + ")");
       }
     }
-    refuse(errors, "the host", http.host(), Forms.HOST);
+    refuse(errors, "the host", http.host(), Formats.HOST);
     String error = http.body() == null ? null : Expressions.validate(http.body());
     if (error != null) {
       errors.add(error + " (" + Expressions.ALLOWED + ")");
     }
     if (http.tls() != null) {
-      refuse(errors, "the server-name", http.tls().serverName(), Forms.SERVER_NAME);
+      refuse(errors, "the server-name", http.tls().serverName(), Formats.SERVER_NAME);
     }
   }
 
-  private static void refuse(List<String> errors, String what, @Nullable String text, Forms form) {
+  private static void refuse(
+      List<String> errors, String what, @Nullable String text, Formats form) {
     if (text != null && !form.matches(text)) {
       errors.add(what + " cannot be " + Problems.quoted(text) + " (" + form.allowed() + ")");
     }

@@ -84,7 +84,7 @@ final class ResourceReader {
       case "elastic-ip" ->
           new Address.ElasticIp(
               name,
-              fields.text("allocation", Forms.ALLOCATION),
+              fields.text("allocation", Formats.ALLOCATION),
               networks.optionalAddress(fields, "private-ip"));
       case "route" -> route(name, fields);
       case "private-ip" ->
@@ -93,15 +93,15 @@ final class ResourceReader {
       case "public-ip" ->
           new Address.PublicIp(
               name,
-              fields.text("id", Forms.PUBLIC_IP),
-              fields.optionalText("private-ip", Forms.PRIVATE_IP));
+              fields.text("id", Formats.PUBLIC_IP),
+              fields.optionalText("private-ip", Formats.PRIVATE_IP));
       default -> throw new IllegalStateException("no address is of type " + type);
     };
   }
 
   private Address route(String name, Fields fields) {
     String destination = networks.destination(fields, "destination");
-    List<String> tables = fields.texts("tables", Forms.ROUTE_TABLE, "[rtb-…]");
+    List<String> tables = fields.texts("tables", Formats.ROUTE_TABLE, "[rtb-…]");
     boolean loopback = fields.bool("loopback", false);
     if (loopback && !Networks.isOneAddress(destination)) {
       problems.add(

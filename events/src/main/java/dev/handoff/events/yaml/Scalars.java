@@ -43,7 +43,7 @@ final class Scalars {
   }
 
   /** Reads a string of a given form. A number or boolean must be quoted to count as one. */
-  String text(Node node, String what, Forms form) {
+  String text(Node node, String what, Formats form) {
     String value = scalarValue(node, what, form.allowed());
     if (value == null) {
       return "";

@@ -56,12 +56,12 @@ final class ServiceReader {
           new Kind.Supervised(
               fields.command("command"),
               environment(fields),
-              fields.optionalText("directory", Forms.ANY));
-      case "systemd" -> new Kind.Systemd(fields.text("unit", Forms.UNIT));
+              fields.optionalText("directory", Formats.ANY));
+      case "systemd" -> new Kind.Systemd(fields.text("unit", Formats.UNIT));
       case "ocf" -> {
         secrets.check(fields, "parameters");
         yield new Kind.Ocf(
-            fields.text("agent", Forms.AGENT), fields.strings("parameters", Forms.PARAMETER));
+            fields.text("agent", Formats.AGENT), fields.strings("parameters", Formats.PARAMETER));
       }
       case "command" ->
           new Kind.Command(fields.command("start"), fields.command("stop"), watched.ownCommand());
@@ -73,7 +73,7 @@ final class ServiceReader {
   /** Only the nodes know which variables they allow, but a warning before a failover helps. */
   private Map<String, String> environment(Fields fields) {
     secrets.check(fields, "environment");
-    Map<String, String> environment = fields.strings("environment", Forms.VARIABLE);
+    Map<String, String> environment = fields.strings("environment", Formats.VARIABLE);
     for (String name : environment.keySet()) {
       if (LOADS_CODE.matcher(name).matches()) {
         problems.warn(

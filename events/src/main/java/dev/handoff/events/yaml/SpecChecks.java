@@ -36,7 +36,7 @@ public final class SpecChecks {
     names.refuseNamesOfOtherGroups();
     spec.constraints().forEach(constraint -> references(constraint, names));
     if (problems.none()) {
-      new Coherence(problems, names, key -> Place.START).check(spec);
+      new ConsistencyChecks(problems, names, key -> Place.START).check(spec);
       new CloudChecks(problems, names, Place.START).check(spec);
       List<Placed<Constraint>> placed =
           spec.constraints().stream().map(c -> new Placed<>(c, Place.START)).toList();
@@ -46,10 +46,10 @@ public final class SpecChecks {
   }
 
   private void cluster() {
-    values.form("the name of the cluster", spec.cluster(), Forms.CLUSTER_NAME);
+    values.checkFormat("the name of the cluster", spec.cluster(), Formats.CLUSTER_NAME);
     values.timing(spec.beat(), spec.isolation());
     if (spec.limits().maxMoves() < 1) {
-      values.wrong("limits allow no move at all", "at least one move within a window");
+      values.report("limits allow no move at all", "at least one move within a window");
     }
     values.within(
         "the window of limits",
@@ -61,14 +61,16 @@ public final class SpecChecks {
     values.unique("node", spec.nodes().stream().map(NodeSpec::name).toList());
     values.unique("group", spec.groups().stream().map(GroupSpec::name).toList());
     values.unique("probe", spec.probes().stream().map(Probe::name).toList());
-    values.optional("the topic", spec.topic(), Forms.TOPIC);
+    values.optional("the topic", spec.topic(), Formats.TOPIC);
   }
 
   private void node(NodeSpec node) {
-    values.form("the name of a node", node.name(), Forms.NODE_NAME);
-    values.optional("the instance of " + node.name(), node.instance(), Forms.INSTANCE);
-    values.optional("the interface of " + node.name(), node.networkInterface(), Forms.INTERFACE);
-    node.attributes().keySet().forEach(a -> values.form("an attribute", a, Forms.ATTRIBUTE));
+    values.checkFormat("the name of a node", node.name(), Formats.NODE_NAME);
+    values.optional("the instance of " + node.name(), node.instance(), Formats.INSTANCE);
+    values.optional("the interface of " + node.name(), node.networkInterface(), Formats.INTERFACE);
+    node.attributes()
+        .keySet()
+        .forEach(a -> values.checkFormat("an attribute", a, Formats.ATTRIBUTE));
   }
 
   private void references(Constraint constraint, Names names) {
@@ -76,7 +78,7 @@ public final class SpecChecks {
       case Constraint.OnNode c -> {
         known(c.group(), names);
         if (spec.node(c.node()).isEmpty()) {
-          values.wrong("no node is called " + Problems.quoted(c.node()), "a node of the spec");
+          values.report("no node is called " + Problems.quoted(c.node()), "a node of the spec");
         }
       }
       case Constraint.ByRule c -> known(c.group(), names);
@@ -93,7 +95,7 @@ public final class SpecChecks {
 
   private void known(String name, Names names) {
     if (names.groupOf(name) == null) {
-      values.wrong("no group or resource is called " + Problems.quoted(name), "one of the spec");
+      values.report("no group or resource is called " + Problems.quoted(name), "one of the spec");
     }
   }
 }

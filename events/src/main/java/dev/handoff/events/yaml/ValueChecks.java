@@ -40,27 +40,27 @@ record ValueChecks(Problems problems) {
     }
   }
 
-  void form(String what, String text, Forms form) {
-    if (!form.matches(text)) {
-      wrong(what + " cannot be " + Problems.quoted(text), form.allowed());
+  void checkFormat(String what, String text, Formats checkFormat) {
+    if (!checkFormat.matches(text)) {
+      report(what + " cannot be " + Problems.quoted(text), checkFormat.allowed());
     }
   }
 
-  void optional(String what, @Nullable String text, Forms form) {
+  void optional(String what, @Nullable String text, Formats checkFormat) {
     if (text != null) {
-      form(what, text, form);
+      checkFormat(what, text, checkFormat);
     }
   }
 
   void ipv4(String what, String text) {
     if (!Networks.IPV4.matcher(text).matches()) {
-      wrong(what + " cannot be " + Problems.quoted(text), "an IPv4 address");
+      report(what + " cannot be " + Problems.quoted(text), "an IPv4 address");
     }
   }
 
   void within(String what, Duration duration, Duration min, Duration max) {
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      wrong(
+      report(
           what + " cannot be " + duration,
           "from " + Durations.format(min) + " to " + Durations.format(max));
     }
@@ -68,7 +68,7 @@ record ValueChecks(Problems problems) {
 
   void notEmpty(String what, List<?> list) {
     if (list.isEmpty()) {
-      wrong(what + " must not be empty", "at least one");
+      report(what + " must not be empty", "at least one");
     }
   }
 
@@ -76,18 +76,18 @@ record ValueChecks(Problems problems) {
     Set<String> seen = new HashSet<>();
     for (String name : names) {
       if (!seen.add(name)) {
-        wrong(kind + " " + Problems.quoted(name) + " is declared twice", "names must be unique");
+        report(kind + " " + Problems.quoted(name) + " is declared twice", "names must be unique");
       }
     }
   }
 
-  void wrong(String what, String allowed) {
+  void report(String what, String allowed) {
     problems.add(Place.START, what, allowed);
   }
 
   void port(String what, int port) {
     if (port < 1 || port > Networks.MAX_PORT) {
-      wrong(what + " has port " + port, "from 1 to " + Networks.MAX_PORT);
+      report(what + " has port " + port, "from 1 to " + Networks.MAX_PORT);
     }
   }
 }

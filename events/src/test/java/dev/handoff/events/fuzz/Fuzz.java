@@ -31,7 +31,7 @@ public final class Fuzz {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   /** Far beyond what reading a megabyte takes. */
-  private static final long MOST_ALLOCATED = 512L << 20;
+  private static final long MAX_ALLOCATED = 512L << 20;
 
   /** Less than any thread in production has: recursion over the input shows here first. */
   private static final long STACK = 256L << 10;
@@ -122,7 +122,7 @@ public final class Fuzz {
         long before = memory.getCurrentThreadAllocatedBytes();
         target.read(current);
         long allocated = memory.getCurrentThreadAllocatedBytes() - before;
-        if (allocated > MOST_ALLOCATED) {
+        if (allocated > MAX_ALLOCATED) {
           throw new AssertionError("it takes " + allocated + " bytes of memory");
         }
         executions.incrementAndGet();

@@ -16,7 +16,7 @@ final class JsonMutations {
 
   private static final String HOLE = "@@hole@@";
   private static final int DEEPEST = 10_000;
-  private static final int MOST_COPIES = 2_000;
+  private static final int MAX_COPIES = 2_000;
 
   private final SplittableRandom random;
 
@@ -103,7 +103,7 @@ final class JsonMutations {
       case 0 -> array.remove(at);
       case 1 -> {
         JsonElement copied = array.get(at);
-        int copies = random.nextInt(8) == 0 ? random.nextInt(MOST_COPIES) : random.nextInt(1, 4);
+        int copies = random.nextInt(8) == 0 ? random.nextInt(MAX_COPIES) : random.nextInt(1, 4);
         for (int i = 0; i < copies; i++) {
           array.add(copied);
         }

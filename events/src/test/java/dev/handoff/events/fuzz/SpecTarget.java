@@ -10,7 +10,7 @@ import java.util.List;
 /** A cluster spec must survive a round trip, or give a bounded list of plain error lines. */
 public final class SpecTarget implements Fuzz.Target {
 
-  private static final int MOST_CHARACTERS = 100_000;
+  private static final int MAX_CHARACTERS = 100_000;
 
   @Override
   public void read(String yaml) throws Exception {
@@ -29,7 +29,7 @@ public final class SpecTarget implements Fuzz.Target {
 
   private static void requirePlain(List<String> lines) {
     int characters = lines.stream().mapToInt(String::length).sum();
-    require(characters < MOST_CHARACTERS, characters + " characters of messages");
+    require(characters < MAX_CHARACTERS, characters + " characters of messages");
     lines.forEach(line -> require(Nasty.isPlainLine(line), "a plain line: " + line));
   }
 

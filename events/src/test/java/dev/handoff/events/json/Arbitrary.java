@@ -82,8 +82,8 @@ final class Arbitrary {
   private Object many(ParameterizedType type, int depth) {
     boolean isMap = type.getRawType() == Map.class;
     Class<?> element = (Class<?>) type.getActualTypeArguments()[isMap ? 1 : 0];
-    int least = element == Rule.class ? 1 : 0; // a rule that joins none is refused
-    int size = depth > DEEPEST ? 1 : least + random.nextInt(3 - least);
+    int min = element == Rule.class ? 1 : 0; // a rule that joins none is refused
+    int size = depth > DEEPEST ? 1 : min + random.nextInt(3 - min);
     List<Object> elements = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       elements.add(any(element, depth + 1));

@@ -62,9 +62,10 @@ class BeatSizeTest {
             List.of(running("httpd"), running("haproxy"), running("exporter")),
             Map.of("ping", "1000"),
             List.of());
-    Orders told = new Orders(BOOT, 345, PLAN, orders);
-    int size = bytes(Json.write(beat)) + bytes(Json.write(told)) + REST_OF_THE_ITEM;
-    assertTrue(size < WRITE_UNIT, () -> size + " bytes: " + Json.write(beat) + Json.write(told));
+    Orders reported = new Orders(BOOT, 345, PLAN, orders);
+    int size = bytes(Json.write(beat)) + bytes(Json.write(reported)) + REST_OF_THE_ITEM;
+    assertTrue(
+        size < WRITE_UNIT, () -> size + " bytes: " + Json.write(beat) + Json.write(reported));
   }
 
   private static ResourceReport running(String name) {

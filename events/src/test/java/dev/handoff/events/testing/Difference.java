@@ -51,16 +51,16 @@ final class Difference {
 
   private static List<String> aroundChanges(List<String> merged) {
     List<String> lines = new ArrayList<>();
-    int told = 0;
+    int reported = 0;
     for (int i = 0; i < merged.size(); i++) {
       int from = Math.max(0, i - CONTEXT);
       int to = Math.min(merged.size(), i + CONTEXT + 1);
       if (merged.subList(from, to).stream().anyMatch(line -> !line.startsWith("  "))) {
-        if (told < i) {
+        if (reported < i) {
           lines.add("  ... line " + (i + 1));
         }
         lines.add(merged.get(i));
-        told = i + 1;
+        reported = i + 1;
       }
     }
     return lines;

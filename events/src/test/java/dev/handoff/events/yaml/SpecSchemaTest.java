@@ -53,10 +53,10 @@ class SpecSchemaTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = Forms.class,
+      value = Formats.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = {"ANY", "NIC", "PROGRAM"}) // The latter are of beacon.yaml.
-  void hasThePatternsOfTheReader(Forms form) {
+  void hasThePatternsOfTheReader(Formats form) {
     String pattern = "^(?:" + form.regex() + ")$";
     assertTrue(strings(SCHEMA).contains(pattern), () -> form + " is not in the schema: " + pattern);
   }

@@ -53,17 +53,17 @@ record EmbeddedMetrics(Consumer<String> lines, Time time) implements Metrics {
   }
 
   @Override
-  public void publish(ClusterMetrics figures) {
-    List<Move> moves = figures.moves();
+  public void publish(ClusterMetrics metrics) {
+    List<Move> moves = metrics.moves();
     int first = Math.min(MAX_VALUES, moves.size());
-    Line line = new Line(figures.cluster());
-    line.count("Evaluations", figures.evaluations());
-    line.count("Conflicts", figures.conflicts());
-    line.count("SilentNodes", figures.silentNodes());
+    Line line = new Line(metrics.cluster());
+    line.count("Evaluations", metrics.evaluations());
+    line.count("Conflicts", metrics.conflicts());
+    line.count("SilentNodes", metrics.silentNodes());
     line.moves(moves.subList(0, first));
     print(line);
     for (int next = first; next < moves.size(); next += MAX_VALUES) {
-      Line more = new Line(figures.cluster());
+      Line more = new Line(metrics.cluster());
       more.moves(moves.subList(next, Math.min(next + MAX_VALUES, moves.size())));
       print(more);
     }

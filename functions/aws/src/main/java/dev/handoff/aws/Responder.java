@@ -30,7 +30,7 @@ record Responder(Dispatcher dispatcher) {
       case Event.Schedule _ -> dispatcher.schedule(log);
       case Event.Beats beats -> beats(beats.records(), log);
       case Event.Operator(var asked) -> dispatcher.operate(asked, log);
-      case Event.Doctor _ -> dispatcher.checkup(log);
+      case Event.Doctor _ -> dispatcher.selfTest(log);
     };
   }
 

@@ -63,15 +63,16 @@ class ResponderTest {
   void doctorReportsEveryCluster() throws Exception {
     apply("one");
 
-    DoctorReport checkup = Json.read(responder.answer(new Event.Doctor(), log), DoctorReport.class);
+    DoctorReport selfTest =
+        Json.read(responder.answer(new Event.Doctor(), log), DoctorReport.class);
 
-    assertEquals(Set.of("one"), checkup.permissions().keySet());
+    assertEquals(Set.of("one"), selfTest.permissions().keySet());
   }
 
   @Test
   void urgentBeatEvaluatesItsCluster() {
     apply("web");
-    hear("web");
+    storeBeat("web");
     long version = version("web");
 
     String reply = responder.answer(beats(urgent("1", "web"), urgent("2", "web")), log);
@@ -85,7 +86,7 @@ class ResponderTest {
   @Test
   void onlyWhatCannotBeReadOrEvaluatedIsReportedAsFailed() {
     apply("good");
-    hear("good");
+    storeBeat("good");
     store.poison("bad", "no record");
 
     String reply =
@@ -107,7 +108,7 @@ class ResponderTest {
         "done", type(operate(cluster, new OperatorCommand.Apply(Samples.spec(cluster, 2)))));
   }
 
-  private void hear(String cluster) {
+  private void storeBeat(String cluster) {
     channel.beat(Samples.beat(cluster, "n1", 2));
     channel.beat(Samples.beat(cluster, "n2", 2));
   }

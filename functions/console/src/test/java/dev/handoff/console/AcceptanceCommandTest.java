@@ -47,14 +47,14 @@ final class AcceptanceCommandTest {
     Files.writeString(folder.resolve("function.zip"), "");
   }
 
-  private int handoff(String... words) {
-    return handoff(Map.of("PATH", folder.toString()), words);
+  private int handoff(String... args) {
+    return handoff(Map.of("PATH", folder.toString()), args);
   }
 
-  private int handoff(Map<String, String> environment, String... words) {
+  private int handoff(Map<String, String> environment, String... args) {
     List<String> all = new ArrayList<>(List.of("acceptance", "--region", "eu-central-1"));
     all.addAll(List.of("--folder", folder.resolve("run").toString()));
-    all.addAll(List.of(words));
+    all.addAll(List.of(args));
     StringWriter output = new StringWriter();
     CommandLine line = Handoff.commandLine(environment);
     line.setOut(new PrintWriter(output, true));
@@ -70,11 +70,11 @@ final class AcceptanceCommandTest {
   }
 
   private int local(int port, String... more) {
-    List<String> words = new ArrayList<>(List.of("--endpoint", "http://127.0.0.1:" + port));
-    words.addAll(List.of("--package", folder.resolve("beacon.rpm").toString()));
-    words.addAll(List.of("--function", folder.resolve("function.zip").toString()));
-    words.addAll(List.of(more));
-    return handoff(words.toArray(String[]::new));
+    List<String> args = new ArrayList<>(List.of("--endpoint", "http://127.0.0.1:" + port));
+    args.addAll(List.of("--package", folder.resolve("beacon.rpm").toString()));
+    args.addAll(List.of("--function", folder.resolve("function.zip").toString()));
+    args.addAll(List.of(more));
+    return handoff(args.toArray(String[]::new));
   }
 
   @Test

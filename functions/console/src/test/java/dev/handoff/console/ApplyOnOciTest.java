@@ -139,13 +139,13 @@ final class ApplyOnOciTest {
             groups: {front: {resources: {s: {type: systemd, unit: httpd}}}}
             """
                 .formatted(cluster, interval));
-    StringWriter told = new StringWriter();
+    StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
     CommandLine line = Handoff.commandLine(environment);
-    line.setOut(new PrintWriter(told, true));
+    line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
     int code = line.execute("apply", spec.toString());
-    out = told.toString();
+    out = reported.toString();
     err = wrong.toString();
     return code;
   }

@@ -19,11 +19,11 @@ final class ChaosCommandTest {
 
   @Test
   void printsHoursFailoversFaultsAndViolations() {
-    String said = run("--seed", "1", "--seeds", "3");
+    String output = run("--seed", "1", "--seeds", "3");
 
-    assertEquals(ExitCode.DONE, exitCode, said);
+    assertEquals(ExitCode.DONE, exitCode, output);
     for (String figure : new String[] {"simulated", "failovers", "faults", "violations  0"}) {
-      assertTrue(said.contains(figure), said);
+      assertTrue(output.contains(figure), output);
     }
   }
 
@@ -44,10 +44,10 @@ final class ChaosCommandTest {
 
   @Test
   void runsOnlyCalmSeeds() {
-    String said = run("--seeds", "4", "--seed", "1009", "--calm");
+    String output = run("--seeds", "4", "--seed", "1009", "--calm");
 
-    assertEquals(ExitCode.DONE, exitCode, said);
-    assertTrue(said.startsWith("runs        1, seeds 1009 to 1009"), said);
+    assertEquals(ExitCode.DONE, exitCode, output);
+    assertTrue(output.startsWith("runs        1, seeds 1009 to 1009"), output);
   }
 
   @Test
@@ -60,10 +60,10 @@ final class ChaosCommandTest {
 
   @Test
   void runsOnlyDenseSeeds() {
-    String said = run("--seeds", "2", "--seed", "1009", "--dense");
+    String output = run("--seeds", "2", "--seed", "1009", "--dense");
 
-    assertEquals(ExitCode.DONE, exitCode, said);
-    assertTrue(said.startsWith("runs        1, seeds 1010 to 1010"), said);
+    assertEquals(ExitCode.DONE, exitCode, output);
+    assertTrue(output.startsWith("runs        1, seeds 1010 to 1010"), output);
   }
 
   @Test
@@ -82,13 +82,13 @@ final class ChaosCommandTest {
     assertTrue(err.toString().contains("at least 1"), err.toString());
   }
 
-  private String run(String... words) {
+  private String run(String... args) {
     StringWriter out = new StringWriter();
     CommandLine line = Handoff.commandLine();
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
-    String[] all = Arrays.copyOf(new String[] {"chaos"}, words.length + 1);
-    System.arraycopy(words, 0, all, 1, words.length);
+    String[] all = Arrays.copyOf(new String[] {"chaos"}, args.length + 1);
+    System.arraycopy(args, 0, all, 1, args.length);
     exitCode = line.execute(all);
     return out.toString();
   }

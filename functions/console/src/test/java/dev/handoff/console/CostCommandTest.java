@@ -25,32 +25,35 @@ final class CostCommandTest {
   void printsLineItemsAndTotal() {
     assertEquals(ExitCode.DONE, run("cost", "--nodes", "2", "--beat", "2s"), err::toString);
 
-    String told = out.toString();
-    assertTrue(told.contains("nodes 2, a beat every 2s"), told);
-    assertTrue(told.contains("found in 2026-11"), told);
+    String reported = out.toString();
+    assertTrue(reported.contains("nodes 2, a beat every 2s"), reported);
+    assertTrue(reported.contains("found in 2026-11"), reported);
     assertTrue(
-        told.contains("    1.64  beats: an item below 1 KB each: 2,628,000 write units, 0.625 a"),
-        told);
-    assertTrue(told.contains("of peers' beats: 2,628,000 read units, 0.125 a million"), told);
-    assertTrue(told.contains("USD a month"), told);
+        reported.contains(
+            "    1.64  beats: an item below 1 KB each: 2,628,000 write units, 0.625 a"),
+        reported);
+    assertTrue(
+        reported.contains("of peers' beats: 2,628,000 read units, 0.125 a million"), reported);
+    assertTrue(reported.contains("USD a month"), reported);
   }
 
   @Test
   void usesOraclePrices() {
     assertEquals(ExitCode.DONE, run("cost", "--cloud", "oci"), err::toString);
 
-    String told = out.toString();
-    assertTrue(told.contains("list prices of Oracle Cloud found in 2026-11"), told);
-    assertTrue(told.contains("    0.89  node reads of orders: 2,628,000 requests,"), told);
-    assertTrue(told.contains("Oracle gives every tenancy"), told);
+    String reported = out.toString();
+    assertTrue(reported.contains("list prices of Oracle Cloud found in 2026-11"), reported);
+    assertTrue(reported.contains("    0.89  node reads of orders: 2,628,000 requests,"), reported);
+    assertTrue(reported.contains("Oracle gives every tenancy"), reported);
   }
 
   @Test
   void clusterMetricsCostExtra() {
     assertEquals(ExitCode.DONE, run("cost", "--metrics"), err::toString);
 
-    String told = out.toString();
-    assertTrue(told.contains("    1.80  metrics of the cluster, at most: 6 custom metrics"), told);
+    String reported = out.toString();
+    assertTrue(
+        reported.contains("    1.80  metrics of the cluster, at most: 6 custom metrics"), reported);
   }
 
   @Test
@@ -93,10 +96,10 @@ final class CostCommandTest {
     assertEquals(ExitCode.BAD_INPUT, run(("cost " + options).split(" ", -1)));
   }
 
-  private int run(String... words) {
+  private int run(String... args) {
     CommandLine line = Handoff.commandLine(Map.of());
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
-    return line.execute(words);
+    return line.execute(args);
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class DashboardInBrowserTest {
 
-  private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
+  private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;
   private static final Path PICTURES = Path.of("target", "dashboard");
   private static final String ON = ".group[aria-label='group web: served on %s; explain']";
 
@@ -78,11 +78,11 @@ final class DashboardInBrowserTest {
         new OperateTest.SilentListener());
   }
 
-  private static void showsANodeThatWasNeverHeardAndThenIs(Tab tab, ScenarioTarget stage)
+  private static void showsANodeThatWasNeverHeardAndThenIs(Tab tab, ScenarioTarget target)
       throws ScenarioTarget.ActionFailed {
     tab.await("document.querySelector('.node.unseen')?.getBoundingClientRect().width > 100");
     tab.await("document.querySelector('#nodes').textContent.includes('never seen')");
-    stage.perform(new ScenarioStep.StartNode("node-b"));
+    target.perform(new ScenarioStep.StartNode("node-b"));
     tab.await("document.querySelectorAll('.node.present').length === 2");
   }
 
@@ -122,12 +122,12 @@ final class DashboardInBrowserTest {
     return tab.evaluate("document.activeElement.getAttribute('aria-label') ?? ''").getAsString();
   }
 
-  private static void failsOver(Tab tab, ScenarioTarget stage) throws Exception {
-    stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
+  private static void failsOver(Tab tab, ScenarioTarget target) throws Exception {
+    target.perform(new ScenarioStep.Kill("node-a", "httpd"));
     tab.await("/failed on node-a, 1 of 2/.test(document.querySelector('#notes').innerText)");
     tab.await("document.querySelectorAll('.strip .urgent')[0].getAttribute('d').length > 0");
     tab.await("document.querySelector('.member.running')");
-    stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
+    target.perform(new ScenarioStep.Kill("node-a", "httpd"));
     tab.await("document.querySelector(\"" + ON.formatted("node-b") + "\")");
     tab.await("document.querySelector('#title').innerText === 'web is served by node-b.'");
     assertEquals("web is served by node-b.", tab.text("#announcer"));

@@ -184,9 +184,9 @@ final class DeployedIT {
   /** Keeps the nodes and the stream running while a command waits. */
   private final class BackgroundNodes implements AutoCloseable {
     private final List<String> holders;
-    private final Thread thread = Thread.ofPlatform().unstarted(this::play);
+    private final Thread thread = Thread.ofPlatform().unstarted(this::advance);
     private volatile boolean over;
-    private volatile @Nullable Throwable trouble;
+    private volatile @Nullable Throwable problem;
 
     /** Records in {@code holders} the interfaces that held the address, in order. */
     BackgroundNodes(List<String> holders) {
@@ -194,7 +194,7 @@ final class DeployedIT {
       thread.start();
     }
 
-    private void play() {
+    private void advance() {
       try {
         while (!over) {
           turn();
@@ -204,7 +204,7 @@ final class DeployedIT {
           }
         }
       } catch (Exception | AssertionError e) {
-        trouble = e;
+        problem = e;
       }
     }
 
@@ -216,7 +216,7 @@ final class DeployedIT {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      assertNull(trouble);
+      assertNull(problem);
     }
   }
 

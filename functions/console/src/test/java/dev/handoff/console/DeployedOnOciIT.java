@@ -149,10 +149,9 @@ final class DeployedOnOciIT {
   }
 
   /** Repeats a read-only command, because {@code status} fails while a beat is late. */
-  private void awaitOutput(String line, String words) {
+  private void awaitOutput(String line, String text) {
     site.await(
-        "'" + words + "' from " + line,
-        () -> handoff(line) == ExitCode.DONE && out.contains(words));
+        "'" + text + "' from " + line, () -> handoff(line) == ExitCode.DONE && out.contains(text));
   }
 
   private void done(String line) {
@@ -160,14 +159,14 @@ final class DeployedOnOciIT {
     assertEquals(ExitCode.DONE, code, () -> line + ": " + out + err + "\n" + site.logs());
   }
 
-  private int handoff(String words) {
-    StringWriter told = new StringWriter();
+  private int handoff(String text) {
+    StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
     CommandLine line = Handoff.commandLine(environment);
-    line.setOut(new PrintWriter(told, true));
+    line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
-    int code = line.execute((words + " --cloud oci").split(" ", -1));
-    out = told.toString();
+    int code = line.execute((text + " --cloud oci").split(" ", -1));
+    out = reported.toString();
     err = wrong.toString();
     return code;
   }

@@ -199,13 +199,13 @@ final class DeployedTest {
     "500, ServiceException, Lambda failed, it is not known whether the command took effect"
   })
   void whatLambdaSaysIsToldWithWhetherAnythingChanged(
-      int status, String type, String words, String effect) {
+      int status, String type, String text, String effect) {
     world.front.function(call ->
         call.answers(status, Map.of("x-amzn-ErrorType", type), "{\"Message\": \"so it is\"}"));
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
 
-    assertTrue(world.err().contains(words), world.err());
+    assertTrue(world.err().contains(text), world.err());
     assertTrue(world.err().contains(effect), world.err());
     assertTrue(world.err().contains("so it is [status " + status + "]"), world.err());
     assertEquals(status == 429 ? 4 : 1, world.front.invoked().size());

@@ -12,7 +12,7 @@ import dev.handoff.console.installation.AwsFront;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import java.nio.file.Path;
@@ -51,10 +51,10 @@ final class DoctorTest {
 
   /** The function is invoked between the two beat readings. */
   private void meanwhile(Runnable beats, Permission... permissions) {
-    DoctorReport checkup = new DoctorReport("", Map.of("web", List.of(permissions)), Map.of());
+    DoctorReport selfTest = new DoctorReport("", Map.of("web", List.of(permissions)), Map.of());
     world.front.function(call -> {
       beats.run();
-      return call.returns(Json.write(checkup));
+      return call.returns(Json.write(selfTest));
     });
   }
 
@@ -63,49 +63,49 @@ final class DoctorTest {
     n2.beat(false);
   }
 
-  private static Permission associate(Ruling ruling) {
+  private static Permission associate(Decision result) {
     return new Permission(
         "AssociateAddress",
         "eipalloc-1 and eni-1 of n1",
-        ruling,
-        ruling == Ruling.PERMITTED ? "" : "so says EC2");
+        result,
+        result == Decision.PERMITTED ? "" : "so says EC2");
   }
 
   @Test
   void deniedReadIsNotAFailure() {
-    meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), () -> world.out() + world.err());
 
-    says("ok    credentials  you are " + AwsFront.CALLER);
-    says("its stream is on");
-    says("warn  function     you are not allowed to read it");
-    says("EC2 permits the function all 1 calls");
-    says("warn  network      web: cannot read the spec's resources from EC2");
-    says("1 confirmed subscription");
-    says("ok    beats        web: n1 beats");
-    says("ok    beats        web: n2 beats");
-    says("ok    schedule");
+    prints("ok    credentials  you are " + AwsFront.CALLER);
+    prints("its stream is on");
+    prints("warn  function     you are not allowed to read it");
+    prints("EC2 permits the function all 1 calls");
+    prints("warn  network      web: cannot read the spec's resources from EC2");
+    prints("1 confirmed subscription");
+    prints("ok    beats        web: n1 beats");
+    prints("ok    beats        web: n2 beats");
+    prints("ok    schedule");
     assertEquals("{\"doctor\": {}}", world.front.invoked().getFirst().event());
   }
 
   @Test
   void failurePrintsFixAndExitsWith1() {
     world.front.leaveSubscriptionPending();
-    meanwhile(() -> n1.beat(false), associate(Ruling.REFUSED));
+    meanwhile(() -> n1.beat(false), associate(Decision.REFUSED));
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
 
-    says("fail  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 is refused");
-    says("fix: tag the resources to move with handoff = " + world.tables);
-    says("fail  topic        nobody has confirmed");
-    says("fail  beats        web: n2 has not sent a beat");
+    prints("fail  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 is refused");
+    prints("fix: tag the resources to move with handoff = " + world.tables);
+    prints("fail  topic        nobody has confirmed");
+    prints("fail  beats        web: n2 has not sent a beat");
     assertFalse(world.out().contains("fail  beats        web: n1"), world.out());
   }
 
   @Test
   void checksFunctionAndStreamConfiguration() {
-    meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
     world.front.describes(
         "functions/" + world.tables + "/configuration?Qualifier=live",
         "{\"State\": \"Active\", \"Timeout\": 3}");
@@ -119,16 +119,16 @@ final class DoctorTest {
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
 
-    says("warn  function     its timeout is 3 s");
-    says("fail  stream       the event source is Disabled");
+    prints("warn  function     its timeout is 3 s");
+    prints("fail  stream       the event source is Disabled");
   }
 
   @Test
   void untestedPermissionIsNotADenial() {
-    meanwhile(this::bothBeat, associate(Ruling.UNCLEAR));
+    meanwhile(this::bothBeat, associate(Decision.UNCLEAR));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
-    says(
+    prints(
         "warn  permissions  web: AssociateAddress on eipalloc-1 and eni-1 of n1 could not be tried");
   }
 
@@ -136,23 +136,23 @@ final class DoctorTest {
   void aRefusedReleaseIsAWarningBecauseFailoversDoNotNeedIt() {
     meanwhile(
         this::bothBeat,
-        new Permission("DisassociateAddress", "eipalloc-1", Ruling.RELEASE_REFUSED, "refused"));
+        new Permission("DisassociateAddress", "eipalloc-1", Decision.RELEASE_REFUSED, "refused"));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
-    says("warn  permissions  web: DisassociateAddress on eipalloc-1 is refused to the function;");
+    prints("warn  permissions  web: DisassociateAddress on eipalloc-1 is refused to the function;");
   }
 
   @Test
   void callsWithoutADryRunAreReportedInOneLine() {
     meanwhile(
         this::bothBeat,
-        associate(Ruling.PERMITTED),
-        new Permission("AssignPrivateIpAddresses", "10.0.0.9", Ruling.NOT_TRIED, "no dry run"),
-        new Permission("UnassignPrivateIpAddresses", "10.0.0.9", Ruling.NOT_TRIED, "no dry run"));
+        associate(Decision.PERMITTED),
+        new Permission("AssignPrivateIpAddresses", "10.0.0.9", Decision.NOT_TRIED, "no dry run"),
+        new Permission("UnassignPrivateIpAddresses", "10.0.0.9", Decision.NOT_TRIED, "no dry run"));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
-    says("ok    permissions  web: EC2 permits the function all 1 calls that could be tried");
-    says(
+    prints("ok    permissions  web: EC2 permits the function all 1 calls that could be tried");
+    prints(
         "warn  permissions  web: not known whether EC2 permits AssignPrivateIpAddresses,"
             + " UnassignPrivateIpAddresses on 10.0.0.9: no dry run");
   }
@@ -168,8 +168,8 @@ final class DoctorTest {
     });
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor"), world::err);
-    says("out of memory");
-    says("/aws/lambda/" + world.tables);
+    prints("out of memory");
+    prints("/aws/lambda/" + world.tables);
   }
 
   @Test
@@ -181,12 +181,12 @@ final class DoctorTest {
     });
 
     assertEquals(ExitCode.DONE, world.handoff("doctor"), world::out);
-    says("warn  permissions  the function's permissions were not checked");
+    prints("warn  permissions  the function's permissions were not checked");
   }
 
   @Test
   void printsChecksAndResultAsJsonLines() {
-    meanwhile(() -> n1.beat(false), associate(Ruling.PERMITTED));
+    meanwhile(() -> n1.beat(false), associate(Decision.PERMITTED));
 
     assertEquals(ExitCode.FAILED, world.handoff("doctor", "--json"), world::err);
 
@@ -208,7 +208,7 @@ final class DoctorTest {
   @Test
   void checksOnlyTheNamedCluster() {
     world.addCluster(Samples.spec("mail", 2));
-    meanwhile(this::bothBeat, associate(Ruling.PERMITTED));
+    meanwhile(this::bothBeat, associate(Decision.PERMITTED));
 
     assertEquals(ExitCode.DONE, world.handoff("doctor", "--cluster", "web"), world::out);
     assertFalse(world.out().contains("mail:"), world.out());
@@ -220,7 +220,7 @@ final class DoctorTest {
     assertTrue(world.err().contains("--stack NAME"), world.err());
   }
 
-  private void says(String words) {
+  private void prints(String words) {
     assertTrue(world.out().contains(words), () -> words + " is not in:\n" + world.out());
   }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init") // set before each test
 final class DrillInLabTest {
 
-  private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
+  private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;
   private static final Place NODE_A = new Place.AtNode("node-a");
   private static final Place NODE_B = new Place.AtNode("node-b");
 
@@ -64,7 +64,7 @@ final class DrillInLabTest {
     terminal.assertOutput("moved    node-b -> node-a; its addresses arrived after ");
     assertEquals(2, terminal.out().lines().filter(DrillInLabTest::reportsDowntime).count());
     terminal.assertOutput("done     web is on node-a again");
-    assertEquals(NODE_A, stage().place("address"));
+    assertEquals(NODE_A, target().place("address"));
     String html = Files.readString(report);
     for (String words : new String[] {"quickstart", "web", "node-a", "node-b", "move web node-b"}) {
       assertTrue(html.contains(words), () -> words + " is not in the report");
@@ -86,7 +86,7 @@ final class DrillInLabTest {
     terminal.done("drill httpd node-b");
 
     terminal.assertOutput("done     web stays on node-b for 10 minutes; then, or after");
-    assertEquals(NODE_B, stage().place("address"));
+    assertEquals(NODE_B, target().place("address"));
     terminal.awaitOutput("status", "undo: handoff clear web node-b");
   }
 
@@ -133,12 +133,12 @@ final class DrillInLabTest {
   }
 
   private void assertNothingHasMoved() {
-    assertEquals(NODE_A, stage().place("address"));
+    assertEquals(NODE_A, target().place("address"));
     terminal.done("history --kind operator-acted");
     assertFalse(terminal.out().contains("move web"), terminal.out());
   }
 
-  private ScenarioTarget stage() {
+  private ScenarioTarget target() {
     return new LabTarget(session.lab());
   }
 }

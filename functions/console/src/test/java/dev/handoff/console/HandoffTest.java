@@ -164,9 +164,9 @@ final class HandoffTest {
         "replay --journal journal.jsonl --spec new.yaml --silence perhaps"
       })
   void wrongUsageIsExitCode2(String line) {
-    String[] words = line.isEmpty() ? new String[0] : line.split(" ", -1);
+    String[] args = line.isEmpty() ? new String[0] : line.split(" ", -1);
 
-    assertEquals(ExitCode.BAD_INPUT, run(words), line);
+    assertEquals(ExitCode.BAD_INPUT, run(args), line);
     assertFalse(err.toString().isBlank());
   }
 
@@ -177,17 +177,17 @@ final class HandoffTest {
     assertTrue(err.toString().contains("no lab runs at http://127.0.0.1:1"), err.toString());
   }
 
-  private String refused(String... words) {
+  private String refused(String... args) {
     err.getBuffer().setLength(0);
-    assertEquals(ExitCode.BAD_INPUT, run(words), err::toString);
+    assertEquals(ExitCode.BAD_INPUT, run(args), err::toString);
     return err.toString();
   }
 
-  private int run(String... words) {
+  private int run(String... args) {
     CommandLine line = Handoff.commandLine();
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
-    return line.execute(words);
+    return line.execute(args);
   }
 
   private Path write(String name, String text) throws IOException {

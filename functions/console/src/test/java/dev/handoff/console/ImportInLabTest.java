@@ -33,7 +33,7 @@ final class ImportInLabTest {
       LabRun run = new LabRun(home, "lab", "-");
 
       run.assertExitCode(ExitCode.DONE);
-      assertTrue(run.told().contains("is unreachable"), run.told());
+      assertTrue(run.reported().contains("is unreachable"), run.reported());
     } finally {
       System.setIn(former);
     }

@@ -62,8 +62,8 @@ final class InitOnAwsTest {
   void warnsBeforeAnElasticIpIsTakenOrReplaced() {
     InitRun run = init(PAIR + "--address elastic-ip --ip " + foreignIp);
 
-    run.assertSays("which is not a node");
-    run.assertSays("A node also has " + allocation);
+    run.assertPrints("which is not a node");
+    run.assertPrints("A node also has " + allocation);
   }
 
   @Test
@@ -79,7 +79,7 @@ final class InitOnAwsTest {
 
     assertEquals(
         new Address.Route("address", "192.168.9.9/32", List.of(table), true), run.address());
-    run.assertSays(
+    run.assertPrints(
         "--no-source-dest-check --network-interface-id " + nodes.getFirst().networkInterface());
   }
 
@@ -123,7 +123,7 @@ final class InitOnAwsTest {
 
     assertEquals(
         nodes.getLast().networkInterface(), run.spec().nodes().getLast().networkInterface());
-    run.assertSays(run.address().displayName() + " (" + foreignIp + ")");
+    run.assertPrints(run.address().displayName() + " (" + foreignIp + ")");
     assertFalse(run.output().matches("(?si).*fill.in.*"), run::output);
   }
 

@@ -81,7 +81,7 @@ final class InitOnOciTest {
     InitRun run = init("--address route --ip 0.0.0.0/0 --route-table " + table);
 
     assertEquals(new Address.Route("address", "0.0.0.0/0", List.of(table)), run.address());
-    run.assertSays("--vnic-id " + vnic);
+    run.assertPrints("--vnic-id " + vnic);
     assertFalse(run.output().contains("check of node b"), run::output);
   }
 

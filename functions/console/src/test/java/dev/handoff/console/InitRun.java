@@ -56,13 +56,13 @@ record InitRun(int code, String output, Path folder) {
     return spec().addresses().findFirst().orElseThrow();
   }
 
-  void assertSays(String words) {
+  void assertPrints(String words) {
     assertTrue(output.contains(words), output);
   }
 
   void assertFails(int expected, String words) {
     assertEquals(expected, code, output);
-    assertSays(words);
+    assertPrints(words);
     assertFalse(Files.exists(folder.resolve("cluster.yaml")));
   }
 }

@@ -31,16 +31,16 @@ final class LabCommandTest {
 
     run.assertExitCode(ExitCode.DONE);
     LabRun.assertNoProcessIsLeft();
-    List<JsonObject> events = events(run.told());
-    assertEquals(3, events.stream().filter(event -> is(event, "gap")).count(), run::told);
+    List<JsonObject> events = events(run.reported());
+    assertEquals(3, events.stream().filter(event -> is(event, "gap")).count(), run::reported);
     List<String> owners =
         events.stream()
             .filter(event -> is(event, "owner-changed"))
             .map(event -> event.get("to").getAsString())
             .toList();
-    assertEquals(List.of("node-a", "node-b", "node-a"), owners, run::told);
+    assertEquals(List.of("node-a", "node-b", "node-a"), owners, run::reported);
     JsonObject last = events.getLast();
-    assertTrue(is(last, "result") && last.get("ok").getAsBoolean(), run::told);
+    assertTrue(is(last, "result") && last.get("ok").getAsBoolean(), run::reported);
   }
 
   @Test
@@ -51,7 +51,7 @@ final class LabCommandTest {
       LabRun run = new LabRun(directory, "lab", QUICKSTART + "/cluster.yaml", "--dashboard", port);
 
       run.assertExitCode(ExitCode.UNREACHABLE);
-      assertTrue(run.told().contains("port " + port + " of 127.0.0.1"), run::told);
+      assertTrue(run.reported().contains("port " + port + " of 127.0.0.1"), run::reported);
     }
     LabRun.assertNoProcessIsLeft();
     assertEquals(List.of(), LabFile.running(directory.resolve(".handoff").resolve("labs")));
@@ -107,9 +107,9 @@ final class LabCommandTest {
 
     run.assertExitCode(ExitCode.FAILED);
     LabRun.assertNoProcessIsLeft();
-    assertTrue(run.told().contains("web is active on node-a"), run::told);
-    assertTrue(run.told().contains("scenario.yaml:4:5"), run::told);
-    assertFalse(run.told().contains("kill httpd"), run::told);
+    assertTrue(run.reported().contains("web is active on node-a"), run::reported);
+    assertTrue(run.reported().contains("scenario.yaml:4:5"), run::reported);
+    assertFalse(run.reported().contains("kill httpd"), run::reported);
   }
 
   private LabRun played(String steps) throws IOException {

@@ -72,7 +72,7 @@ final class LabOnAwsTest {
   @Test
   void anElasticIpMoves() throws IOException {
     try (Ec2Fixture world = new Ec2Fixture(server)) {
-      play(world, "{type: elastic-ip, allocation: %s}".formatted(world.allocation));
+      advance(world, "{type: elastic-ip, allocation: %s}".formatted(world.allocation));
 
       assertEquals(
           second(world).networkInterface(),
@@ -85,7 +85,8 @@ final class LabOnAwsTest {
   @Test
   void aRouteMovesInTwoTables() throws IOException {
     try (Ec2Fixture world = new Ec2Fixture(server)) {
-      play(world, "{type: route, destination: 192.168.1.1/32, tables: %s}".formatted(world.tables));
+      advance(
+          world, "{type: route, destination: 192.168.1.1/32, tables: %s}".formatted(world.tables));
 
       for (String table : world.tables) {
         Xml route =
@@ -105,7 +106,7 @@ final class LabOnAwsTest {
   void aPrivateIpMoves() throws IOException {
     try (Ec2Fixture world = new Ec2Fixture(server)) {
       String address = world.privateIp().address();
-      play(world, "{type: private-ip, address: %s}".formatted(address));
+      advance(world, "{type: private-ip, address: %s}".formatted(address));
 
       List<Xml> addresses =
           items(
@@ -121,7 +122,7 @@ final class LabOnAwsTest {
     }
   }
 
-  private void play(Ec2Fixture world, String address) throws IOException {
+  private void advance(Ec2Fixture world, String address) throws IOException {
     try (SubscribedQueue queue = new SubscribedQueue(server)) {
       NodeSpec first = world.spec.nodes().getFirst();
       String spec =

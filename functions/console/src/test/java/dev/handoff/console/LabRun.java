@@ -16,7 +16,10 @@ final class LabRun {
   /** The folder with the examples. */
   static final Path EXAMPLES = Path.of("..", "..", "infra", "examples").toAbsolutePath();
 
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Path TOLERANT_QUICKSTART =
+      Path.of("src/test/resources/dev/handoff/console/tolerant-quickstart.yaml").toAbsolutePath();
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final StringWriter out = new StringWriter();
   private final int exitCode;
@@ -34,17 +37,17 @@ final class LabRun {
     }
   }
 
-  String told() {
+  String reported() {
     return out.toString();
   }
 
   void assertExitCode(int expected) {
-    assertEquals(expected, exitCode, this::told);
+    assertEquals(expected, exitCode, this::reported);
   }
 
   /** Asserts that all of the lab's processes exit. */
   static void assertNoProcessIsLeft() {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     List<String> left = started();
     while (!left.isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());

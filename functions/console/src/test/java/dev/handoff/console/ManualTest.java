@@ -32,13 +32,13 @@ final class ManualTest {
     return Handoff.commandLine(Map.of()).getSubcommands().keySet().stream();
   }
 
-  private static String run(String... words) {
+  private static String run(String... args) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine line = Handoff.commandLine(Map.of());
     line.setOut(new PrintWriter(out));
     line.setErr(new PrintWriter(err));
-    assertEquals(ExitCode.DONE, line.execute(words), err::toString);
+    assertEquals(ExitCode.DONE, line.execute(args), err::toString);
     return out.toString();
   }
 
@@ -73,9 +73,10 @@ final class ManualTest {
         Files.isExecutable(Path.of("/usr/bin/groff")), "no groff here: the pages go unchecked");
     Path page = Files.writeString(folder.resolve(command + ".1"), run("man", command));
 
-    List<String> said = output("/usr/bin/groff", "-man", "-ww", "-Tascii", "-z", page.toString());
+    List<String> printed =
+        output("/usr/bin/groff", "-man", "-ww", "-Tascii", "-z", page.toString());
 
-    assertEquals(List.of(), said);
+    assertEquals(List.of(), printed);
   }
 
   @ParameterizedTest
@@ -91,8 +92,8 @@ final class ManualTest {
     Assumptions.assumeTrue(
         Files.isExecutable(Path.of("/bin/bash")), "no bash here: completion goes unchecked");
     Path script = Files.writeString(folder.resolve("completion"), run("completion"));
-    String words = "handoff " + typed;
-    int last = words.split(" ", -1).length - 1;
+    String args = "handoff " + typed;
+    int last = args.split(" ", -1).length - 1;
 
     List<String> replies =
         output(
@@ -104,7 +105,7 @@ final class ManualTest {
             _complete_handoff
             printf '%%s\\n' "${COMPREPLY[@]}"
             """
-                .formatted(script, words, last, words));
+                .formatted(script, args, last, args));
 
     assertTrue(replies.stream().map(String::strip).anyMatch(whole::equals), replies::toString);
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests each operator command and its output against a running lab. */
 final class OperateTest {
 
-  private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
+  private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;
 
   @TempDir private Path home = Path.of("");
   private final Terminal terminal = new Terminal();
@@ -75,9 +75,9 @@ final class OperateTest {
     terminal.assertOutput("2 moves and bans of web cleared");
   }
 
-  private void failures(ScenarioTarget stage) throws ScenarioTarget.ActionFailed {
+  private void failures(ScenarioTarget target) throws ScenarioTarget.ActionFailed {
     terminal.awaitHealthyOn("node-b");
-    stage.perform(new ScenarioStep.Kill("node-b", "httpd"));
+    target.perform(new ScenarioStep.Kill("node-b", "httpd"));
     terminal.await(() -> failCount("node-b") == 1);
     terminal.done("failcount httpd node-b");
     terminal.assertOutput("httpd on node-b: 1 of 2, last at ");
@@ -134,13 +134,13 @@ final class OperateTest {
     terminal.awaitOutput("status", "sleeper running on");
   }
 
-  private void destroys(ScenarioTarget stage) {
+  private void destroys(ScenarioTarget target) {
     assertEquals(ExitCode.BAD_INPUT, terminal.run("destroy", "--addresses", "release"));
     terminal.done("destroy --addresses release --yes");
     // While the services stop, the cluster still exists, and its status is DOWN.
     terminal.await(() -> terminal.run("status") == ExitCode.FAILED && terminal.out().isEmpty());
     terminal.assertError("there is no cluster quickstart any more");
-    assertEquals(new Place.Nowhere(), stage.place("address"));
+    assertEquals(new Place.Nowhere(), target.place("address"));
     terminal.done("destroy --addresses release --yes");
     terminal.assertOutput("already destroyed");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Exports and replays the history of a real lab. */
 final class ReplayInLabTest {
 
-  private static final Path SPEC = LabRun.EXAMPLES.resolve("quickstart").resolve("cluster.yaml");
+  private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;
 
   @TempDir private Path home = Path.of("");
   private final Terminal terminal = new Terminal();
@@ -60,11 +60,11 @@ final class ReplayInLabTest {
     LabSession.Settings settings =
         new LabSession.Settings(Set.of(), Duration.ofSeconds(1), null, null);
     try (LabSession session = LabSession.start(spec, settings, new OperateTest.SilentListener())) {
-      ScenarioTarget stage = new LabTarget(session.lab());
+      ScenarioTarget target = new LabTarget(session.lab());
       terminal.awaitHealthyOn("node-a");
-      stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
+      target.perform(new ScenarioStep.Kill("node-a", "httpd"));
       terminal.awaitOutput("history --kind resource-recovered", "httpd");
-      stage.perform(new ScenarioStep.Kill("node-a", "httpd"));
+      target.perform(new ScenarioStep.Kill("node-a", "httpd"));
       terminal.await(() -> terminal.isActive("node-b"));
       terminal.awaitOutput("history --kind owner-changed", "web runs on node-b");
       terminal.done("history --json --limit 1000");

@@ -22,7 +22,7 @@ final class ServedInVirtualTimeTest {
   @ParameterizedTest
   @MethodSource("dev.handoff.controller.SimulatedCluster#faults")
   void statusAndThePageAgreeWithAClient(String row) {
-    SimulatedCluster.play(row, this::observer);
+    SimulatedCluster.advance(row, this::observer);
     assertTrue(looks > 240);
   }
 

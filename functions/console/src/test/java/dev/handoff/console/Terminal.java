@@ -14,20 +14,20 @@ import picocli.CommandLine;
 /** Runs operator commands against a lab and captures their output. */
 final class Terminal {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private String out = "";
   private String err = "";
 
   /** Runs {@code handoff} and returns its exit code. */
-  int run(String... words) {
-    StringWriter told = new StringWriter();
+  int run(String... args) {
+    StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
     CommandLine line = Handoff.commandLine();
-    line.setOut(new PrintWriter(told, true));
+    line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
-    int code = line.execute(words);
-    out = told.toString();
+    int code = line.execute(args);
+    out = reported.toString();
     err = wrong.toString();
     return code;
   }
@@ -38,13 +38,13 @@ final class Terminal {
   }
 
   /** Asserts on the last command's output. */
-  void assertOutput(String words) {
-    assertTrue(out.contains(words), () -> words + " is not in:\n" + out);
+  void assertOutput(String args) {
+    assertTrue(out.contains(args), () -> args + " is not in:\n" + out);
   }
 
   /** Asserts on the last command's error output. */
-  void assertError(String words) {
-    assertTrue(err.contains(words), () -> words + " is not in:\n" + err);
+  void assertError(String args) {
+    assertTrue(err.contains(args), () -> args + " is not in:\n" + err);
   }
 
   /**
@@ -52,9 +52,9 @@ final class Terminal {
    * single run is not enough: {@code status} fails while a beat is late, and the journal is written
    * after the record.
    */
-  void awaitOutput(String line, String words) {
+  void awaitOutput(String line, String args) {
     await(() ->
-        run(line.split(" ", -1)) == ExitCode.DONE && out.replaceAll(" +", " ").contains(words));
+        run(line.split(" ", -1)) == ExitCode.DONE && out.replaceAll(" +", " ").contains(args));
   }
 
   /** Waits until this node serves and another node can take over. */
@@ -67,7 +67,7 @@ final class Terminal {
   }
 
   void await(BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       assertTrue(System.nanoTime() < end, () -> "timed out; last output:\n" + out + err);
       LockSupport.parkNanos(Duration.ofMillis(100).toNanos());

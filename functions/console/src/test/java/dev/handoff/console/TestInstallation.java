@@ -103,23 +103,23 @@ final class TestInstallation implements AutoCloseable {
   }
 
   /** Runs {@code handoff} with the deployment's file. */
-  int handoff(String... words) {
-    String[] all = new String[words.length + 2];
-    System.arraycopy(words, 0, all, 0, words.length);
-    all[words.length] = "--deployment";
-    all[words.length + 1] = file.toString();
+  int handoff(String... args) {
+    String[] all = new String[args.length + 2];
+    System.arraycopy(args, 0, all, 0, args.length);
+    all[args.length] = "--deployment";
+    all[args.length + 1] = file.toString();
     return run(all);
   }
 
   /** Runs {@code handoff} with exactly these arguments. */
-  int run(String... words) {
-    StringWriter told = new StringWriter();
+  int run(String... args) {
+    StringWriter reported = new StringWriter();
     StringWriter wrong = new StringWriter();
     CommandLine line = Handoff.commandLine(environment);
-    line.setOut(new PrintWriter(told, true));
+    line.setOut(new PrintWriter(reported, true));
     line.setErr(new PrintWriter(wrong, true));
-    int code = line.execute(words);
-    out = told.toString();
+    int code = line.execute(args);
+    out = reported.toString();
     err = wrong.toString();
     if ((out + err).contains(SECRET)) {
       throw new AssertionError("the secret key was printed:\n" + out + err);

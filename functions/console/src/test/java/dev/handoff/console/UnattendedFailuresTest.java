@@ -14,7 +14,7 @@ final class UnattendedFailuresTest {
 
   @Test
   void parkedGroupStillFailsOver() throws IOException {
-    play(
+    advance(
         "limits: {max-moves: 1}",
         "",
         """
@@ -29,7 +29,7 @@ final class UnattendedFailuresTest {
 
   @Test
   void groupReturnsAfterASharedDependencyDoes() throws IOException {
-    play(
+    advance(
         "defaults: {failure-timeout: 15s}",
         "",
         """
@@ -44,7 +44,7 @@ final class UnattendedFailuresTest {
 
   @Test
   void shortFailureOfTheHealthPageIsTolerated() throws IOException {
-    play(
+    advance(
         "",
         ", fall: 10",
         """
@@ -58,7 +58,7 @@ final class UnattendedFailuresTest {
 
   @Test
   void failureInMaintenanceIsReportedAndFixedAtItsEnd() throws IOException {
-    play(
+    advance(
         "",
         "",
         """
@@ -69,7 +69,7 @@ final class UnattendedFailuresTest {
         """);
   }
 
-  private void play(String settings, String monitor, String steps) throws IOException {
+  private void advance(String settings, String monitor, String steps) throws IOException {
     Files.writeString(
         directory.resolve("cluster.yaml"),
         """

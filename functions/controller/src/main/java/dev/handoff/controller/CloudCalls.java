@@ -36,7 +36,7 @@ final class CloudCalls {
 
   private final Ports ports;
   private final Trigger trigger;
-  private final List<String> troubles;
+  private final List<String> problems;
   private final Map<String, Place> places = new HashMap<>();
   private final Map<String, Moved> results = new HashMap<>();
   private final Map<String, Moved> releases = new HashMap<>();
@@ -44,10 +44,10 @@ final class CloudCalls {
   private final Map<String, Claim> claims = new HashMap<>();
   private boolean locatedAll;
 
-  CloudCalls(Ports ports, Trigger trigger, List<String> troubles) {
+  CloudCalls(Ports ports, Trigger trigger, List<String> problems) {
     this.ports = ports;
     this.trigger = trigger;
-    this.troubles = troubles;
+    this.problems = problems;
   }
 
   /**
@@ -135,8 +135,8 @@ final class CloudCalls {
       into.put(result.address().name(), result);
       places.remove(result.address().name());
       switch (result) {
-        case Moved.Refused refused -> troubles.add(prefix + refused.detail());
-        case Moved.Unknown unknown -> troubles.add(prefix + unknown.detail());
+        case Moved.Refused refused -> problems.add(prefix + refused.detail());
+        case Moved.Unknown unknown -> problems.add(prefix + unknown.detail());
         case Moved.Accepted _, Moved.NotCurrent _ -> {}
       }
     }

@@ -49,7 +49,7 @@ final class EvaluationRun {
 
   private final Map<String, NodeReading> firstLook = new HashMap<>();
   private final CloudCalls cloud;
-  private final List<String> troubles = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
 
   /** When the first read ended. Silence is measured from then to the start of the latest read. */
   private long firstReadAt;
@@ -67,10 +67,10 @@ final class EvaluationRun {
     this.ports = ports;
     this.cluster = cluster;
     this.trigger = trigger;
-    this.relay = new OutboxRelay(ports, troubles);
-    this.orders = new OrderSender(ports.channel(), plans, troubles);
-    this.flush = new OutboxFlush(ports, cluster, relay, troubles);
-    this.cloud = new CloudCalls(ports, trigger, troubles);
+    this.relay = new OutboxRelay(ports, problems);
+    this.orders = new OrderSender(ports.channel(), plans, problems);
+    this.flush = new OutboxFlush(ports, cluster, relay, problems);
+    this.cloud = new CloudCalls(ports, trigger, problems);
     this.start = ports.time().nanos();
   }
 
@@ -130,7 +130,7 @@ final class EvaluationRun {
       Losses losses = ports.fleet().noteLoss(cluster, ports.time().now(), Controller.LOSS_WINDOW);
       return Controller.decide(snapshot.with(losses));
     } catch (CloudUnavailable e) {
-      troubles.add("cannot check node losses in other clusters: " + e.getMessage());
+      problems.add("cannot check node losses in other clusters: " + e.getMessage());
       return decision;
     }
   }
@@ -174,7 +174,7 @@ final class EvaluationRun {
 
   private boolean needsAnotherRound(ClusterRecord record, Decision decision) {
     if (++rounds >= MAX_ROUNDS) {
-      troubles.add("stopped after " + rounds + " rounds, last " + decision.steps());
+      problems.add("stopped after " + rounds + " rounds, last " + decision.steps());
       return false;
     }
     Duration spent = Duration.ofNanos(ports.time().nanos() - start);

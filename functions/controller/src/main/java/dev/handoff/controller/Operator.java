@@ -2,8 +2,8 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Admission;
+import dev.handoff.controller.operation.OperationResult;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.controller.operation.Ruling;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
@@ -113,9 +113,10 @@ public final class Operator {
   private @Nullable Reply applyCommand(
       String cluster, Reading.Found found, OperatorCommand command, @Nullable String by) {
     return switch (Operations.rule(evidence(found.record()), command, by)) {
-      case Ruling.Refused refused -> new Reply.Refused(refused.why());
-      case Ruling.Unchanged already -> replyToDuplicate(cluster, found.record(), already.message());
-      case Ruling.Granted(ClusterRecord next, String message) -> {
+      case OperationResult.Refused refused -> new Reply.Refused(refused.why());
+      case OperationResult.Unchanged already ->
+          replyToDuplicate(cluster, found.record(), already.message());
+      case OperationResult.Granted(ClusterRecord next, String message) -> {
         Commit commit = ports.store().commit(cluster, found.version(), next);
         Reply reply =
             commit instanceof Commit.Conflict ? null : replyToCommit(cluster, commit, message);

@@ -23,15 +23,15 @@ final class OrderSender {
 
   private final NodeChannel channel;
   private final PlanCache plans;
-  private final List<String> troubles;
+  private final List<String> problems;
 
   /** The version of the plan that this evaluation published last, by node. */
   private final Map<String, String> published = new HashMap<>();
 
-  OrderSender(NodeChannel channel, PlanCache plans, List<String> troubles) {
+  OrderSender(NodeChannel channel, PlanCache plans, List<String> problems) {
     this.channel = channel;
     this.plans = plans;
-    this.troubles = troubles;
+    this.problems = problems;
   }
 
   /**
@@ -96,7 +96,7 @@ final class OrderSender {
 
   private boolean succeeded(NodeSpec node, Sent result) {
     if (result instanceof Sent.Failed failed) {
-      troubles.add("orders of " + node.name() + ": " + failed.detail());
+      problems.add("orders of " + node.name() + ": " + failed.detail());
     }
     return result instanceof Sent.Done;
   }

@@ -19,13 +19,13 @@ final class OutboxFlush {
   private final Ports ports;
   private final String cluster;
   private final OutboxRelay relay;
-  private final List<String> troubles;
+  private final List<String> problems;
 
-  OutboxFlush(Ports ports, String cluster, OutboxRelay relay, List<String> troubles) {
+  OutboxFlush(Ports ports, String cluster, OutboxRelay relay, List<String> problems) {
     this.ports = ports;
     this.cluster = cluster;
     this.relay = relay;
-    this.troubles = troubles;
+    this.problems = problems;
   }
 
   /**
@@ -33,7 +33,7 @@ final class OutboxFlush {
    * the cluster on hold with an alert. If even that does not fit, only the outcome reports it.
    */
   Outcome holdAsTooLarge(Reading.Found found, String detail) {
-    troubles.add(detail);
+    problems.add(detail);
     relay.deliver(found.record());
     ClusterRecord next = found.record().delivered(relay.delivered());
     if (!(next.hold() instanceof Hold.RecordTooLarge)) {
@@ -47,7 +47,7 @@ final class OutboxFlush {
       ClusterRecord cleared = next.delivered(relay.delivered());
       if (!cleared.equals(next)
           && !(ports.store().commit(cluster, version, cleared) instanceof Commit.Committed)) {
-        troubles.add("outbox not cleared: its entries will be delivered again");
+        problems.add("outbox not cleared: its entries will be delivered again");
       }
     }
     return new Outcome.TooLarge(detail);
@@ -76,11 +76,11 @@ final class OutboxFlush {
               : evaluated(cleared, decision);
         }
         case Commit.TooLarge tooLarge -> {
-          troubles.add("outbox not cleared: " + tooLarge.detail());
+          problems.add("outbox not cleared: " + tooLarge.detail());
           return evaluated(current, decision);
         }
         case Commit.Unknown unknown -> {
-          troubles.add("outbox not cleared: " + unknown.detail());
+          problems.add("outbox not cleared: " + unknown.detail());
           return evaluated(current, decision);
         }
         case Commit.Conflict _ -> {
@@ -110,7 +110,7 @@ final class OutboxFlush {
     boolean incomplete = false;
     for (NodeSpec node : record.spec().nodes()) {
       if (ports.channel().forget(record.spec(), node) instanceof Sent.Failed failed) {
-        troubles.add("node " + node.name() + " is not removed yet: " + failed.detail());
+        problems.add("node " + node.name() + " is not removed yet: " + failed.detail());
         incomplete = true;
       }
     }
@@ -121,14 +121,14 @@ final class OutboxFlush {
           return new Outcome.Destroyed(cluster, deletion.policy());
         }
         case Commit.Conflict _ -> {}
-        case Commit.TooLarge tooLarge -> troubles.add("record not removed: " + tooLarge.detail());
-        case Commit.Unknown unknown -> troubles.add("record not removed: " + unknown.detail());
+        case Commit.TooLarge tooLarge -> problems.add("record not removed: " + tooLarge.detail());
+        case Commit.Unknown unknown -> problems.add("record not removed: " + unknown.detail());
       }
     }
     return evaluated(record, decision);
   }
 
   private Outcome evaluated(ClusterRecord record, Decision decision) {
-    return new Outcome.Evaluated(record, decision, troubles, relay.service(record));
+    return new Outcome.Evaluated(record, decision, problems, relay.service(record));
   }
 }

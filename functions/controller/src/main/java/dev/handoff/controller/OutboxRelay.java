@@ -35,7 +35,7 @@ final class OutboxRelay {
   private static final int MAX_UNANSWERED = 3;
 
   private final Ports ports;
-  private final List<String> troubles;
+  private final List<String> problems;
   private final Set<String> delivered = new HashSet<>();
 
   /** Each entry gets one attempt. The next evaluation retries: this one has more urgent work. */
@@ -46,9 +46,9 @@ final class OutboxRelay {
 
   private @Nullable Snapshot seen;
 
-  OutboxRelay(Ports ports, List<String> troubles) {
+  OutboxRelay(Ports ports, List<String> problems) {
     this.ports = ports;
-    this.troubles = troubles;
+    this.problems = problems;
   }
 
   /**
@@ -81,7 +81,7 @@ final class OutboxRelay {
     try {
       ports.journal().append(pending);
     } catch (CloudUnavailable e) {
-      troubles.add("journal: " + e.getMessage());
+      problems.add("journal: " + e.getMessage());
       return;
     }
     int waiting = record.outbox().size();
@@ -109,11 +109,11 @@ final class OutboxRelay {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {
         unanswered++;
-        troubles.add("alert " + entry.id() + ": " + failed.detail());
+        problems.add("alert " + entry.id() + ": " + failed.detail());
         yield waiting > MAX_FAILED;
       }
       case Delivery.Refused refused -> {
-        troubles.add("alert " + entry.id() + " refused: " + refused.detail());
+        problems.add("alert " + entry.id() + " refused: " + refused.detail());
         // No evaluation retries once the cluster is removed.
         boolean last = record.deletion() != null && record.deletion().done();
         yield last || waiting > MAX_REFUSED;

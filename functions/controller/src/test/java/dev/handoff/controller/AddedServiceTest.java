@@ -24,7 +24,7 @@ class AddedServiceTest {
   private static final ClusterSpec AFTER =
       Specs.twoNodes().resources(Specs.EIP, HTTPD, WORKER).spec();
 
-  private final TestCluster stage = TestCluster.serving(AFTER);
+  private final TestCluster cluster = TestCluster.serving(AFTER);
 
   @Test
   void ownersPlanOmitsTheServiceUntilTheOtherNodeReportsIt() {
@@ -35,20 +35,20 @@ class AddedServiceTest {
 
     answer();
     assertTrue(namesWorker("node-a"));
-    assertEquals(planOf("node-a").version(), stage.orders("node-a").planVersion());
+    assertEquals(planOf("node-a").version(), cluster.orders("node-a").planVersion());
   }
 
   @Test
   void applyWaitsForTheProbeAndPublishesBothPlans() {
-    stage.apply(BEFORE);
-    stage.play(2);
-    stage.node("node-b").takesOverThePlanIn(3);
-    stage.play(1);
+    cluster.apply(BEFORE);
+    cluster.advance(2);
+    cluster.node("node-b").takesOverThePlanIn(3);
+    cluster.advance(1);
 
-    stage.apply(AFTER);
+    cluster.apply(AFTER);
 
     assertTrue(namesWorker("node-a"));
-    assertEquals(planOf("node-a").version(), stage.orders("node-a").planVersion());
+    assertEquals(planOf("node-a").version(), cluster.orders("node-a").planVersion());
   }
 
   @Test
@@ -56,28 +56,28 @@ class AddedServiceTest {
     addWorkerWhileNodeBIsSlow();
 
     assertTrue(planOf("node-a").groups().getFirst().resource("httpd").isPresent());
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
   }
 
   @Test
   void newOwnersPlanOmitsTheServiceAndTheFormerOwnerStopsIt() {
     addWorkerWhileNodeBIsSlow();
-    stage.node("node-a").ignoresOrders(true);
+    cluster.node("node-a").ignoresOrders(true);
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
     assertTrue(namesWorker("node-a"));
-    stage.node("node-a").ignoresOrders(false);
-    stage.node("node-a").knowsNoPlan(true);
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
+    cluster.node("node-a").ignoresOrders(false);
+    cluster.node("node-a").knowsNoPlan(true);
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
     assertFalse(namesWorker("node-b"));
   }
 
   @Test
   void serviceOfTheFirstSpecIsManagedAtOnce() {
-    stage.operate(
+    cluster.operate(
         new OperatorCommand.Apply(Specs.twoNodes().resources(HTTPD, WORKER, Specs.EIP).spec()));
 
     assertTrue(namesWorker("node-a"));
@@ -85,22 +85,22 @@ class AddedServiceTest {
 
   @Test
   void addedServiceWaitsWhileItRunsOnAnotherNode() {
-    stage.apply(BEFORE);
-    stage.node("node-b").cannotStop("web");
-    stage.play(2);
+    cluster.apply(BEFORE);
+    cluster.node("node-b").cannotStop("web");
+    cluster.advance(2);
 
-    stage.apply(AFTER);
+    cluster.apply(AFTER);
 
     assertFalse(namesWorker("node-a"));
   }
 
   @Test
   void addedServiceWaitsForANodeThatShutDownWithItRunning() {
-    stage.apply(BEFORE);
-    stage.node("node-b").cannotStop("web");
-    stage.node("node-b").leaveEverythingRunning();
+    cluster.apply(BEFORE);
+    cluster.node("node-b").cannotStop("web");
+    cluster.node("node-b").leaveEverythingRunning();
 
-    stage.apply(AFTER);
+    cluster.apply(AFTER);
 
     assertFalse(namesWorker("node-a"));
   }
@@ -108,29 +108,29 @@ class AddedServiceTest {
   @Test
   void serviceFromAnotherGroupWaitsWhileItRunsOnAnotherNode() {
     Specs specs = Specs.twoNodes();
-    stage.apply(specs.beside(specs.group("jobs", "worker")));
-    stage.node("node-b").reports(new ResourceReport("worker", State.RUNNING, 0, null));
-    stage.play(2);
+    cluster.apply(specs.beside(specs.group("jobs", "worker")));
+    cluster.node("node-b").reports(new ResourceReport("worker", State.RUNNING, 0, null));
+    cluster.advance(2);
 
-    stage.apply(AFTER);
+    cluster.apply(AFTER);
 
     assertFalse(namesWorker("node-a"));
   }
 
   /** node-b is slow to apply the plan that names the new service. */
   private void addWorkerWhileNodeBIsSlow() {
-    stage.apply(BEFORE);
-    stage.play(2);
-    stage.node("node-b").knowsNoPlan(true);
-    stage.play(1);
-    stage.apply(AFTER);
-    stage.play(2);
+    cluster.apply(BEFORE);
+    cluster.advance(2);
+    cluster.node("node-b").knowsNoPlan(true);
+    cluster.advance(1);
+    cluster.apply(AFTER);
+    cluster.advance(2);
   }
 
   private void answer() {
-    stage.node("node-b").knowsNoPlan(false);
-    stage.play(2);
-    stage.evaluate();
+    cluster.node("node-b").knowsNoPlan(false);
+    cluster.advance(2);
+    cluster.evaluate();
   }
 
   private boolean namesWorker(String node) {
@@ -138,7 +138,7 @@ class AddedServiceTest {
   }
 
   private Plan planOf(String node) {
-    NodeSpec spec = stage.spec.node(node).orElseThrow();
-    return stage.channel.plan(stage.spec, spec).orElseThrow();
+    NodeSpec spec = cluster.spec.node(node).orElseThrow();
+    return cluster.channel.plan(cluster.spec, spec).orElseThrow();
   }
 }

@@ -19,7 +19,7 @@ class AdmissionTest {
 
   private static final ClusterSpec GOOD = Specs.twoNodes().spec();
 
-  private final TestCluster stage = new TestCluster(GOOD);
+  private final TestCluster cluster = new TestCluster(GOOD);
 
   private static String why(Operator.Reply reply) {
     return assertInstanceOf(Operator.Reply.Refused.class, reply).why();
@@ -45,10 +45,10 @@ class AdmissionTest {
     String json = Json.write(GOOD);
     assertTrue(json.contains(good), json);
 
-    String refused = why(stage.apply(Json.read(json.replace(good, bad), ClusterSpec.class)));
+    String refused = why(cluster.apply(Json.read(json.replace(good, bad), ClusterSpec.class)));
 
     assertTrue(refused.contains(why), refused);
-    assertInstanceOf(Reading.Absent.class, stage.store.read("cluster-1"));
+    assertInstanceOf(Reading.Absent.class, cluster.store.read("cluster-1"));
   }
 
   @Test
@@ -65,15 +65,15 @@ class AdmissionTest {
 
   @Test
   void colocationsThatCannotBeFollowedInBoundedTimeAreRefused() {
-    String refused = why(stage.apply(Specs.twoNodes().diamonds(24)));
+    String refused = why(cluster.apply(Specs.twoNodes().diamonds(24)));
 
     assertTrue(refused.contains("colocations fan out and meet again"), refused);
-    assertInstanceOf(Reading.Absent.class, stage.store.read("cluster-1"));
+    assertInstanceOf(Reading.Absent.class, cluster.store.read("cluster-1"));
   }
 
   @Test
   void specLargerThanHalfAnItemIsRefused() {
-    String refused = why(stage.apply(Specs.twoNodes().crowded(1_500)));
+    String refused = why(cluster.apply(Specs.twoNodes().crowded(1_500)));
 
     assertTrue(refused.contains("split the cluster"), refused);
   }

@@ -18,130 +18,131 @@ class CloudCallTest {
 
   @Test
   void movesADriftedAddressBack() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.lead(Specs.EIP, "node-b");
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.assign(Specs.EIP, "node-b");
 
-    stage.schedule();
+    cluster.schedule();
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(1, stage.group().epoch());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.group().epoch());
     assertEquals(
         List.of(new ClusterEvent.DriftFound("web", "eipalloc-1", "node-b")),
-        stage.happenings(ClusterEvent.DriftFound.class));
-    assertEquals(new FaultyAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+        cluster.events(ClusterEvent.DriftFound.class));
+    assertEquals(new FaultyAddresses.Call("eip", "node-a"), cluster.addresses.calls().getLast());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 
   @Test
   void neverMovesForAnAddressThatCannotBeRead() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    int calls = stage.addresses.calls().size();
-    stage.addresses.outage("EC2 does not answer");
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    int calls = cluster.addresses.calls().size();
+    cluster.addresses.outage("EC2 does not answer");
 
-    stage.schedule();
+    cluster.schedule();
 
-    assertEquals(calls, stage.addresses.calls().size());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    assertEquals(calls, cluster.addresses.calls().size());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 
   @Test
   void recognisesAMoveWhoseReplyWasLost() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(3);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(3);
 
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(2, stage.addresses.calls().size());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertEquals(2, cluster.addresses.calls().size());
   }
 
   @Test
   void doesNotMoveAgainBeforeALostCallCanNoLongerLand() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
-    stage.node("node-a").leave();
-    Instant first = stage.clock.now();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
+    cluster.node("node-a").leave();
+    Instant first = cluster.clock.now();
 
-    stage.evaluate(); // waits until the late bound has passed, then calls again
+    cluster.evaluate(); // waits until the late bound has passed, then calls again
 
-    assertEquals(3, stage.addresses.calls().size());
-    assertFalse(stage.clock.now().isBefore(first.plus(stage.addresses.lateBound())));
+    assertEquals(3, cluster.addresses.calls().size());
+    assertFalse(cluster.clock.now().isBefore(first.plus(cluster.addresses.lateBound())));
   }
 
   @Test
   void unansweredCallMayStillLandAlthoughTheAddressHasMoved() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
-    stage.node("node-a").leave();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.LOSE_REPLY);
+    cluster.node("node-a").leave();
 
-    stage.evaluate();
+    cluster.evaluate();
 
-    assertInstanceOf(Phase.Starting.class, stage.phase());
-    assertNotNull(stage.group().callsMayLandUntil());
+    assertInstanceOf(Phase.Starting.class, cluster.phase());
+    assertNotNull(cluster.group().callsMayLandUntil());
   }
 
   @Test
   void knowsAfterALostRaceThatItsOwnCallCanNoLongerLandLate() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").leave();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").leave();
     // Another writer commits between this evaluation's read and its commit.
-    Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
+    Ports racing = cluster.ports.with(InterferingAddresses.committing(cluster));
 
-    new Evaluation(racing).run(stage.spec.cluster(), Trigger.BEAT);
+    new Evaluation(racing).run(cluster.spec.cluster(), Trigger.BEAT);
 
-    assertInstanceOf(Phase.Starting.class, stage.phase());
-    assertNull(stage.group().callsMayLandUntil());
+    assertInstanceOf(Phase.Starting.class, cluster.phase());
+    assertNull(cluster.group().callsMayLandUntil());
   }
 
   @Test
   void addressLocationsAreDiscardedAfterAPause() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.spec.nodes().forEach(node -> stage.channel.poisonBeat(stage.spec, node, "{"));
-    stage.addresses.lead(Specs.EIP, "node-b");
-    Ports returning = stage.ports.with(InterferingAddresses.leading(stage, Specs.EIP, "node-a"));
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.spec.nodes().forEach(node -> cluster.channel.poisonBeat(cluster.spec, node, "{"));
+    cluster.addresses.assign(Specs.EIP, "node-b");
+    Ports returning =
+        cluster.ports.with(InterferingAddresses.leading(cluster, Specs.EIP, "node-a"));
 
-    new Evaluation(returning).run(stage.spec.cluster(), Trigger.SCHEDULE);
+    new Evaluation(returning).run(cluster.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(List.of(), stage.happenings(ClusterEvent.DriftFound.class));
+    assertEquals(List.of(), cluster.events(ClusterEvent.DriftFound.class));
   }
 
   @Test
   void alternatingCloudAnswersCauseNoMoveLoop() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.channel.poisonBeat(stage.spec, stage.spec.nodes().getLast(), "{"); // is read twice
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.channel.poisonBeat(cluster.spec, cluster.spec.nodes().getLast(), "{"); // is read twice
     Ports wavering =
-        stage.ports.with(InterferingAddresses.wavering(stage, Specs.EIP, "node-b", "node-a"));
+        cluster.ports.with(InterferingAddresses.wavering(cluster, Specs.EIP, "node-b", "node-a"));
 
-    new Evaluation(wavering).run(stage.spec.cluster(), Trigger.SCHEDULE);
+    new Evaluation(wavering).run(cluster.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(1, stage.happenings(ClusterEvent.DriftFound.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.DriftFound.class).size());
   }
 
   @Test
   void locatesAddressesAgainAfterALostRace() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.lead(Specs.EIP, "node-b");
-    Ports racing = stage.ports.with(InterferingAddresses.committing(stage));
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.assign(Specs.EIP, "node-b");
+    Ports racing = cluster.ports.with(InterferingAddresses.committing(cluster));
 
-    new Evaluation(racing).run(stage.spec.cluster(), Trigger.SCHEDULE);
+    new Evaluation(racing).run(cluster.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(1, stage.happenings(ClusterEvent.DriftFound.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.DriftFound.class).size());
   }
 
   @Test
   void alertsOnceOnACloudRefusalAndKeepsRetrying() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.schedule();
-    assertEquals(1, stage.happenings(ClusterEvent.AddressMoveRefused.class).size());
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.schedule();
+    assertEquals(1, cluster.events(ClusterEvent.AddressMoveRefused.class).size());
 
-    stage.schedule();
-    stage.play(3);
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    cluster.schedule();
+    cluster.advance(3);
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 }

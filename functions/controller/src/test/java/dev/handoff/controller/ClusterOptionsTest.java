@@ -21,29 +21,29 @@ class ClusterOptionsTest {
 
   @Test
   void stopAllResourcesStopsEveryGroupAndSaysWhy() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
-    stage.play(3);
+    cluster.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
+    cluster.advance(3);
 
-    assertNull(stage.owner());
-    assertFalse(stage.node("node-a").isActive("web"));
-    ClusterEvent.GroupStopped stopped = stage.happenings(ClusterEvent.GroupStopped.class).getLast();
+    assertNull(cluster.owner());
+    assertFalse(cluster.node("node-a").isActive("web"));
+    ClusterEvent.GroupStopped stopped = cluster.events(ClusterEvent.GroupStopped.class).getLast();
     assertEquals(new Cause.StopAll(), stopped.cause());
     assertEquals(List.of("eip is to be stopped"), stopped.reasons());
   }
 
   @Test
   void groupsRestartWhenStopAllIsRemoved() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
-    stage.play(3);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.apply(Specs.twoNodes().with(ClusterOption.STOP_ALL));
+    cluster.advance(3);
 
-    stage.apply(Specs.twoNodes().spec());
-    stage.play(4);
+    cluster.apply(Specs.twoNodes().spec());
+    cluster.advance(4);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(new Phase.Settled(), stage.phase());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(new Phase.Settled(), cluster.phase());
   }
 
   /** db is colocated with web, and has failed permanently on web's node. */
@@ -52,43 +52,43 @@ class ClusterOptionsTest {
     GroupSpec db = strict.group("db", "postgres");
     ClusterSpec spec =
         strict.beside(db, new Constraint.Colocation("db", "web", Score.INFINITY, influence));
-    TestCluster stage = TestCluster.serving(spec);
-    assertEquals("node-a", stage.record().group("db").owner());
-    stage.node("node-a").fail("db", "postgres", true);
-    stage.play(5);
-    return stage;
+    TestCluster cluster = TestCluster.serving(spec);
+    assertEquals("node-a", cluster.record().group("db").owner());
+    cluster.node("node-a").fail("db", "postgres", true);
+    cluster.advance(5);
+    return cluster;
   }
 
   @Test
   void failingDependentMovesItsPrimary() {
-    TestCluster stage = followerFails(true);
+    TestCluster cluster = followerFails(true);
 
-    assertEquals("node-b", stage.owner());
-    assertEquals("node-b", stage.record().group("db").owner());
+    assertEquals("node-b", cluster.owner());
+    assertEquals("node-b", cluster.record().group("db").owner());
   }
 
   @Test
   void dependentWithoutInfluenceStopsAndItsPrimaryStays() {
-    TestCluster stage = followerFails(false);
+    TestCluster cluster = followerFails(false);
 
-    assertEquals("node-a", stage.owner());
-    assertNull(stage.record().group("db").owner());
+    assertEquals("node-a", cluster.owner());
+    assertNull(cluster.record().group("db").owner());
   }
 
   @Test
   void handoverDoesNotMoveAnOptionallyColocatedPrimary() {
     Specs strict = Specs.twoNodes().meta(Specs.failing(1, Duration.ZERO));
     GroupSpec db = strict.group("db", "postgres", "exporter");
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             strict.beside(db, new Constraint.Colocation("db", "web", new Score(50), null)));
 
-    stage.node("node-a").fail("db", "postgres", true);
-    stage.play(5);
+    cluster.node("node-a").fail("db", "postgres", true);
+    cluster.advance(5);
 
-    assertEquals("node-b", stage.record().group("db").owner());
-    assertEquals(new Phase.Settled(), stage.record().group("db").phase());
-    assertEquals("node-a", stage.owner());
-    assertEquals(1, stage.group().epoch());
+    assertEquals("node-b", cluster.record().group("db").owner());
+    assertEquals(new Phase.Settled(), cluster.record().group("db").phase());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.group().epoch());
   }
 }

@@ -52,10 +52,11 @@ class DeletionKillPointTest {
   @TestFactory
   Stream<DynamicTest> clusterIsDeletedAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
-        .flatMap(scene ->
-            KillPoint.all(callsOf(scene)).stream()
+        .flatMap(scenario ->
+            KillPoint.all(callsOf(scenario)).stream()
                 .map(point ->
-                    DynamicTest.dynamicTest(point.name(scene), () -> killedAt(scene, point))));
+                    DynamicTest.dynamicTest(
+                        point.name(scenario), () -> killedAt(scenario, point))));
   }
 
   @Test
@@ -64,68 +65,69 @@ class DeletionKillPointTest {
         "kill-points-of-destruction.txt", Scene.values(), DeletionKillPointTest::callsOf);
   }
 
-  private static List<String> callsOf(Scene scene) {
-    TestCluster stage = set(scene);
-    Killing counting = Killing.nobody(stage.ports);
-    act(scene, stage, counting.ports());
+  private static List<String> callsOf(Scene scenario) {
+    TestCluster cluster = set(scenario);
+    Killing counting = Killing.nobody(cluster.ports);
+    act(scenario, cluster, counting.ports());
     return counting.calls();
   }
 
   /** Runs up to the evaluation under test. The nodes have acted, but that is not evaluated yet. */
-  private static TestCluster set(Scene scene) {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.evaluate(Trigger.SCHEDULE);
-    if (scene.evaluations > 0) {
-      stage.operate(scene.command());
-      for (int i = 1; i < scene.evaluations; i++) {
-        stage.play(1);
+  private static TestCluster set(Scene scenario) {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    if (scenario.evaluations > 0) {
+      cluster.operate(scenario.command());
+      for (int i = 1; i < scenario.evaluations; i++) {
+        cluster.advance(1);
       }
-      stage.clock.advance(stage.spec.beat().interval());
-      stage.actors.values().forEach(TestNode::beat);
+      cluster.clock.advance(cluster.spec.beat().interval());
+      cluster.actors.values().forEach(TestNode::beat);
     }
-    return stage;
+    return cluster;
   }
 
-  private static void act(Scene scene, TestCluster stage, Ports ports) {
-    if (scene.evaluations == 0) {
-      new Operator(ports).run(stage.spec.cluster(), scene.command());
+  private static void act(Scene scenario, TestCluster cluster, Ports ports) {
+    if (scenario.evaluations == 0) {
+      new Operator(ports).run(cluster.spec.cluster(), scenario.command());
     } else {
-      new Evaluation(ports).run(stage.spec.cluster(), Trigger.BEAT);
+      new Evaluation(ports).run(cluster.spec.cluster(), Trigger.BEAT);
     }
   }
 
-  private static void killedAt(Scene scene, KillPoint point) {
-    TestCluster stage = set(scene);
-    Killing killing = new Killing(stage.ports, point.call(), point.moment());
+  private static void killedAt(Scene scenario, KillPoint point) {
+    TestCluster cluster = set(scenario);
+    Killing killing = new Killing(cluster.ports, point.call(), point.moment());
     try {
-      act(scene, stage, killing.ports());
+      act(scenario, cluster, killing.ports());
     } catch (Killing.Killed expected) {
       // As after a function timeout, only its writes remain.
     }
-    stage.operate(scene.command()); // the operator got no answer and retries
+    cluster.operate(scenario.command()); // the operator got no answer and retries
     killing.land();
-    stage.play(4);
-    stage.schedule();
-    stage.schedule();
+    cluster.advance(4);
+    cluster.schedule();
+    cluster.schedule();
 
-    assertInstanceOf(Reading.Absent.class, stage.store.read(stage.spec.cluster()));
+    assertInstanceOf(Reading.Absent.class, cluster.store.read(cluster.spec.cluster()));
     assertEquals(
-        scene.place, stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst().place());
-    assertEquals(1, stage.happenings(ClusterEvent.ClusterDestroyed.class).size());
+        scenario.place,
+        cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst().place());
+    assertEquals(1, cluster.events(ClusterEvent.ClusterDestroyed.class).size());
     assertEquals(
         1,
-        stage.notifier.delivered().stream()
+        cluster.notifier.delivered().stream()
             .map(message -> message.alert())
             .filter(alert -> alert.subject().contains("destroyed"))
             .map(alert -> alert.id())
             .distinct()
             .count());
-    for (NodeSpec node : stage.spec.nodes()) {
-      assertEquals(Optional.empty(), stage.channel.orders(stage.spec, node));
-      assertEquals(Optional.empty(), stage.channel.plan(stage.spec, node));
+    for (NodeSpec node : cluster.spec.nodes()) {
+      assertEquals(Optional.empty(), cluster.channel.orders(cluster.spec, node));
+      assertEquals(Optional.empty(), cluster.channel.plan(cluster.spec, node));
     }
-    boolean serves = !(scene.policy instanceof DeletionPolicy.Release);
+    boolean serves = !(scenario.policy instanceof DeletionPolicy.Release);
     assertEquals(
-        serves, stage.node("node-a").isActive("web") || stage.node("node-b").isActive("web"));
+        serves, cluster.node("node-a").isActive("web") || cluster.node("node-b").isActive("web"));
   }
 }

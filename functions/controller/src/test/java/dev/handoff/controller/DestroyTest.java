@@ -28,198 +28,199 @@ class DestroyTest {
 
   @Test
   void keepDeletesTheClusterAndChangesNothingElse() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    int calls = stage.addresses.calls().size();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    int calls = cluster.addresses.calls().size();
 
-    Reply.Done reply = done(stage, new DeletionPolicy.Keep());
+    Reply.Done reply = done(cluster, new DeletionPolicy.Keep());
 
     assertTrue(reply.message().contains("is destroyed"), reply.message());
-    assertGone(stage);
-    assertEquals(calls, stage.addresses.calls().size());
-    assertEquals(List.of(), stage.addresses.releases());
-    assertEquals(new Place.AtNode("node-a"), place(stage));
-    stage.play(5);
-    assertTrue(stage.node("node-a").isActive("web"));
+    assertGone(cluster);
+    assertEquals(calls, cluster.addresses.calls().size());
+    assertEquals(List.of(), cluster.addresses.releases());
+    assertEquals(new Place.AtNode("node-a"), place(cluster));
+    cluster.advance(5);
+    assertTrue(cluster.node("node-a").isActive("web"));
     ClusterEvent.ClusterDestroyed last =
-        assertInstanceOf(ClusterEvent.ClusterDestroyed.class, stage.happenings().getLast());
+        assertInstanceOf(ClusterEvent.ClusterDestroyed.class, cluster.events().getLast());
     assertEquals("stays at node-a", last.addresses().get("eipalloc-1"));
     assertTrue(
-        stage.notifier.delivered().getLast().alert().subject().contains("destroyed"),
-        stage.notifier.delivered().toString());
+        cluster.notifier.delivered().getLast().alert().subject().contains("destroyed"),
+        cluster.notifier.delivered().toString());
   }
 
   @Test
   void releasesAddressesOnceTheGroupsHaveStopped() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    Reply.Done reply = done(stage, new DeletionPolicy.Release());
+    Reply.Done reply = done(cluster, new DeletionPolicy.Release());
 
     assertTrue(reply.message().contains("is being destroyed"), reply.message());
-    assertEquals(List.of(), stage.addresses.releases());
-    assertEquals(new Place.AtNode("node-a"), place(stage));
-    stage.play(3);
-    assertGone(stage);
-    assertFalse(stage.node("node-a").isActive("web"));
-    assertEquals(new Place.Nowhere(), place(stage));
-    assertEquals(List.of("eip"), stage.addresses.releases());
+    assertEquals(List.of(), cluster.addresses.releases());
+    assertEquals(new Place.AtNode("node-a"), place(cluster));
+    cluster.advance(3);
+    assertGone(cluster);
+    assertFalse(cluster.node("node-a").isActive("web"));
+    assertEquals(new Place.Nowhere(), place(cluster));
+    assertEquals(List.of("eip"), cluster.addresses.releases());
   }
 
   @Test
   void releasesAddressesEvenIfAllNodesAreDead() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.node("node-a").die();
-    stage.node("node-b").die();
-    stage.schedule();
-    assertEquals(1, stage.happenings(ClusterEvent.Held.class).size());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+    cluster.schedule();
+    assertEquals(1, cluster.events(ClusterEvent.Held.class).size());
 
-    done(stage, new DeletionPolicy.Release());
-    stage.schedule();
+    done(cluster, new DeletionPolicy.Release());
+    cluster.schedule();
 
-    assertGone(stage);
-    assertEquals(new Place.Nowhere(), place(stage));
+    assertGone(cluster);
+    assertEquals(new Place.Nowhere(), place(cluster));
   }
 
   @Test
   void doesNotReleaseBeforeAMoveCanNoLongerLandLate() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
-    stage.node("node-a").leave();
-    Killing killing = new Killing(stage.ports, 9, Killing.Moment.AFTER);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.APPLY_LATE);
+    cluster.node("node-a").leave();
+    Killing killing = new Killing(cluster.ports, 9, Killing.Moment.AFTER);
     try {
       new Evaluation(killing.ports()).run("cluster-1", Trigger.BEAT);
     } catch (Killing.Killed expected) {
       // the call to move the address is on its way
     }
-    assertInstanceOf(Phase.Moving.class, stage.phase());
-    var late = java.util.Objects.requireNonNull(stage.group().callsMayLandUntil());
+    assertInstanceOf(Phase.Moving.class, cluster.phase());
+    var late = java.util.Objects.requireNonNull(cluster.group().callsMayLandUntil());
 
-    stage.operate(new OperatorCommand.Destroy(new DeletionPolicy.Release()));
+    cluster.operate(new OperatorCommand.Destroy(new DeletionPolicy.Release()));
     assertTrue(
-        stage.addresses.releases().isEmpty() || !stage.clock.now().isBefore(late),
+        cluster.addresses.releases().isEmpty() || !cluster.clock.now().isBefore(late),
         "released while a move could still land");
-    stage.addresses.land();
-    stage.schedule();
-    stage.schedule();
+    cluster.addresses.land();
+    cluster.schedule();
+    cluster.schedule();
 
-    assertGone(stage);
-    assertEquals(new Place.Nowhere(), place(stage));
+    assertGone(cluster);
+    assertEquals(new Place.Nowhere(), place(cluster));
   }
 
   @Test
   void movesEverythingToTheNodeThatIsNamed() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    done(stage, new DeletionPolicy.MoveTo("node-b"));
-    stage.play(4);
+    done(cluster, new DeletionPolicy.MoveTo("node-b"));
+    cluster.advance(4);
 
-    assertGone(stage);
-    assertTrue(stage.node("node-b").isActive("web"));
-    assertFalse(stage.node("node-a").isActive("web"));
-    assertEquals(new Place.AtNode("node-b"), place(stage));
+    assertGone(cluster);
+    assertTrue(cluster.node("node-b").isActive("web"));
+    assertFalse(cluster.node("node-a").isActive("web"));
+    assertEquals(new Place.AtNode("node-b"), place(cluster));
   }
 
   @Test
   void refusesATargetNodeThatCannotRunTheGroup() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Standby("node-b"));
-    var before = stage.record();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+    var before = cluster.record();
 
     Reply.Refused reply =
         assertInstanceOf(
             Reply.Refused.class,
-            stage.operate(new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
+            cluster.operate(new OperatorCommand.Destroy(new DeletionPolicy.MoveTo("node-b"))));
 
     assertTrue(reply.why().contains("node-b cannot run web now: standby"), reply.why());
-    assertEquals(before, stage.record());
+    assertEquals(before, cluster.record());
   }
 
   @Test
   void deletionCanBeCancelledUntilItIsDone() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    done(stage, new DeletionPolicy.Release());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    done(cluster, new DeletionPolicy.Release());
     assertInstanceOf(
-        Reply.Refused.class, stage.operate(new OperatorCommand.Move("web", "node-b", null)));
+        Reply.Refused.class, cluster.operate(new OperatorCommand.Move("web", "node-b", null)));
 
-    assertInstanceOf(Reply.Done.class, stage.apply(stage.spec));
-    stage.play(6);
+    assertInstanceOf(Reply.Done.class, cluster.apply(cluster.spec));
+    cluster.advance(6);
 
-    assertNull(stage.record().deletion());
-    assertEquals(List.of(), stage.addresses.releases());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node(java.util.Objects.requireNonNull(stage.owner())).isActive("web"));
+    assertNull(cluster.record().deletion());
+    assertEquals(List.of(), cluster.addresses.releases());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node(java.util.Objects.requireNonNull(cluster.owner())).isActive("web"));
   }
 
   @Test
   void destroyCanBeRepeatedDuringAndAfterTheDeletion() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    done(stage, new DeletionPolicy.Release());
-    done(stage, new DeletionPolicy.Release());
-    stage.play(3);
-    assertGone(stage);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    done(cluster, new DeletionPolicy.Release());
+    done(cluster, new DeletionPolicy.Release());
+    cluster.advance(3);
+    assertGone(cluster);
 
-    Reply.Done reply = done(stage, new DeletionPolicy.Release());
+    Reply.Done reply = done(cluster, new DeletionPolicy.Release());
 
     assertTrue(reply.message().contains("already destroyed"), reply.message());
-    assertEquals(1, stage.happenings(ClusterEvent.ClusterDestroyed.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.ClusterDestroyed.class).size());
     assertInstanceOf(
-        Reply.Refused.class, new Operator(stage.ports).run("typo", new OperatorCommand.Destroy()));
+        Reply.Refused.class,
+        new Operator(cluster.ports).run("typo", new OperatorCommand.Destroy()));
   }
 
   @Test
   void alertsOnceOnARefusedReleaseAndKeepsRetrying() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
-    done(stage, new DeletionPolicy.Release());
-    stage.play(3);
-    stage.schedule();
+    done(cluster, new DeletionPolicy.Release());
+    cluster.advance(3);
+    cluster.schedule();
 
-    assertEquals(1, stage.happenings(ClusterEvent.AddressMoveRefused.class).size());
-    assertInstanceOf(Reading.Found.class, stage.store.read("cluster-1"));
-    stage.schedule();
-    assertGone(stage);
+    assertEquals(1, cluster.events(ClusterEvent.AddressMoveRefused.class).size());
+    assertInstanceOf(Reading.Found.class, cluster.store.read("cluster-1"));
+    cluster.schedule();
+    assertGone(cluster);
   }
 
   @Test
   void waitsForANodeThatCannotStopAndMustNotBeIgnored() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
                 .spec());
-    stage.node("node-a").cannotStop("web");
+    cluster.node("node-a").cannotStop("web");
 
-    done(stage, new DeletionPolicy.Release());
-    stage.play(20);
-    stage.schedule();
-    assertEquals(List.of(), stage.addresses.releases());
+    done(cluster, new DeletionPolicy.Release());
+    cluster.advance(20);
+    cluster.schedule();
+    assertEquals(List.of(), cluster.addresses.releases());
 
-    stage.node("node-a").heal();
-    stage.play(3);
-    assertGone(stage);
+    cluster.node("node-a").heal();
+    cluster.advance(3);
+    assertGone(cluster);
   }
 
   @Test
   void recreatedClusterAdoptsRunningGroups() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    stage.play(3);
-    done(stage, new DeletionPolicy.Keep());
-    stage.play(3);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(3);
+    done(cluster, new DeletionPolicy.Keep());
+    cluster.advance(3);
 
-    stage.apply(stage.spec);
+    cluster.apply(cluster.spec);
     for (int beat = 0; beat < 8; beat++) {
-      stage.play(1);
-      assertTrue(stage.node("node-b").isActive("web"), "after beat " + beat);
-      assertFalse(stage.node("node-a").isActive("web"), "after beat " + beat);
+      cluster.advance(1);
+      assertTrue(cluster.node("node-b").isActive("web"), "after beat " + beat);
+      assertFalse(cluster.node("node-a").isActive("web"), "after beat " + beat);
     }
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
     // Nodes may remember the second epoch, and obey none that is not higher.
-    assertEquals(3, stage.group().epoch());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(new Place.AtNode("node-b"), place(stage));
+    assertEquals(3, cluster.group().epoch());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertEquals(new Place.AtNode("node-b"), place(cluster));
   }
 
   @Test
@@ -239,53 +240,51 @@ class DestroyTest {
 
   @Test
   void deletionCancelledDuringItsAlertKeepsTheCluster() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     Notifier meanwhile =
         (topic, alert) -> {
           if (alert.subject().contains("destroyed")) {
-            stage.notifier.failNext(MemoryNotifier.Fault.FAIL); // the alert stays pending
-            stage.operate(new OperatorCommand.Apply(stage.spec));
+            cluster.notifier.failNext(MemoryNotifier.Fault.FAIL); // the alert stays pending
+            cluster.operate(new OperatorCommand.Apply(cluster.spec));
           }
-          return stage.notifier.send(topic, alert);
+          return cluster.notifier.send(topic, alert);
         };
 
     Ports ports =
         new Ports(
-            stage.store,
-            stage.channel,
-            stage.addresses,
-            stage.journal,
+            cluster.store,
+            cluster.channel,
+            cluster.addresses,
+            cluster.journal,
             meanwhile,
-            stage.fence,
-            stage.fleet,
-            stage.time);
+            cluster.fence,
+            cluster.fleet,
+            cluster.time);
     Reply reply =
         new Operator(ports)
             .run("cluster-1", new OperatorCommand.Destroy(new DeletionPolicy.Keep()), "somebody");
 
     assertInstanceOf(Reply.Done.class, reply);
-    assertInstanceOf(Reading.Found.class, stage.store.read("cluster-1"));
-    assertNull(stage.record().deletion());
+    assertInstanceOf(Reading.Found.class, cluster.store.read("cluster-1"));
+    assertNull(cluster.record().deletion());
     assertInstanceOf(
         NodeReading.Heard.class,
-        stage.channel.read(stage.spec).get("node-a"),
+        cluster.channel.read(cluster.spec).get("node-a"),
         "its nodes were forgotten");
   }
 
-  private static Reply.Done done(TestCluster stage, DeletionPolicy policy) {
-    return assertInstanceOf(Reply.Done.class, stage.operate(new OperatorCommand.Destroy(policy)));
+  private static Reply.Done done(TestCluster cluster, DeletionPolicy policy) {
+    return assertInstanceOf(Reply.Done.class, cluster.operate(new OperatorCommand.Destroy(policy)));
   }
 
-  private static void assertGone(TestCluster stage) {
-    assertInstanceOf(Reading.Absent.class, stage.store.read("cluster-1"));
+  private static void assertGone(TestCluster cluster) {
+    assertInstanceOf(Reading.Absent.class, cluster.store.read("cluster-1"));
     assertEquals(
-        1,
-        stage.happenings(ClusterEvent.ClusterDestroyed.class).size(),
-        stage.happenings()::toString);
+        1, cluster.events(ClusterEvent.ClusterDestroyed.class).size(), cluster.events()::toString);
   }
 
-  private static Place place(TestCluster stage) {
-    Located located = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst();
+  private static Place place(TestCluster cluster) {
+    Located located = cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst();
     return located.place();
   }
 }

@@ -29,130 +29,130 @@ class EvaluationTest {
 
   @Test
   void startsAGroupOnTheFirstNodeOnceAllHaveReported() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertEquals(1, stage.group().epoch());
-    assertEquals(List.of(new FaultyAddresses.Call("eip", "node-a")), stage.addresses.calls());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertEquals(1, cluster.group().epoch());
+    assertEquals(List.of(new FaultyAddresses.Call("eip", "node-a")), cluster.addresses.calls());
   }
 
   @Test
   void startsWithoutANodeThatDoesNotReportInTime() {
-    TestCluster stage = new TestCluster(Specs.twoNodes().spec());
-    stage.node("node-a").die();
-    stage.apply(stage.spec);
+    TestCluster cluster = new TestCluster(Specs.twoNodes().spec());
+    cluster.node("node-a").die();
+    cluster.apply(cluster.spec);
 
-    stage.play(4);
+    cluster.advance(4);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void asksEveryNodeBeforeAFirstStart() {
-    TestCluster stage = new TestCluster(Specs.twoNodes().spec());
-    stage.node("node-b").knowsNoPlan(true);
-    stage.apply(stage.spec);
-    stage.play(20);
+    TestCluster cluster = new TestCluster(Specs.twoNodes().spec());
+    cluster.node("node-b").knowsNoPlan(true);
+    cluster.apply(cluster.spec);
+    cluster.advance(20);
     assertEquals(
         new Phase.Stopped(List.of("node-b has not reported yet whether httpd runs there")),
-        stage.phase());
+        cluster.phase());
 
-    stage.node("node-b").knowsNoPlan(false);
-    stage.play(6);
+    cluster.node("node-b").knowsNoPlan(false);
+    cluster.advance(6);
 
-    assertEquals("node-a", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    assertEquals("node-a", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 
   @Test
   void leavesAServiceThatFailedBelowItsThresholdWhereItIs() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(3);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(1, stage.record().node("node-a").failures("httpd").count());
-    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.record().node("node-a").failures("httpd").count());
+    assertEquals(1, cluster.events(ClusterEvent.ResourceFailed.class).size());
   }
 
   @Test
   void movesAServiceThatReachedItsThreshold() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(2);
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.play(3);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-b").isActive("web"));
-    assertFalse(stage.node("node-a").isActive("web"));
-    ClusterEvent.OwnerChanged moved = stage.happenings(ClusterEvent.OwnerChanged.class).getLast();
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-b").isActive("web"));
+    assertFalse(cluster.node("node-a").isActive("web"));
+    ClusterEvent.OwnerChanged moved = cluster.events(ClusterEvent.OwnerChanged.class).getLast();
     assertEquals(new Cause.ServiceFailed("httpd", "node-a", 2, 2), moved.cause());
-    Alert alert = stage.notifier.delivered().getLast().alert();
+    Alert alert = cluster.notifier.delivered().getLast().alert();
     assertTrue(alert.subject().contains("moved node-a -> node-b"), alert.subject());
     assertTrue(alert.subject().contains("httpd failed 2 of 2"), alert.subject());
   }
 
   @Test
   void restartsAGroupWhoseOwnerRebooted() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-a").reboot();
-    stage.play(4);
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
 
-    assertEquals(2, stage.group().epoch());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node(java.util.Objects.requireNonNull(stage.owner())).isActive("web"));
+    assertEquals(2, cluster.group().epoch());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node(java.util.Objects.requireNonNull(cluster.owner())).isActive("web"));
   }
 
   @Test
   void triesTheNextBestNodeWhenAStartFails() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
+    cluster.node("node-b").startsFail(true);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(6);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(6);
 
-    assertEquals("node-c", stage.owner());
-    assertTrue(stage.node("node-c").isActive("web"));
+    assertEquals("node-c", cluster.owner());
+    assertTrue(cluster.node("node-c").isActive("web"));
   }
 
   @Test
   void givesUpANodeThatNeverReportsTheStart() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.node("node-b").ignoresOrders(true);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
+    cluster.node("node-b").ignoresOrders(true);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(15);
-    stage.schedule();
-    stage.play(3);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(15);
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-c", stage.owner());
+    assertEquals("node-c", cluster.owner());
     assertEquals(
         List.of("node-b"),
-        stage.happenings(ClusterEvent.StartFailed.class).stream().map(f -> f.node()).toList());
+        cluster.events(ClusterEvent.StartFailed.class).stream().map(f -> f.node()).toList());
   }
 
   @Test
   void stopsAGroupThatMayRunNowhereAndSaysWhatWouldHelp() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-b").die();
-    stage.play(6);
-    stage.node("node-a").reportMissed(stage.node("node-b"), LONG_SILENCE);
-    stage.play(2);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-b").die();
+    cluster.advance(6);
+    cluster.node("node-a").reportMissed(cluster.node("node-b"), LONG_SILENCE);
+    cluster.advance(2);
 
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(1);
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.play(3);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(1);
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.advance(3);
 
-    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
-    Alert alert = stage.notifier.delivered().getLast().alert();
+    assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
+    Alert alert = cluster.notifier.delivered().getLast().alert();
     assertEquals("cluster-1/web: eip on node-a, httpd stopped (no eligible node)", alert.subject());
     assertTrue(alert.text().contains("handoff cleanup web"), alert.text());
     assertTrue(alert.text().contains("- node-a: httpd failed 2 of 2"), alert.text());
@@ -161,105 +161,105 @@ class EvaluationTest {
 
   @Test
   void startsAgainAfterACleanup() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Ban("web", "node-b", null));
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(1);
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.play(3);
-    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(1);
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.advance(3);
+    assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
 
-    stage.operate(new OperatorCommand.Cleanup("web", null));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-a").isActive("web"));
+    assertEquals("node-a", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void asksTheOldOwnerToStopBeforeTheAddressMoves() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
-    assertInstanceOf(Phase.Releasing.class, stage.phase());
-    assertEquals(1, stage.addresses.calls().size());
+    assertInstanceOf(Phase.Releasing.class, cluster.phase());
+    assertEquals(1, cluster.addresses.calls().size());
 
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertFalse(stage.node("node-a").isActive("web"));
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertFalse(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void needsOneCloudCallWhenServicesRunEverywhere() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals("node-b", stage.owner());
-    assertEquals(2, stage.addresses.calls().size());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertEquals("node-b", cluster.owner());
+    assertEquals(2, cluster.addresses.calls().size());
   }
 
   @Test
   void doesNotGiveTheAddressToANodeWhoseServiceIsNotHealthyYet() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
-    stage.node("node-b").fail("web", "httpd", false);
-    stage.play(1);
+    cluster.node("node-b").fail("web", "httpd", false);
+    cluster.advance(1);
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void startsServicesWhileTheCloudCallRunsWhenTheyMayOverlap() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().overlapping().spec());
-    stage.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().overlapping().spec());
+    cluster.addresses.failNext("eip", FaultyAddresses.Fault.REFUSE);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
+    cluster.node("node-a").leave();
+    cluster.evaluate();
 
-    assertInstanceOf(Phase.Moving.class, stage.phase());
-    assertEquals(Role.ACTIVE, stage.orders("node-b").of("web").orElseThrow().role());
+    assertInstanceOf(Phase.Moving.class, cluster.phase());
+    assertEquals(Role.ACTIVE, cluster.orders("node-b").of("web").orElseThrow().role());
   }
 
   @Test
   void doesNotRunAnExclusiveServiceTwiceWhenAStopFails() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP))
                 .spec());
-    stage.node("node-a").cannotStop("web");
+    cluster.node("node-a").cannotStop("web");
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    stage.play(12);
-    stage.schedule();
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(12);
+    cluster.schedule();
 
-    assertFalse(stage.node("node-b").isActive("web"));
-    assertEquals(new Hold.StopFailed("node-a"), stage.group().hold());
+    assertFalse(cluster.node("node-b").isActive("web"));
+    assertEquals(new Hold.StopFailed("node-a"), cluster.group().hold());
   }
 
   @Test
   void continuesWithoutTheOldOwnerIfTheSpecAllowsRunningTwice() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").cannotStop("web");
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").cannotStop("web");
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    stage.play(4);
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertTrue(cluster.node("node-b").isActive("web"));
   }
 
   @Test
@@ -267,12 +267,12 @@ class EvaluationTest {
     TestCluster sticky = TestCluster.serving(Specs.twoNodes().preferring("node-a", 400).spec());
     TestCluster loose = TestCluster.serving(Specs.twoNodes().preferring("node-a", 401).spec());
 
-    for (TestCluster stage : List.of(sticky, loose)) {
-      stage.node("node-a").leave();
-      stage.evaluate();
-      stage.play(3);
-      stage.node("node-a").reboot();
-      stage.play(5);
+    for (TestCluster cluster : List.of(sticky, loose)) {
+      cluster.node("node-a").leave();
+      cluster.evaluate();
+      cluster.advance(3);
+      cluster.node("node-a").reboot();
+      cluster.advance(5);
     }
 
     assertEquals("node-b", sticky.owner());
@@ -281,80 +281,80 @@ class EvaluationTest {
 
   @Test
   void forgivesFailuresAfterTheirTimeout() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .meta(new Meta(0, Score.ZERO, new Score(2), Duration.ofMinutes(1)))
                 .spec());
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(1);
-    assertEquals(1, stage.record().node("node-a").failures("httpd").count());
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(1);
+    assertEquals(1, cluster.record().node("node-a").failures("httpd").count());
 
-    stage.schedule();
-    stage.schedule();
+    cluster.schedule();
+    cluster.schedule();
 
-    assertEquals(0, stage.record().node("node-a").failures("httpd").count());
+    assertEquals(0, cluster.record().node("node-a").failures("httpd").count());
   }
 
   @Test
   void emptiesANodeOnStandby() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void changesNothingInMaintenance() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Maintenance(true));
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Maintenance(true));
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(4);
-    assertEquals("node-a", stage.owner());
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(4);
+    assertEquals("node-a", cluster.owner());
 
-    stage.operate(new OperatorCommand.Maintenance(false));
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
+    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void stopsAGroupOnDemand() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.apply(Specs.twoNodes().stopped().spec());
-    stage.play(3);
+    cluster.apply(Specs.twoNodes().stopped().spec());
+    cluster.advance(3);
 
-    assertNull(stage.owner());
-    assertInstanceOf(Phase.Stopped.class, stage.phase());
-    assertFalse(stage.node("node-a").isActive("web"));
+    assertNull(cluster.owner());
+    assertInstanceOf(Phase.Stopped.class, cluster.phase());
+    assertFalse(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void keepsAnAlertUntilItIsDelivered() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.notifier.failNext(MemoryNotifier.Fault.FAIL);
-    stage.node("node-a").leave();
-    int before = stage.notifier.delivered().size();
-    stage.evaluate();
-    stage.play(3);
-    stage.schedule();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.notifier.failNext(MemoryNotifier.Fault.FAIL);
+    cluster.node("node-a").leave();
+    int before = cluster.notifier.delivered().size();
+    cluster.evaluate();
+    cluster.advance(3);
+    cluster.schedule();
 
-    assertEquals(before + 1, stage.notifier.delivered().size());
-    assertEquals(List.of(), stage.record().outbox());
+    assertEquals(before + 1, cluster.notifier.delivered().size());
+    assertEquals(List.of(), cluster.record().outbox());
   }
 
   @Test
   void recreatedClusterContinuesItsJournalNumbers() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    long last = stage.journal.newest(stage.spec.cluster(), 1).getLast().number();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    long last = cluster.journal.newest(cluster.spec.cluster(), 1).getLast().number();
 
-    stage.operate(new OperatorCommand.Destroy());
-    stage.apply(stage.spec);
+    cluster.operate(new OperatorCommand.Destroy());
+    cluster.apply(cluster.spec);
 
-    assertEquals(last + 1, stage.journal.all(stage.spec.cluster()).get((int) last).number());
+    assertEquals(last + 1, cluster.journal.all(cluster.spec.cluster()).get((int) last).number());
   }
 }

@@ -25,66 +25,66 @@ class ExpiryWarningsTest {
             .spec());
   }
 
-  private static List<ClusterEvent.ConstraintExpiring> told(TestCluster stage, int minutes) {
+  private static List<ClusterEvent.ConstraintExpiring> reported(TestCluster cluster, int minutes) {
     for (int minute = 0; minute < minutes; minute++) {
-      stage.schedule();
+      cluster.schedule();
     }
-    return stage.happenings(ClusterEvent.ConstraintExpiring.class);
+    return cluster.events(ClusterEvent.ConstraintExpiring.class);
   }
 
   @Test
   void banExpiryIsAnnouncedOnceWithTheGroupsNextNode() {
-    TestCluster stage = drawnToA();
-    stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
-    stage.play(4);
+    TestCluster cluster = drawnToA();
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    cluster.advance(4);
 
-    List<ClusterEvent.ConstraintExpiring> told = told(stage, 10);
+    List<ClusterEvent.ConstraintExpiring> reported = reported(cluster, 10);
 
     assertEquals(
-        List.of("node-a"), told.stream().map(ClusterEvent.ConstraintExpiring::goesTo).toList());
-    assertEquals("node-a", stage.owner());
+        List.of("node-a"), reported.stream().map(ClusterEvent.ConstraintExpiring::goesTo).toList());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void extendedBanIsAnnouncedAgainBeforeItsNewExpiry() {
-    TestCluster stage = drawnToA();
-    stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
-    assertEquals(1, told(stage, 6).size());
+    TestCluster cluster = drawnToA();
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    assertEquals(1, reported(cluster, 6).size());
 
-    stage.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", EIGHT_MINUTES));
 
-    assertEquals(2, told(stage, 6).size());
+    assertEquals(2, reported(cluster, 6).size());
   }
 
   @Test
   void shortBanGetsNoExpiryWarning() {
-    TestCluster stage = drawnToA();
+    TestCluster cluster = drawnToA();
     Lifetime minutes = Lifetime.of(Duration.ofMinutes(4));
 
-    stage.operate(new OperatorCommand.Ban("web", "node-a", minutes));
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", minutes));
 
-    assertEquals(List.of(), told(stage, 6));
+    assertEquals(List.of(), reported(cluster, 6));
   }
 
   @Test
   void moveExpiryIsAnnouncedIfTheGroupWouldMoveBack() {
-    TestCluster stage = drawnToA();
-    stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
-    stage.play(4);
+    TestCluster cluster = drawnToA();
+    cluster.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
+    cluster.advance(4);
 
-    List<ClusterEvent.ConstraintExpiring> told = told(stage, 10);
+    List<ClusterEvent.ConstraintExpiring> reported = reported(cluster, 10);
 
     assertEquals(
-        List.of("node-a"), told.stream().map(ClusterEvent.ConstraintExpiring::goesTo).toList());
+        List.of("node-a"), reported.stream().map(ClusterEvent.ConstraintExpiring::goesTo).toList());
   }
 
   @Test
   void moveExpiryWithoutEffectIsNotAnnounced() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
-    stage.play(4);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Move("web", "node-b", EIGHT_MINUTES));
+    cluster.advance(4);
 
-    assertEquals(List.of(), told(stage, 10));
-    assertEquals("node-b", stage.owner());
+    assertEquals(List.of(), reported(cluster, 10));
+    assertEquals("node-b", cluster.owner());
   }
 }

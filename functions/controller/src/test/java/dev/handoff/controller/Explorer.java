@@ -26,13 +26,13 @@ final class Explorer {
   private static final Pattern COUNTERS = Pattern.compile("(sequence|revision|number)=\\d+");
 
   private final ClusterSpec spec;
-  private final List<Trouble> troubles;
+  private final List<Trouble> problems;
   private final Set<String> seen = new HashSet<>();
   private long steps;
 
-  Explorer(ClusterSpec spec, List<Trouble> troubles) {
+  Explorer(ClusterSpec spec, List<Trouble> problems) {
     this.spec = spec;
-    this.troubles = troubles;
+    this.problems = problems;
   }
 
   /** How many different states were visited. */
@@ -55,9 +55,9 @@ final class Explorer {
     for (int level = 0; level < depth; level++) {
       List<List<Trouble>> next = new ArrayList<>();
       for (List<Trouble> path : frontier) {
-        for (Trouble trouble : troubles) {
+        for (Trouble problem : problems) {
           List<Trouble> longer = new ArrayList<>(path);
-          longer.add(trouble);
+          longer.add(problem);
           if (isNew(longer)) {
             next.add(longer);
           }
@@ -69,14 +69,14 @@ final class Explorer {
 
   private boolean isNew(List<Trouble> path) {
     steps++;
-    TestCluster stage = TestCluster.serving(spec);
-    Promises promises = new Promises(stage);
+    TestCluster cluster = TestCluster.serving(spec);
+    Promises promises = new Promises(cluster);
     try {
-      for (Trouble trouble : path) {
-        trouble.happen(stage);
+      for (Trouble problem : path) {
+        problem.happen(cluster);
         promises.checkSafety();
       }
-      if (!seen.add(fingerprint(stage))) {
+      if (!seen.add(fingerprint(cluster))) {
         return false;
       }
       promises.heal();
@@ -87,15 +87,16 @@ final class Explorer {
     }
   }
 
-  private static String fingerprint(TestCluster stage) {
-    var record = stage.record();
+  private static String fingerprint(TestCluster cluster) {
+    var record = cluster.record();
     StringBuilder state = new StringBuilder();
     state.append(record.groups()).append(record.nodes()).append(record.constraints());
     state.append(record.maintenance()).append(record.hold()).append(record.graceSince());
-    stage.spec.nodes().forEach(node -> state.append(stage.channel.orders(stage.spec, node)));
-    state.append(stage.actors).append(stage.addresses).append(stage.store);
-    String aged = INSTANT.matcher(state).replaceAll(found -> age(found.group(), stage.clock.now()));
-    long epoch = stage.group().epoch();
+    cluster.spec.nodes().forEach(node -> state.append(cluster.channel.orders(cluster.spec, node)));
+    state.append(cluster.actors).append(cluster.addresses).append(cluster.store);
+    String aged =
+        INSTANT.matcher(state).replaceAll(found -> age(found.group(), cluster.clock.now()));
+    long epoch = cluster.group().epoch();
     String relative =
         EPOCH
             .matcher(aged)

@@ -56,7 +56,7 @@ class FaultTableTest {
   void pageShowsTheResultOfEachFaultInEachPhase() throws IOException {
     StringBuilder page = new StringBuilder(HEAD);
     for (Moment moment : Moment.values()) {
-      page.append("\n## When ").append(moment.words()).append("\n\n");
+      page.append("\n## When ").append(moment.text()).append("\n\n");
       page.append("| what goes wrong | mails | four minutes later |\n| --- | --- | --- |\n");
       for (Mishap mishap : Mishap.values()) {
         List<String> cells = cells(moment, mishap);
@@ -71,19 +71,19 @@ class FaultTableTest {
   }
 
   private static List<String> cells(Moment moment, Mishap mishap) {
-    TestCluster stage = moment.set();
-    int before = stage.notifier.delivered().size();
-    Promises promises = new Promises(stage);
-    mishap.happen(stage);
+    TestCluster cluster = moment.set();
+    int before = cluster.notifier.delivered().size();
+    Promises promises = new Promises(cluster);
+    mishap.happen(cluster);
     promises.checkSafety();
     for (int minute = 0; minute < 4; minute++) {
-      stage.schedule();
-      stage.addresses.land();
+      cluster.schedule();
+      cluster.addresses.land();
       promises.checkSafety();
     }
-    stage.play(3);
+    cluster.advance(3);
     List<String> mails =
-        stage.notifier.delivered().stream()
+        cluster.notifier.delivered().stream()
             .skip(before)
             .map(message -> message.alert())
             .collect(
@@ -96,42 +96,44 @@ class FaultTableTest {
             .stream()
             .toList();
     return List.of(
-        mishap.words(), mails.isEmpty() ? "none" : String.join("<br>", mails), end(stage));
+        mishap.text(), mails.isEmpty() ? "none" : String.join("<br>", mails), end(cluster));
   }
 
-  private static String end(TestCluster stage) {
+  private static String end(TestCluster cluster) {
     List<String> words = new ArrayList<>();
     words.add(
-        switch (stage.phase()) {
-          case Phase.Settled _ -> "active on " + stage.owner();
-          case Phase.PartiallyActive _ -> "partly active on " + stage.owner();
+        switch (cluster.phase()) {
+          case Phase.Settled _ -> "active on " + cluster.owner();
+          case Phase.PartiallyActive _ -> "partly active on " + cluster.owner();
           case Phase.Stopped _ -> "stopped";
           case Phase.Releasing releasing -> "waits for " + releasing.handover().from() + " to stop";
-          case Phase.Moving _ -> "its address moves to " + stage.owner();
-          case Phase.Starting _ -> "starts on " + stage.owner();
+          case Phase.Moving _ -> "its address moves to " + cluster.owner();
+          case Phase.Starting _ -> "starts on " + cluster.owner();
         });
-    Place place = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst().place();
+    Place place = cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst().place();
     words.add(
         switch (place) {
-          case Place.AtNode at when at.node().equals(stage.owner()) -> "address there";
+          case Place.AtNode at when at.node().equals(cluster.owner()) -> "address there";
           case Place.AtNode at -> "address at " + at.node();
           case Place.Nowhere _ -> "address nowhere";
           case Place.Elsewhere _ -> "address elsewhere";
           case Place.Unreadable _ -> "address not known";
         });
     List<String> running =
-        stage.actors.keySet().stream().filter(node -> stage.node(node).isActive("web")).toList();
-    if (!running.equals(stage.owner() == null ? List.of() : List.of(stage.owner()))) {
+        cluster.actors.keySet().stream()
+            .filter(node -> cluster.node(node).isActive("web"))
+            .toList();
+    if (!running.equals(cluster.owner() == null ? List.of() : List.of(cluster.owner()))) {
       words.add(running.isEmpty() ? "runs nowhere" : "runs on " + String.join(" and ", running));
     }
-    if (stage.record().maintenance()) {
+    if (cluster.record().maintenance()) {
       words.add("maintenance");
     }
-    if (stage.record().hold() != null) {
-      words.add("on hold: " + stage.record().hold().describe());
+    if (cluster.record().hold() != null) {
+      words.add("on hold: " + cluster.record().hold().describe());
     }
-    if (stage.group().hold() != null) {
-      words.add("on hold: " + stage.group().hold().describe());
+    if (cluster.group().hold() != null) {
+      words.add("on hold: " + cluster.group().hold().describe());
     }
     return String.join(", ", words);
   }

@@ -12,46 +12,46 @@ import java.util.function.BooleanSupplier;
 /** A cloud that runs another action at the first few locate calls. */
 final class InterferingAddresses implements Addresses {
 
-  private final TestCluster stage;
+  private final TestCluster cluster;
   private final Runnable otherwise;
   private int left;
 
-  private InterferingAddresses(TestCluster stage, int left, Runnable otherwise) {
-    this.stage = stage;
+  private InterferingAddresses(TestCluster cluster, int left, Runnable otherwise) {
+    this.cluster = cluster;
     this.left = left;
     this.otherwise = otherwise;
   }
 
   /** Another writer commits to the record before each of the first three locate calls. */
-  static InterferingAddresses committing(TestCluster stage) {
-    return new InterferingAddresses(stage, 3, () -> commit(stage));
+  static InterferingAddresses committing(TestCluster cluster) {
+    return new InterferingAddresses(cluster, 3, () -> commit(cluster));
   }
 
-  private static void commit(TestCluster stage) {
-    if (stage.store.read(stage.spec.cluster()) instanceof Reading.Found found) {
-      stage.store.commit(stage.spec.cluster(), found.version(), found.record());
+  private static void commit(TestCluster cluster) {
+    if (cluster.store.read(cluster.spec.cluster()) instanceof Reading.Found found) {
+      cluster.store.commit(cluster.spec.cluster(), found.version(), found.record());
     }
   }
 
   /** Moves an address to a node after the first locate call. */
-  static InterferingAddresses leading(TestCluster stage, Address address, String node) {
+  static InterferingAddresses leading(TestCluster cluster, Address address, String node) {
     int[] looks = {0};
     return new InterferingAddresses(
-        stage,
+        cluster,
         2,
         () -> {
           if (++looks[0] == 2) {
-            stage.addresses.lead(address, node);
+            cluster.addresses.assign(address, node);
           }
         });
   }
 
   /** Shows an address alternately at two nodes. */
   static InterferingAddresses wavering(
-      TestCluster stage, Address address, String one, String other) {
+      TestCluster cluster, Address address, String one, String other) {
     int[] looks = {0};
     return new InterferingAddresses(
-        stage, 8, () -> stage.addresses.lead(address, ++looks[0] % 2 == 1 ? one : other));
+        cluster, 8, () -> cluster.addresses.assign(address, ++looks[0] % 2 == 1 ? one : other));
   }
 
   @Override
@@ -59,22 +59,22 @@ final class InterferingAddresses implements Addresses {
     if (left-- > 0) {
       otherwise.run();
     }
-    return stage.addresses.locate(spec, addresses);
+    return cluster.addresses.locate(spec, addresses);
   }
 
   @Override
   public List<Moved> move(
       ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-    return stage.addresses.move(spec, addresses, target, current);
+    return cluster.addresses.move(spec, addresses, target, current);
   }
 
   @Override
   public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-    return stage.addresses.release(spec, addresses, current);
+    return cluster.addresses.release(spec, addresses, current);
   }
 
   @Override
   public Duration lateBound() {
-    return stage.addresses.lateBound();
+    return cluster.addresses.lateBound();
   }
 }

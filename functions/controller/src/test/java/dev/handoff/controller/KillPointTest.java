@@ -31,44 +31,45 @@ class KillPointTest {
   /** What starts the handover. */
   @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
   private enum Scene {
-    NODE_LEAVES(stage -> {
-      stage.node("node-a").leave();
+    NODE_LEAVES(cluster -> {
+      cluster.node("node-a").leave();
     }),
-    SERVICE_FAILS(stage -> {
-      stage.node("node-a").fail("web", "httpd", false);
-      stage.node("node-a").fail("web", "httpd", true);
-      stage.node("node-a").beat();
+    SERVICE_FAILS(cluster -> {
+      cluster.node("node-a").fail("web", "httpd", false);
+      cluster.node("node-a").fail("web", "httpd", true);
+      cluster.node("node-a").beat();
     }),
-    NODE_SILENT(stage -> {
-      stage.node("node-a").die();
-      stage.clock.advance(Duration.ofSeconds(5));
-      stage.node("node-b").reportMissed(stage.node("node-a"), Duration.ofSeconds(5));
-      stage.node("node-b").beat();
+    NODE_SILENT(cluster -> {
+      cluster.node("node-a").die();
+      cluster.clock.advance(Duration.ofSeconds(5));
+      cluster.node("node-b").reportMissed(cluster.node("node-a"), Duration.ofSeconds(5));
+      cluster.node("node-b").beat();
     }),
-    OPERATOR_MOVES(stage -> {
+    OPERATOR_MOVES(cluster -> {
       // Stored during maintenance, so that the whole handover happens in the scenario.
-      stage.operate(new OperatorCommand.Maintenance(true));
-      stage.operate(new OperatorCommand.Move("web", "node-b", null));
+      cluster.operate(new OperatorCommand.Maintenance(true));
+      cluster.operate(new OperatorCommand.Move("web", "node-b", null));
       ClusterStore.Reading.Found found =
-          (ClusterStore.Reading.Found) stage.store.read(stage.spec.cluster());
-      stage.store.commit(
-          stage.spec.cluster(), found.version(), found.record().withMaintenance(false, null));
+          (ClusterStore.Reading.Found) cluster.store.read(cluster.spec.cluster());
+      cluster.store.commit(
+          cluster.spec.cluster(), found.version(), found.record().withMaintenance(false, null));
     });
 
-    private final Consumer<TestCluster> trouble;
+    private final Consumer<TestCluster> problem;
 
-    Scene(Consumer<TestCluster> trouble) {
-      this.trouble = trouble;
+    Scene(Consumer<TestCluster> problem) {
+      this.problem = problem;
     }
   }
 
   @TestFactory
   Stream<DynamicTest> nextEvaluationFinishesTheHandoverAfterAKillAtAnyCall() {
     return Stream.of(Scene.values())
-        .flatMap(scene ->
-            KillPoint.all(callsOf(scene)).stream()
+        .flatMap(scenario ->
+            KillPoint.all(callsOf(scenario)).stream()
                 .map(point ->
-                    DynamicTest.dynamicTest(point.name(scene), () -> killedAt(scene, point))));
+                    DynamicTest.dynamicTest(
+                        point.name(scenario), () -> killedAt(scenario, point))));
   }
 
   /** A call that is not on the list needs a review: is it safe to repeat? */
@@ -77,50 +78,50 @@ class KillPointTest {
     KillPoint.check("kill-points.txt", Scene.values(), KillPointTest::callsOf);
   }
 
-  private static List<String> callsOf(Scene scene) {
-    TestCluster stage = set(scene);
-    Killing counting = Killing.nobody(stage.ports);
-    new Evaluation(counting.ports()).run(stage.spec.cluster(), Trigger.BEAT);
+  private static List<String> callsOf(Scene scenario) {
+    TestCluster cluster = set(scenario);
+    Killing counting = Killing.nobody(cluster.ports);
+    new Evaluation(counting.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
     return counting.calls();
   }
 
-  private static TestCluster set(Scene scene) {
+  private static TestCluster set(Scene scenario) {
     ClusterSpec spec = Specs.twoNodes().spec();
-    TestCluster stage = TestCluster.serving(spec);
-    stage.evaluate(Trigger.SCHEDULE);
-    scene.trouble.accept(stage);
-    return stage;
+    TestCluster cluster = TestCluster.serving(spec);
+    cluster.evaluate(Trigger.SCHEDULE);
+    scenario.problem.accept(cluster);
+    return cluster;
   }
 
-  private static void killedAt(Scene scene, KillPoint point) {
-    TestCluster stage = set(scene);
-    Killing killing = new Killing(stage.ports, point.call(), point.moment());
+  private static void killedAt(Scene scenario, KillPoint point) {
+    TestCluster cluster = set(scenario);
+    Killing killing = new Killing(cluster.ports, point.call(), point.moment());
     try {
-      new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
+      new Evaluation(killing.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
     } catch (Killing.Killed expected) {
       // As after a function timeout, only its writes remain.
     }
-    stage.evaluate(); // the stream delivers the same record again
+    cluster.evaluate(); // the stream delivers the same record again
     killing.land();
-    stage.play(3);
-    stage.schedule();
-    stage.schedule();
+    cluster.advance(3);
+    cluster.schedule();
+    cluster.schedule();
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-b").isActive("web"));
-    assertEquals("node-b", stage.addresses.calls().getLast().node());
-    assertEquals(2, stage.group().epoch());
-    assertEquals(List.of(), stage.record().outbox());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-b").isActive("web"));
+    assertEquals("node-b", cluster.addresses.calls().getLast().node());
+    assertEquals(2, cluster.group().epoch());
+    assertEquals(List.of(), cluster.record().outbox());
     List<JournalEntry> moved =
-        stage.journal.newest(stage.spec.cluster(), 1000).stream()
+        cluster.journal.newest(cluster.spec.cluster(), 1000).stream()
             .filter(entry -> entry.happening() instanceof ClusterEvent.OwnerChanged)
             .filter(entry -> ((ClusterEvent.OwnerChanged) entry.happening()).to().equals("node-b"))
             .toList();
     assertEquals(1, moved.size(), moved.toString());
     assertEquals(
         List.of(moved.getFirst().id()),
-        stage.notifier.delivered().stream()
+        cluster.notifier.delivered().stream()
             .map(message -> message.alert())
             .filter(alert -> alert.subject().contains("moved node-a -> node-b"))
             .map(alert -> alert.id())

@@ -31,37 +31,38 @@ class LastReportTest {
 
   @Test
   void nodeThatShutsDownWithServicesRunningDoesNotCountAsStopped() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().isolation(STOPS).spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().isolation(STOPS).spec());
 
-    stage.node("node-a").leaveEverythingRunning();
-    stage.evaluate();
-    stage.play(3);
+    cluster.node("node-a").leaveEverythingRunning();
+    cluster.evaluate();
+    cluster.advance(3);
 
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
-    assertFalse(stage.node("node-b").isActive("web"));
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
+    assertFalse(cluster.node("node-b").isActive("web"));
   }
 
   @Test
   void aGroupThatANodeHasLeftRunningStartsOnceTheNodeIsOutOfTheSpec() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().isolation(STOPS).spec());
-    stage.node("node-a").leaveEverythingRunning();
-    stage.evaluate();
-    stage.play(3);
+    TestCluster cluster =
+        TestCluster.serving(Specs.twoNodes().threeNodes().isolation(STOPS).spec());
+    cluster.node("node-a").leaveEverythingRunning();
+    cluster.evaluate();
+    cluster.advance(3);
 
-    stage.apply(Specs.twoNodes().nodes("node-b", "node-c").isolation(STOPS).spec());
-    stage.play(3);
+    cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").isolation(STOPS).spec());
+    cluster.advance(3);
 
-    assertTrue(stage.node(String.valueOf(stage.owner())).isActive("web"));
-    assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
+    assertTrue(cluster.node(String.valueOf(cluster.owner())).isActive("web"));
+    assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
   }
 
   @Test
   void aNodeThatIsStillStoppingCannotBeTakenOutOfTheSpec() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.node("node-a").ignoresOrders(true);
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
+    cluster.node("node-a").ignoresOrders(true);
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
-    Operator.Reply reply = stage.apply(Specs.twoNodes().nodes("node-b", "node-c").spec());
+    Operator.Reply reply = cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").spec());
 
     assertEquals(
         new Operator.Reply.Refused("node-a has not stopped web yet; apply again when it has"),
@@ -70,96 +71,98 @@ class LastReportTest {
 
   @Test
   void aServiceThatTheSpecDropsWhileItsGroupMovesIsWaitedFor() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").ignoresOrders(true);
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").ignoresOrders(true);
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
 
-    stage.apply(Specs.twoNodes().resources(Specs.EIP).spec());
+    cluster.apply(Specs.twoNodes().resources(Specs.EIP).spec());
 
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
   }
 
   @Test
   void aNodeThatIsStillStoppingHasNotStopped() {
-    TestCluster stage = movingAway();
+    TestCluster cluster = movingAway();
 
-    says(stage, 2, Progress.STOPPING, State.STOPPED);
+    prints(cluster, 2, Progress.STOPPING, State.STOPPED);
 
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
   }
 
   @Test
   void releaseDeadlineCoversTheWholeStopTime() {
-    TestCluster stage = movingAway();
-    Phase.Releasing releasing = (Phase.Releasing) stage.phase();
-    GroupSpec web = stage.spec.groups().getFirst();
+    TestCluster cluster = movingAway();
+    Phase.Releasing releasing = (Phase.Releasing) cluster.phase();
+    GroupSpec web = cluster.spec.groups().getFirst();
 
-    Duration given = Duration.between(stage.clock.now(), releasing.deadline());
+    Duration given = Duration.between(cluster.clock.now(), releasing.deadline());
 
     // Its stop, two beats for the order and the answer, and two seconds of grace.
-    Duration onTheWay = stage.spec.beat().interval().multipliedBy(2).plusSeconds(2);
+    Duration onTheWay = cluster.spec.beat().interval().multipliedBy(2).plusSeconds(2);
     assertEquals(web.stopTime().plus(onTheWay), given);
   }
 
   @Test
   void aGroupThatHasFailedWithAServiceRunningHasNotStopped() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    says(stage, 1, Progress.FAILED, State.RUNNING);
+    prints(cluster, 1, Progress.FAILED, State.RUNNING);
 
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
   }
 
   @Test
   void moveWaitsForAllAddresses() {
     Address second = new Address.ElasticIp("second", "eipalloc-2", "10.0.0.9");
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .resources(Specs.EIP, second, Specs.service("httpd", Service.Runs.ACTIVE))
                 .spec());
-    stage.addresses.failNext("second", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
+    cluster.addresses.failNext(
+        "second", FaultyAddresses.Fault.REFUSE, FaultyAddresses.Fault.REFUSE);
 
-    stage.node("node-a").leave();
-    stage.evaluate();
+    cluster.node("node-a").leave();
+    cluster.evaluate();
 
-    assertTrue(stage.phase() instanceof Phase.Moving, stage.phase().toString());
+    assertTrue(cluster.phase() instanceof Phase.Moving, cluster.phase().toString());
   }
 
   @Test
   void machineOfALiveOwnerCannotBeReplaced() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    NodeSpec before = stage.spec.nodes().getFirst();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    NodeSpec before = cluster.spec.nodes().getFirst();
     NodeSpec after =
         new NodeSpec("node-a", "i-0ffffffffffffffff", before.networkInterface(), Map.of());
 
     Operator.Reply reply =
-        stage.apply(
-            stage.spec.with(List.of(after, stage.spec.nodes().getLast()), stage.spec.groups()));
+        cluster.apply(
+            cluster.spec.with(
+                List.of(after, cluster.spec.nodes().getLast()), cluster.spec.groups()));
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
     assertTrue(why.contains("run 'handoff standby node-a' first"), why);
   }
 
   private static TestCluster movingAway() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").ignoresOrders(true);
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    assertTrue(stage.phase() instanceof Phase.Releasing, stage.phase().toString());
-    return stage;
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").ignoresOrders(true);
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
+    return cluster;
   }
 
   /** Publishes this report for node-a. */
-  private static void says(TestCluster stage, long epoch, Progress progress, State state) {
-    stage.channel.beat(
+  private static void prints(TestCluster cluster, long epoch, Progress progress, State state) {
+    cluster.channel.beat(
         new Beat(
-            stage.spec.cluster(),
+            cluster.spec.cluster(),
             "node-a",
             "boot-1",
             1_000,
             Duration.ofSeconds(1_000),
-            stage.clock.now(),
+            cluster.clock.now(),
             true,
             false,
             "",
@@ -167,6 +170,6 @@ class LastReportTest {
             List.of(new ResourceReport("httpd", state, ResourceReport.FATAL, "failed")),
             Map.of(),
             List.of()));
-    stage.evaluate();
+    cluster.evaluate();
   }
 }

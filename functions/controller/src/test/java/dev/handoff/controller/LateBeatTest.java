@@ -17,60 +17,60 @@ import org.junit.jupiter.api.Test;
 /** A beat that node-a sent before a reboot is stored after the first beat of the new boot. */
 class LateBeatTest {
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void staleBeatDoesNotCountAsAReboot() {
     String late = beat();
-    stage.node("node-a").reboot();
-    stage.play(4);
-    assertEquals(2, stage.group().epoch());
-    Orders told = heard().orders();
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    assertEquals(2, cluster.group().epoch());
+    Orders reported = heard().orders();
 
     store(late);
-    stage.evaluate(Trigger.BEAT);
-    assertEquals(2, stage.group().epoch());
-    stage.play(2);
+    cluster.evaluate(Trigger.BEAT);
+    assertEquals(2, cluster.group().epoch());
+    cluster.advance(2);
 
-    assertEquals(2, stage.group().epoch());
-    assertEquals(told, heard().orders());
-    assertTrue(stage.node("node-a").isActive("web"));
+    assertEquals(2, cluster.group().epoch());
+    assertEquals(reported, heard().orders());
+    assertTrue(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void beatFromTwoBootsAgoDoesNotCountAsAReboot() {
     String late = beat();
-    stage.node("node-a").reboot();
-    stage.play(4);
-    stage.node("node-a").reboot();
-    stage.play(4);
-    assertEquals(3, stage.group().epoch());
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    assertEquals(3, cluster.group().epoch());
 
     store(late);
-    stage.evaluate(Trigger.BEAT);
-    stage.play(2);
+    cluster.evaluate(Trigger.BEAT);
+    cluster.advance(2);
 
-    assertEquals(3, stage.group().epoch());
+    assertEquals(3, cluster.group().epoch());
   }
 
   @Test
   void nodeThatDiesAfterAStaleBeatLosesItsGroup() {
     dieBehindALateBeat();
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
   }
 
   @Test
   void nodeThatDiedAfterAStaleBeatReturnsWithItsNextBoot() {
     dieBehindALateBeat();
-    stage.node("node-a").reboot();
-    stage.play(2);
-    stage.schedule();
+    cluster.node("node-a").reboot();
+    cluster.advance(2);
+    cluster.schedule();
 
-    assertEquals(NodeRecord.Presence.PRESENT, stage.record().node("node-a").presence());
-    assertEquals(List.of(), stage.record().outbox(), "people were told");
+    assertEquals(NodeRecord.Presence.PRESENT, cluster.record().node("node-a").presence());
+    assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
   /** The first beat of a very short boot arrives after those of the next boot. */
@@ -78,34 +78,34 @@ class LateBeatTest {
   void bootThatSeemedToHaveEndedIsAcceptedAgain() {
     String living = heard().beat().boot();
     store(beat().replace(living, "a-boot-between"));
-    stage.evaluate(Trigger.BEAT);
-    assertEquals(List.of(living), stage.record().node("node-a").endedBoots());
+    cluster.evaluate(Trigger.BEAT);
+    assertEquals(List.of(living), cluster.record().node("node-a").endedBoots());
 
     for (int minute = 0; minute < 3; minute++) {
-      stage.play(2);
-      stage.schedule();
+      cluster.advance(2);
+      cluster.schedule();
     }
 
-    assertEquals(List.of("a-boot-between"), stage.record().node("node-a").endedBoots());
-    assertEquals("node-a", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-a").isActive("web"));
+    assertEquals(List.of("a-boot-between"), cluster.record().node("node-a").endedBoots());
+    assertEquals("node-a", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-a").isActive("web"));
   }
 
   private void dieBehindALateBeat() {
     String late = beat();
-    stage.node("node-a").reboot();
-    stage.play(4);
-    stage.node("node-a").die();
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    cluster.node("node-a").die();
     store(late);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(6);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(6);
   }
 
   private NodeReading.Heard heard() {
     return assertInstanceOf(
         NodeReading.Heard.class,
-        Objects.requireNonNull(stage.channel.read(stage.spec).get("node-a")));
+        Objects.requireNonNull(cluster.channel.read(cluster.spec).get("node-a")));
   }
 
   private String beat() {
@@ -113,6 +113,6 @@ class LateBeatTest {
   }
 
   private void store(String beat) {
-    stage.channel.poisonBeat(stage.spec, stage.spec.node("node-a").orElseThrow(), beat);
+    cluster.channel.poisonBeat(cluster.spec, cluster.spec.node("node-a").orElseThrow(), beat);
   }
 }

@@ -38,8 +38,8 @@ class MailedTest {
   @ParameterizedTest
   @EnumSource
   void everyMailReadsAsItsFileTells(Mailed scene) throws IOException {
-    StringBuilder mails = new StringBuilder("# " + scene.words() + "\n");
-    for (Alert alert : scene.play()) {
+    StringBuilder mails = new StringBuilder("# " + scene.text() + "\n");
+    for (Alert alert : scene.advance()) {
       mails.append("\n────────── Subject: ").append(alert.subject()).append("\n");
       mails.append("────────── ").append(alert.attributes()).append("\n\n");
       mails.append(alert.text());
@@ -55,8 +55,8 @@ class MailedTest {
   @Test
   void everyKindOfAlertHasAScenario() {
     Set<String> kinds = new TreeSet<>();
-    for (Class<?> happening : ClusterEvent.class.getPermittedSubclasses()) {
-      kinds.add(Kebab.of(happening));
+    for (Class<?> event : ClusterEvent.class.getPermittedSubclasses()) {
+      kinds.add(Kebab.of(event));
     }
     kinds.removeAll(NO_NEWS);
 
@@ -90,7 +90,7 @@ class MailedTest {
   @EnumSource
   void resolvingAlertNamesTheIncidentThatWasAlerted(Mailed scene) {
     Map<String, Boolean> open = new HashMap<>();
-    for (Alert alert : scene.play()) {
+    for (Alert alert : scene.advance()) {
       String incident = alert.attributes().get("incident");
       if (incident != null) {
         boolean resolves = "true".equals(alert.attributes().get("resolves"));
@@ -102,6 +102,6 @@ class MailedTest {
   }
 
   private static Stream<Alert> all() {
-    return Arrays.stream(Mailed.values()).map(Mailed::play).flatMap(List::stream);
+    return Arrays.stream(Mailed.values()).map(Mailed::advance).flatMap(List::stream);
   }
 }

@@ -17,67 +17,67 @@ class MaintenanceTest {
 
   @Test
   void explainsInMaintenanceWhatWillHappenWhenItIsOff() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.operate(new OperatorCommand.Maintenance(true));
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(3);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(3);
 
-    Answer answer = stage.explain("web");
+    Answer answer = cluster.explain("web");
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
     assertTrue(
         answer.why().toString().contains("When it is turned off, web goes to node-b"),
         answer.toString());
     Reply.Done off =
-        assertInstanceOf(Reply.Done.class, stage.operate(new OperatorCommand.Maintenance(false)));
+        assertInstanceOf(Reply.Done.class, cluster.operate(new OperatorCommand.Maintenance(false)));
     assertTrue(off.message().contains("web goes to node-b"), off.message());
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void inMaintenanceNodesLeaveEveryGroupAlone() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(new OperatorCommand.Maintenance(true));
 
-    assertEquals(List.of(), stage.orders("node-a").orders());
-    var plan = stage.channel.plan(stage.spec, stage.spec.nodes().getFirst()).orElseThrow();
+    assertEquals(List.of(), cluster.orders("node-a").orders());
+    var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
-    assertEquals(plan.version(), stage.orders("node-a").planVersion());
+    assertEquals(plan.version(), cluster.orders("node-a").planVersion());
 
-    stage.operate(new OperatorCommand.Maintenance(false));
-    assertEquals(1, stage.orders("node-a").orders().size());
+    cluster.operate(new OperatorCommand.Maintenance(false));
+    assertEquals(1, cluster.orders("node-a").orders().size());
   }
 
   @Test
   void maintenancePlanKeepsTheStartFailureOption() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().lenient());
 
-    stage.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(new OperatorCommand.Maintenance(true));
 
-    var plan = stage.channel.plan(stage.spec, stage.spec.nodes().getFirst()).orElseThrow();
+    var plan = cluster.channel.plan(cluster.spec, cluster.spec.nodes().getFirst()).orElseThrow();
     assertFalse(plan.groups().getFirst().managed());
     assertFalse(plan.startFailureIsFatal());
   }
 
   @Test
   void failuresInMaintenanceDoNotCountAfterwards() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(2);
-    stage.operate(new OperatorCommand.Maintenance(true));
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
+    cluster.operate(new OperatorCommand.Maintenance(true));
     for (int i = 0; i < 5; i++) {
-      stage.node("node-a").fail("web", "httpd", false);
-      stage.play(2);
+      cluster.node("node-a").fail("web", "httpd", false);
+      cluster.advance(2);
     }
 
-    stage.operate(new OperatorCommand.Maintenance(false));
-    stage.play(4);
+    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.advance(4);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(1, stage.record().node("node-a").failures("httpd").count());
-    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.record().node("node-a").failures("httpd").count());
+    assertEquals(1, cluster.events(ClusterEvent.ResourceFailed.class).size());
   }
 }

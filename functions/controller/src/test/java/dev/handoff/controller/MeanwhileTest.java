@@ -25,60 +25,61 @@ import org.junit.jupiter.api.Test;
 /** Concurrent changes while an evaluation waits for the cloud. */
 class MeanwhileTest {
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-  private final long began = stage.clock.nanos();
+  private final TestCluster testCluster = TestCluster.serving(Specs.twoNodes().spec());
+  private final long began = testCluster.clock.nanos();
 
   @Test
   void noCallIsMadeOnceTheClusterIsOnHold() {
-    int before = stage.addresses.calls().size();
-    stage.node("node-a").leave();
+    int before = testCluster.addresses.calls().size();
+    testCluster.node("node-a").leave();
 
     evaluate(new Meanwhile(() -> commit(record -> record.held(new Hold.AllSilent()))));
 
-    assertEquals(before, stage.addresses.calls().size());
+    assertEquals(before, testCluster.addresses.calls().size());
   }
 
   @Test
   void noCallIsMadeOnceTheTargetIsIneligible() {
-    int before = stage.addresses.calls().size();
-    stage.node("node-a").leave();
+    int before = testCluster.addresses.calls().size();
+    testCluster.node("node-a").leave();
 
     evaluate(
         new Meanwhile(
             () -> commit(r -> r.withNodes(Map.of("node-b", r.node("node-b").withStandby(true))))));
 
-    assertEquals(before, stage.addresses.calls().size());
+    assertEquals(before, testCluster.addresses.calls().size());
   }
 
   @Test
   void noCallIsMadeOnceMaintenanceHasBegun() {
-    int before = stage.addresses.calls().size();
-    stage.node("node-a").leave();
+    int before = testCluster.addresses.calls().size();
+    testCluster.node("node-a").leave();
 
     evaluate(new Meanwhile(() -> commit(record -> record.withMaintenance(true, null))));
 
-    assertEquals(before, stage.addresses.calls().size());
+    assertEquals(before, testCluster.addresses.calls().size());
   }
 
   @Test
   void slowCloudCallsDoNotCountAsNodeSilence() {
-    stage.schedule();
+    testCluster.schedule();
     // By the wall clock the beats are old, and every locate call takes longer than a timeout.
-    stage.clock.advance(stage.spec.beat().timeout().multipliedBy(2));
+    testCluster.clock.advance(testCluster.spec.beat().timeout().multipliedBy(2));
 
     Evaluation evaluation =
-        new Evaluation(stage.ports.with(new SlowAddresses(stage.spec.beat().timeout())));
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.node("node-a").beat();
-    evaluation.run(stage.spec.cluster(), Trigger.SCHEDULE);
+        new Evaluation(
+            testCluster.ports.with(new SlowAddresses(testCluster.spec.beat().timeout())));
+    testCluster.node("node-a").fail("web", "httpd", false);
+    testCluster.node("node-a").beat();
+    evaluation.run(testCluster.spec.cluster(), Trigger.SCHEDULE);
 
-    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
+    assertEquals(List.of(), testCluster.events(ClusterEvent.NodeSilent.class));
   }
 
   @Test
   void nodeWithABeatBetweenTwoEmptyReadsIsNotSilent() {
-    NodeSpec node = stage.spec.node("node-b").orElseThrow();
-    stage.channel.forget(stage.spec, node);
+    NodeSpec node = testCluster.spec.node("node-b").orElseThrow();
+    testCluster.channel.forget(testCluster.spec, node);
     Runnable heard =
         () ->
             commit(record ->
@@ -87,19 +88,20 @@ class MeanwhileTest {
                         "node-b",
                         record
                             .node("node-b")
-                            .withLastBeat(new LastBeat("another boot", 1, stage.clock.now())))));
+                            .withLastBeat(
+                                new LastBeat("another boot", 1, testCluster.clock.now())))));
 
-    new Evaluation(with(new Once(heard))).run(stage.spec.cluster(), Trigger.BEAT);
+    new Evaluation(with(new Once(heard))).run(testCluster.spec.cluster(), Trigger.BEAT);
 
-    List<ClusterEvent.NodeSilent> silences = stage.happenings(ClusterEvent.NodeSilent.class);
+    List<ClusterEvent.NodeSilent> silences = testCluster.events(ClusterEvent.NodeSilent.class);
     assertTrue(
-        stage.clock.nanos() - began >= 2 * stage.spec.beat().timeout().toNanos()
+        testCluster.clock.nanos() - began >= 2 * testCluster.spec.beat().timeout().toNanos()
             || silences.isEmpty(),
         "a whole timeout has to pass since then: " + silences);
   }
 
   private Ports with(Time time) {
-    Ports ports = stage.ports;
+    Ports ports = testCluster.ports;
     return new Ports(
         ports.store(),
         ports.channel(),
@@ -113,14 +115,15 @@ class MeanwhileTest {
 
   private void evaluate(Addresses addresses) {
     Outcome outcome =
-        new Evaluation(stage.ports.with(addresses)).run(stage.spec.cluster(), Trigger.BEAT);
+        new Evaluation(testCluster.ports.with(addresses))
+            .run(testCluster.spec.cluster(), Trigger.BEAT);
     assertTrue(outcome instanceof Outcome.Evaluated, outcome::toString);
   }
 
   private void commit(UnaryOperator<ClusterRecord> change) {
-    String cluster = stage.spec.cluster();
-    Reading.Found found = (Reading.Found) stage.store.read(cluster);
-    stage.store.commit(cluster, found.version(), change.apply(found.record()));
+    String cluster = testCluster.spec.cluster();
+    Reading.Found found = (Reading.Found) testCluster.store.read(cluster);
+    testCluster.store.commit(cluster, found.version(), change.apply(found.record()));
   }
 
   /** Runs an action during the first pause. */
@@ -134,17 +137,17 @@ class MeanwhileTest {
 
     @Override
     public Instant now() {
-      return stage.clock.now();
+      return testCluster.clock.now();
     }
 
     @Override
     public long nanos() {
-      return stage.clock.nanos();
+      return testCluster.clock.nanos();
     }
 
     @Override
     public void pause(Duration duration) {
-      stage.clock.pause(duration);
+      testCluster.clock.pause(duration);
       Runnable first = what;
       what = null;
       if (first != null) {
@@ -164,7 +167,7 @@ class MeanwhileTest {
 
     @Override
     public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-      stage.clock.advance(each);
+      testCluster.clock.advance(each);
       return super.locate(spec, addresses);
     }
   }
@@ -189,23 +192,23 @@ class MeanwhileTest {
   private class Passing implements Addresses {
     @Override
     public List<Located> locate(ClusterSpec spec, List<Address> addresses) {
-      return stage.addresses.locate(spec, addresses);
+      return testCluster.addresses.locate(spec, addresses);
     }
 
     @Override
     public List<Moved> move(
         ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier current) {
-      return stage.addresses.move(spec, addresses, target, current);
+      return testCluster.addresses.move(spec, addresses, target, current);
     }
 
     @Override
     public List<Moved> release(ClusterSpec spec, List<Address> addresses, BooleanSupplier current) {
-      return stage.addresses.release(spec, addresses, current);
+      return testCluster.addresses.release(spec, addresses, current);
     }
 
     @Override
     public Duration lateBound() {
-      return stage.addresses.lateBound();
+      return testCluster.addresses.lateBound();
     }
   }
 }

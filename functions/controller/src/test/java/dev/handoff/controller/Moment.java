@@ -7,25 +7,25 @@ import java.util.function.Consumer;
 /** When something goes wrong: the phases that the group {@code web} can be in. */
 @SuppressWarnings("ImmutableEnumChecker") // the consumers capture nothing
 enum Moment {
-  SETTLED("the group runs on node-a", Phase.Settled.class, stage -> {}),
+  SETTLED("the group runs on node-a", Phase.Settled.class, cluster -> {}),
   RELEASING(
       "the group moves from node-a to node-b, and node-a is still stopping it",
       Phase.Releasing.class,
-      stage -> {
-        stage.node("node-a").ignoresOrders(true);
-        moveToB(stage);
-        stage.node("node-a").ignoresOrders(false);
+      cluster -> {
+        cluster.node("node-a").ignoresOrders(true);
+        moveToB(cluster);
+        cluster.node("node-a").ignoresOrders(false);
       }),
   MOVING(
       "node-a has stopped the group, and the address is on its way to node-b",
       Phase.Moving.class,
-      stage -> {
-        moveToB(stage);
-        stage.clock.advance(stage.spec.beat().interval());
-        stage.actors.values().forEach(TestNode::beat);
-        Killing killing = Killing.atFirst(stage.ports, "Addresses.move", Killing.Moment.BEFORE);
+      cluster -> {
+        moveToB(cluster);
+        cluster.clock.advance(cluster.spec.beat().interval());
+        cluster.actors.values().forEach(TestNode::beat);
+        Killing killing = Killing.atFirst(cluster.ports, "Addresses.move", Killing.Moment.BEFORE);
         try {
-          new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
+          new Evaluation(killing.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
         } catch (Killing.Killed expected) {
           // The record is in Moving, and its evaluation is dead.
         }
@@ -33,47 +33,47 @@ enum Moment {
   STARTING(
       "the address points to node-b, which is starting it",
       Phase.Starting.class,
-      stage -> {
-        stage.node("node-b").ignoresOrders(true);
-        moveToB(stage);
-        stage.play(2);
-        stage.node("node-b").ignoresOrders(false);
+      cluster -> {
+        cluster.node("node-b").ignoresOrders(true);
+        moveToB(cluster);
+        cluster.advance(2);
+        cluster.node("node-b").ignoresOrders(false);
       }),
   STOPPED(
       "no node may run the group: both nodes are on standby",
       Phase.Stopped.class,
-      stage -> {
-        stage.operate(new OperatorCommand.Standby("node-b"));
-        stage.operate(new OperatorCommand.Standby("node-a"));
-        stage.play(3);
+      cluster -> {
+        cluster.operate(new OperatorCommand.Standby("node-b"));
+        cluster.operate(new OperatorCommand.Standby("node-a"));
+        cluster.advance(3);
       });
 
-  private final String words;
+  private final String text;
   private final Class<? extends Phase> phase;
   private final Consumer<TestCluster> setting;
 
-  Moment(String words, Class<? extends Phase> phase, Consumer<TestCluster> setting) {
-    this.words = words;
+  Moment(String text, Class<? extends Phase> phase, Consumer<TestCluster> setting) {
+    this.text = text;
     this.phase = phase;
     this.setting = setting;
   }
 
-  String words() {
-    return words;
+  String text() {
+    return text;
   }
 
   /** Returns a cluster in this phase, with all earlier alerts delivered. */
   TestCluster set() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.evaluate(Trigger.SCHEDULE);
-    setting.accept(stage);
-    if (!phase.isInstance(stage.phase())) {
-      throw new IllegalStateException(this + " is not set: " + stage.group());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    setting.accept(cluster);
+    if (!phase.isInstance(cluster.phase())) {
+      throw new IllegalStateException(this + " is not set: " + cluster.group());
     }
-    return stage;
+    return cluster;
   }
 
-  private static void moveToB(TestCluster stage) {
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+  private static void moveToB(TestCluster cluster) {
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
   }
 }

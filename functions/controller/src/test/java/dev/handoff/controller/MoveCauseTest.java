@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class MoveCauseTest {
   @Test
   void aLostGatewayIsNamedWithItsValue() {
-    assertEquals("gateway is 0 on node-a", cause(Mailed.PROBE_AS_CAUSE.stage()));
+    assertEquals("gateway is 0 on node-a", cause(Mailed.PROBE_AS_CAUSE.cluster()));
   }
 
   @Test
@@ -22,42 +22,42 @@ class MoveCauseTest {
         List.of(
             new ClusterEvent.ProbeChanged("node-a", "gateway", null, "0"),
             new ClusterEvent.ProbeChanged("node-a", "gateway", "0", "1000")),
-        Mailed.PROBE_AS_CAUSE.stage().happenings(ClusterEvent.ProbeChanged.class));
+        Mailed.PROBE_AS_CAUSE.cluster().events(ClusterEvent.ProbeChanged.class));
   }
 
   @Test
   void aFailbackNamesTheNodeThatReturned() {
-    TestCluster stage = preferringA();
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(4);
-    stage.node("node-a").reboot();
-    stage.play(4);
-    assertEquals("node-a is back; location node-a +5000", cause(stage));
+    TestCluster cluster = preferringA();
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(4);
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    assertEquals("node-a is back; location node-a +5000", cause(cluster));
   }
 
   @Test
   void aFailbackNamesTheBanThatExpired() {
-    TestCluster stage = preferringA();
-    stage.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
-    stage.schedule();
-    assertEquals("the ban from node-a expired; location node-a +5000", cause(stage));
+    TestCluster cluster = preferringA();
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", Lifetime.of(Duration.ofSeconds(30))));
+    cluster.schedule();
+    assertEquals("the ban from node-a expired; location node-a +5000", cause(cluster));
   }
 
   @Test
   void aFailbackNamesTheCommand() {
-    TestCluster stage = preferringA();
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.play(4);
-    stage.operate(new OperatorCommand.Online("node-a"));
-    assertEquals("operator: online node-a; location node-a +5000", cause(stage));
+    TestCluster cluster = preferringA();
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.advance(4);
+    cluster.operate(new OperatorCommand.Online("node-a"));
+    assertEquals("operator: online node-a; location node-a +5000", cause(cluster));
   }
 
   private static TestCluster preferringA() {
     return TestCluster.serving(Specs.twoNodes().preferring("node-a", 5000).spec());
   }
 
-  private static String cause(TestCluster stage) {
-    return stage.happenings(ClusterEvent.HandoverBegun.class).getLast().cause().describe();
+  private static String cause(TestCluster cluster) {
+    return cluster.events(ClusterEvent.HandoverBegun.class).getLast().cause().describe();
   }
 }

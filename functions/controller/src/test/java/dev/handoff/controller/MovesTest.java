@@ -31,17 +31,17 @@ class MovesTest {
 
   @Test
   void aMoveIsFulfilledAgainstInfiniteStickiness() {
-    TestCluster stage = vip();
+    TestCluster cluster = vip();
 
-    Reply.Done reply = done(stage, new OperatorCommand.Move("web", "node-b", null));
-    Instant asked = stage.clock.now();
-    stage.play(3);
+    Reply.Done reply = done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    Instant asked = cluster.clock.now();
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
     assertEquals(
         List.of(
             new OperatorConstraint("web", "node-b", Kind.PREFER, asked.plus(Duration.ofHours(1)))),
-        stage.record().constraints());
+        cluster.record().constraints());
     assertTrue(
         reply.message().contains("1h; 'handoff clear web node-b' lifts it earlier"),
         reply.message());
@@ -49,123 +49,123 @@ class MovesTest {
 
   @Test
   void threeFailuresAfterAMoveGoToTheOtherHealthyNode() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    stage.play(3);
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(3);
 
-    failThrice(stage, "node-b");
+    failThrice(cluster, "node-b");
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertEquals(List.of(), stage.happenings(ClusterEvent.GroupStopped.class));
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertEquals(List.of(), cluster.events(ClusterEvent.GroupStopped.class));
   }
 
   @Test
   void repeatedMoveReturnsAGroupThatFailedOver() {
-    TestCluster stage = vip();
-    done(stage, new OperatorCommand.Move("web", "node-b", null));
-    stage.play(3);
-    failThrice(stage, "node-b");
-    assertEquals("node-a", stage.owner());
-    stage.operate(new OperatorCommand.Cleanup("web", "node-b"));
+    TestCluster cluster = vip();
+    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(3);
+    failThrice(cluster, "node-b");
+    assertEquals("node-a", cluster.owner());
+    cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
 
-    done(stage, new OperatorCommand.Move("web", "node-b", null));
-    stage.play(3);
+    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void threeFailuresAfterAMoveAwayGoToTheOtherHealthyNode() {
-    TestCluster stage = vip();
-    done(stage, new OperatorCommand.Move("web", null, null));
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
-    assertEquals(Kind.PREFER, stage.record().constraints().getFirst().kind());
+    TestCluster cluster = vip();
+    done(cluster, new OperatorCommand.Move("web", null, null));
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
+    assertEquals(Kind.PREFER, cluster.record().constraints().getFirst().kind());
 
-    failThrice(stage, "node-b");
+    failThrice(cluster, "node-b");
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").isActive("web"));
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void banThatBlocksAFailoverIsShownEverywhere() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Ban("web", "node-a", null));
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
 
-    failThrice(stage, "node-b");
+    failThrice(cluster, "node-b");
 
-    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
+    assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
     String lift = "handoff clear web node-a";
-    Alert alert = stage.notifier.delivered().getLast().alert();
+    Alert alert = cluster.notifier.delivered().getLast().alert();
     assertTrue(
         alert.subject().startsWith("cluster-1/web: eip on node-b, httpd stopped"), alert.subject());
     assertTrue(alert.text().contains("- node-a: ban cli-ban-web-on-node-a until "), alert.text());
     assertTrue(alert.text().contains(lift), alert.text());
     assertTrue(alert.text().contains("- node-b: httpd failed 3 of 3"), alert.text());
     assertTrue(alert.text().contains("handoff cleanup web node-b"), alert.text());
-    Answer answer = stage.explain("web");
+    Answer answer = cluster.explain("web");
     assertNull(answer.belongs());
     assertTrue(
         answer.why().toString().contains("An operator banned it from node-a"), answer.toString());
     assertTrue(answer.elsewhere().toString().contains("fix: " + lift), answer.toString());
     assertTrue(answer.movers().contains(lift), answer.toString());
 
-    stage.operate(new OperatorCommand.Clear("web", "node-a"));
-    stage.play(3);
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").isActive("web"));
+    cluster.operate(new OperatorCommand.Clear("web", "node-a"));
+    cluster.advance(3);
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").isActive("web"));
   }
 
   @Test
   void banThatBlocksAFailoverExpiresAfterAnHour() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Ban("web", "node-a", null));
-    stage.play(3);
-    failThrice(stage, "node-b");
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.advance(3);
+    failThrice(cluster, "node-b");
 
-    stage.play(3600);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+    cluster.advance(3600);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.record().constraints());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(List.of(), cluster.record().constraints());
   }
 
   @Test
   void permanentBanDoesNotExpire() {
-    TestCluster stage = vip();
-    Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
-    stage.play(3);
+    TestCluster cluster = vip();
+    Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", Lifetime.FOREVER));
+    cluster.advance(3);
 
     assertEquals(
         List.of(new OperatorConstraint("web", "node-a", Kind.BAN, null)),
-        stage.record().constraints());
+        cluster.record().constraints());
     assertTrue(reply.message().contains("until 'handoff clear web node-a'"), reply.message());
   }
 
   @Test
   void moveAlertNamesTheExpiryAndTheClearCommand() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
-    stage.play(3);
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
+    cluster.advance(3);
 
-    ClusterEvent.OwnerChanged moved = stage.happenings(ClusterEvent.OwnerChanged.class).getLast();
+    ClusterEvent.OwnerChanged moved = cluster.events(ClusterEvent.OwnerChanged.class).getLast();
     Cause.Operator cause = assertInstanceOf(Cause.Operator.class, moved.cause());
     assertEquals("handoff clear web node-b", cause.lift());
-    String text = stage.notifier.delivered().getLast().alert().text();
+    String text = cluster.notifier.delivered().getLast().alert().text();
     assertTrue(text.contains("in force: until 2026-01-01 12:05:10 UTC"), text);
   }
 
   @Test
   void aBanThatLeavesNoNodeIsDoneAndSaysSo() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Standby("node-b"));
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Standby("node-b"));
 
-    Reply.Done reply = done(stage, new OperatorCommand.Ban("web", "node-a", null));
+    Reply.Done reply = done(cluster, new OperatorCommand.Ban("web", "node-a", null));
 
     assertTrue(reply.message().contains("no node may run web now"), reply.message());
     assertTrue(reply.message().contains("handoff online node-b"), reply.message());
@@ -173,172 +173,173 @@ class MovesTest {
 
   @Test
   void refusesAMoveToANodeThatCannotRunTheGroupAndNamesTheCommandThatHelps() {
-    TestCluster stage = vip();
-    failThrice(stage, "node-a");
-    assertEquals("node-b", stage.owner());
-    var before = stage.record();
+    TestCluster cluster = vip();
+    failThrice(cluster, "node-a");
+    assertEquals("node-b", cluster.owner());
+    var before = cluster.record();
 
-    String why = refused(stage, new OperatorCommand.Move("web", "node-a", null));
+    String why = refused(cluster, new OperatorCommand.Move("web", "node-a", null));
 
     assertEquals(
         "node-a cannot run web now: httpd failed 3 of 3; run 'handoff cleanup web node-a' first",
         why);
-    assertEquals(before, stage.record());
+    assertEquals(before, cluster.record());
   }
 
   @Test
   void refusesAMoveToANodeThatIsGoneOrOnStandby() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Standby("node-b"));
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Standby("node-b"));
     assertEquals(
         "node-b cannot run web now: standby; run 'handoff online node-b' first",
-        refused(stage, new OperatorCommand.Move("web", "node-b", null)));
+        refused(cluster, new OperatorCommand.Move("web", "node-b", null)));
     assertEquals(
         "no other node can run web now: node-b: standby (fix: handoff online node-b)",
-        refused(stage, new OperatorCommand.Move("web", null, null)));
+        refused(cluster, new OperatorCommand.Move("web", null, null)));
 
-    stage.operate(new OperatorCommand.Online("node-b"));
-    stage.node("node-b").leave();
-    stage.evaluate();
+    cluster.operate(new OperatorCommand.Online("node-b"));
+    cluster.node("node-b").leave();
+    cluster.evaluate();
     assertEquals(
         "node-b cannot run web now: shut down",
-        refused(stage, new OperatorCommand.Move("web", "node-b", null)));
+        refused(cluster, new OperatorCommand.Move("web", "node-b", null)));
   }
 
   @Test
   void refusesAMoveAgainstAnInfinitePreferenceOfTheSpec() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes().meta(VIP_APACHE_PING).preferring("node-a", 1_000_000).spec());
 
-    String why = refused(stage, new OperatorCommand.Move("web", "node-b", null));
+    String why = refused(cluster, new OperatorCommand.Move("web", "node-b", null));
 
     assertEquals("node-b cannot run web now: equal score, but it runs on node-a", why);
   }
 
   @Test
   void refusesUnknownNamesWithASuggestion() {
-    TestCluster stage = vip();
+    TestCluster cluster = vip();
 
     assertEquals(
         "there is no node 'node-v': did you mean 'node-a'? (allowed: node-a, node-b)",
-        refused(stage, new OperatorCommand.Move("web", "node-v", null)));
+        refused(cluster, new OperatorCommand.Move("web", "node-v", null)));
     assertTrue(
-        refused(stage, new OperatorCommand.Ban("wbe", null, null)).contains("did you mean 'web'?"));
+        refused(cluster, new OperatorCommand.Ban("wbe", null, null))
+            .contains("did you mean 'web'?"));
     assertTrue(
-        refused(stage, new OperatorCommand.Cleanup("htpd", null))
+        refused(cluster, new OperatorCommand.Cleanup("htpd", null))
             .contains("did you mean 'httpd'?"));
   }
 
   @Test
   void immediateRepeatChangesAndExtendsNothing() {
-    TestCluster stage = vip();
+    TestCluster cluster = vip();
     OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
     OperatorCommand ban = new OperatorCommand.Ban("web", "node-a", null);
-    stage.operate(move);
-    stage.operate(ban);
-    stage.play(3);
-    var constraints = stage.record().constraints();
-    int told = stage.happenings(ClusterEvent.OperatorActed.class).size();
+    cluster.operate(move);
+    cluster.operate(ban);
+    cluster.advance(3);
+    var constraints = cluster.record().constraints();
+    int reported = cluster.events(ClusterEvent.OperatorActed.class).size();
 
-    done(stage, move);
-    done(stage, ban);
+    done(cluster, move);
+    done(cluster, ban);
 
-    assertEquals(constraints, stage.record().constraints());
-    assertEquals(told, stage.happenings(ClusterEvent.OperatorActed.class).size());
+    assertEquals(constraints, cluster.record().constraints());
+    assertEquals(reported, cluster.events(ClusterEvent.OperatorActed.class).size());
   }
 
   @Test
   void laterRepeatExtendsTheMove() {
-    TestCluster stage = vip();
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
-    stage.play(600);
+    TestCluster cluster = vip();
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(600);
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
     assertEquals(
-        stage.clock.now().plus(Duration.ofHours(1)),
-        stage.record().constraints().getFirst().until());
+        cluster.clock.now().plus(Duration.ofHours(1)),
+        cluster.record().constraints().getFirst().until());
   }
 
   @Test
   void saysWhereTheGroupGoesWhenTheMoveExpires() {
     Meta loose = new Meta(0, Score.ZERO, new Score(3), Duration.ZERO);
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
 
-    Reply.Done reply = done(stage, new OperatorCommand.Move("web", "node-b", null));
+    Reply.Done reply = done(cluster, new OperatorCommand.Move("web", "node-b", null));
 
     assertTrue(reply.message().contains("after that it moves to node-a"), reply.message());
   }
 
   @Test
   void groupReturnsIfItCannotStartOnTheMoveTarget() {
-    TestCluster stage = vip();
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = vip();
+    cluster.node("node-b").startsFail(true);
 
-    done(stage, new OperatorCommand.Move("web", "node-b", null));
-    stage.play(6);
+    done(cluster, new OperatorCommand.Move("web", "node-b", null));
+    cluster.advance(6);
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").isActive("web"));
-    String why = stage.explain("web").why().toString();
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    String why = cluster.explain("web").why().toString();
     assertTrue(why.contains("An operator asked for node-b, which cannot run it now"), why);
   }
 
   @Test
   void aMoveAwayNeverStopsAServiceThatHasNowhereElseToGo() {
-    TestCluster stage = vip();
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = vip();
+    cluster.node("node-b").startsFail(true);
 
-    done(stage, new OperatorCommand.Move("web", null, null));
-    stage.play(8);
+    done(cluster, new OperatorCommand.Move("web", null, null));
+    cluster.advance(8);
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertEquals(Kind.AWAY, stage.record().constraints().getFirst().kind());
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertEquals(Kind.AWAY, cluster.record().constraints().getFirst().kind());
   }
 
   @Test
   void movesAlsoWhereOnlyTheAddressMoves() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .meta(VIP_APACHE_PING)
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    done(stage, new OperatorCommand.Move("web", "node-b", null));
+    done(cluster, new OperatorCommand.Move("web", "node-b", null));
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertEquals(Kind.PREFER, stage.record().constraints().getFirst().kind());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertEquals(Kind.PREFER, cluster.record().constraints().getFirst().kind());
   }
 
   @Test
   void theJournalSaysWhoAsked() {
-    TestCluster stage = vip();
+    TestCluster cluster = vip();
 
-    new Operator(stage.ports)
+    new Operator(cluster.ports)
         .run(
             "cluster-1",
             new OperatorCommand.Move("web", "node-b", null),
             "arn:aws:iam::1:user/ann");
-    stage.play(3);
+    cluster.advance(3);
 
     assertEquals(
         new ClusterEvent.OperatorActed(
             new OperatorCommand.Move("web", "node-b", null), "arn:aws:iam::1:user/ann"),
-        stage.happenings(ClusterEvent.OperatorActed.class).getLast());
+        cluster.events(ClusterEvent.OperatorActed.class).getLast());
   }
 
   @Test
   void explainsWhatWouldMoveIt() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(2);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
 
-    Answer answer = stage.explain("httpd");
+    Answer answer = cluster.explain("httpd");
 
     assertTrue(
         answer.why().getFirst().startsWith("web is on node-a, where it belongs"),
@@ -359,19 +360,19 @@ class MovesTest {
     return TestCluster.serving(Specs.twoNodes().meta(VIP_APACHE_PING).spec());
   }
 
-  private static void failThrice(TestCluster stage, String node) {
+  private static void failThrice(TestCluster cluster, String node) {
     for (int i = 1; i <= 3; i++) {
-      stage.node(node).fail("web", "httpd", i == 3);
-      stage.play(2);
+      cluster.node(node).fail("web", "httpd", i == 3);
+      cluster.advance(2);
     }
-    stage.play(2);
+    cluster.advance(2);
   }
 
-  private static Reply.Done done(TestCluster stage, OperatorCommand command) {
-    return assertInstanceOf(Reply.Done.class, stage.operate(command));
+  private static Reply.Done done(TestCluster cluster, OperatorCommand command) {
+    return assertInstanceOf(Reply.Done.class, cluster.operate(command));
   }
 
-  private static String refused(TestCluster stage, OperatorCommand command) {
-    return assertInstanceOf(Reply.Refused.class, stage.operate(command)).why();
+  private static String refused(TestCluster cluster, OperatorCommand command) {
+    return assertInstanceOf(Reply.Refused.class, cluster.operate(command)).why();
   }
 }

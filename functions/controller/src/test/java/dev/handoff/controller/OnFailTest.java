@@ -44,8 +44,8 @@ class OnFailTest {
         httpd.port());
   }
 
-  private static Optional<Cause> lastCause(TestCluster stage) {
-    return stage.happenings(ClusterEvent.HandoverBegun.class).stream()
+  private static Optional<Cause> lastCause(TestCluster cluster) {
+    return cluster.events(ClusterEvent.HandoverBegun.class).stream()
         .reduce((a, b) -> b)
         .map(ClusterEvent.HandoverBegun::cause);
   }
@@ -54,128 +54,128 @@ class OnFailTest {
   void standbyEmptiesTheNodeOfEveryGroup() {
     GroupSpec db = Specs.twoNodes().group("db", "postgres");
     ClusterSpec spec = Specs.twoNodes().meta(Specs.failing(5, Duration.ZERO)).beside(db);
-    TestCluster stage = TestCluster.serving(spec);
-    assertEquals("node-a", stage.record().group("db").owner());
+    TestCluster cluster = TestCluster.serving(spec);
+    assertEquals("node-a", cluster.record().group("db").owner());
 
-    stage.node("node-a").fail("db", "postgres", OnFail.STANDBY);
-    stage.play(4);
+    cluster.node("node-a").fail("db", "postgres", OnFail.STANDBY);
+    cluster.advance(4);
 
-    assertEquals("node-b", stage.record().group("db").owner());
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.record().group("db").owner());
+    assertEquals("node-b", cluster.owner());
     assertEquals(
         new Cause.FailureDemands("postgres", "node-a", OnFail.STANDBY),
-        lastCause(stage).orElseThrow());
+        lastCause(cluster).orElseThrow());
   }
 
   @Test
   void standbyLastsUntilACleanupOfTheServiceThatFailed() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
-    stage.node("node-a").fail("web", "httpd", OnFail.STANDBY);
-    stage.play(4);
-    stage.node("node-b").die();
-    stage.schedule();
-    stage.schedule();
-    assertNull(stage.owner());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    cluster.node("node-a").fail("web", "httpd", OnFail.STANDBY);
+    cluster.advance(4);
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
+    assertNull(cluster.owner());
 
-    stage.operate(new OperatorCommand.Cleanup("httpd", "node-a"));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Cleanup("httpd", "node-a"));
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void ignoredFailureKeepsNoGroupOffTheNode() {
-    TestCluster stage =
+    TestCluster cluster =
         new TestCluster(Specs.twoNodes().resources(Specs.EIP, everywhereAndIgnored()).spec());
-    stage.node("node-b").die();
-    stage.node("node-a").fail("web", "httpd", OnFail.IGNORE);
-    stage.apply(stage.spec);
-    stage.play(6);
-    stage.schedule();
+    cluster.node("node-b").die();
+    cluster.node("node-a").fail("web", "httpd", OnFail.IGNORE);
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
+    cluster.schedule();
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void stopStopsTheServiceOnEveryNode() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
 
-    stage.node("node-a").fail("web", "httpd", OnFail.STOP);
-    stage.play(4);
+    cluster.node("node-a").fail("web", "httpd", OnFail.STOP);
+    cluster.advance(4);
 
-    assertNull(stage.owner());
+    assertNull(cluster.owner());
     assertEquals(
-        new Cause.FailureDemands("httpd", "node-a", OnFail.STOP), lastCause(stage).orElseThrow());
+        new Cause.FailureDemands("httpd", "node-a", OnFail.STOP), lastCause(cluster).orElseThrow());
 
-    stage.operate(new OperatorCommand.Cleanup("httpd", null));
-    stage.play(3);
-    assertEquals("node-a", stage.owner());
+    cluster.operate(new OperatorCommand.Cleanup("httpd", null));
+    cluster.advance(3);
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void stopEndsWithTheFailureTimeout() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
-    stage.node("node-a").fail("web", "httpd", OnFail.STOP);
-    stage.play(4);
-    assertNull(stage.owner());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
+    cluster.node("node-a").fail("web", "httpd", OnFail.STOP);
+    cluster.advance(4);
+    assertNull(cluster.owner());
 
-    stage.schedule();
-    stage.play(3);
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void stopEndsWhenTheNodeIsLost() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
-    stage.node("node-a").fail("web", "httpd", OnFail.STOP);
-    stage.play(4);
-    assertNull(stage.owner());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    cluster.node("node-a").fail("web", "httpd", OnFail.STOP);
+    cluster.advance(4);
+    assertNull(cluster.owner());
 
-    stage.node("node-a").die();
-    stage.schedule();
-    stage.schedule();
-    stage.play(3);
+    cluster.node("node-a").die();
+    cluster.schedule();
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void blockFreezesTheServiceWhereItIs() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
 
-    stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
-    stage.play(2);
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.schedule();
-    stage.schedule();
+    cluster.node("node-a").fail("web", "httpd", OnFail.BLOCK);
+    cluster.advance(2);
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.schedule();
+    cluster.schedule();
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(1, stage.record().node("node-a").failures("httpd").count());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.record().node("node-a").failures("httpd").count());
   }
 
   @Test
   void blockedServiceMovesAfterACleanup() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
-    stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
-    stage.play(2);
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.play(3);
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    cluster.node("node-a").fail("web", "httpd", OnFail.BLOCK);
+    cluster.advance(2);
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.advance(3);
 
-    stage.operate(new OperatorCommand.Cleanup("httpd", null));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Cleanup("httpd", null));
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void failureThatNeedsAPersonIsAlertedWithTheCommandToRun() {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
 
-    stage.node("node-a").fail("web", "httpd", OnFail.BLOCK);
-    stage.play(2);
+    cluster.node("node-a").fail("web", "httpd", OnFail.BLOCK);
+    cluster.advance(2);
 
-    Alert alert = stage.notifier.delivered().getLast().alert();
+    Alert alert = cluster.notifier.delivered().getLast().alert();
     assertEquals("cluster-1: httpd failed on node-a and is left as it is", alert.subject());
     assertTrue(alert.text().contains("handoff cleanup httpd node-a"), alert.text());
   }
@@ -188,21 +188,21 @@ class OnFailTest {
 
   @Test
   void failuresBeyondTheThresholdAreNotJournaled() {
-    TestCluster played = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster simulated = TestCluster.serving(Specs.twoNodes().spec());
 
     for (int i = 0; i < 5; i++) {
-      played.node("node-b").fail("web", "httpd", false);
-      played.play(1);
+      simulated.node("node-b").fail("web", "httpd", false);
+      simulated.advance(1);
     }
 
-    assertEquals(2, played.happenings(ClusterEvent.ResourceFailed.class).size());
+    assertEquals(2, simulated.events(ClusterEvent.ResourceFailed.class).size());
   }
 
   private static String mailAfter(OnFail onFail) {
-    TestCluster stage = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
-    stage.node("node-a").fail("web", "httpd", onFail);
-    stage.play(2);
-    return stage.notifier.delivered().stream()
+    TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ZERO).spec());
+    cluster.node("node-a").fail("web", "httpd", onFail);
+    cluster.advance(2);
+    return cluster.notifier.delivered().stream()
         .map(delivery -> delivery.alert().text())
         .filter(text -> text.contains("Manual action is required."))
         .findFirst()

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The sequence in which nodes get their orders. */
 class OrderSenderTest {
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
@@ -29,10 +29,10 @@ class OrderSenderTest {
     serveOn(lost);
     lose(lost);
 
-    assertEquals(other(lost), stage.owner());
+    assertEquals(other(lost), cluster.owner());
     assertEquals(Role.ACTIVE, role(lost));
     assertEquals(Role.STANDBY, role(other(lost)));
-    assertFalse(stage.node(other(lost)).isActive("web"));
+    assertFalse(cluster.node(other(lost)).isActive("web"));
   }
 
   @ParameterizedTest
@@ -41,49 +41,49 @@ class OrderSenderTest {
     serveOn(lost);
     lose(lost);
 
-    stage.channel.deaf(lost, false);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+    cluster.channel.deaf(lost, false);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
 
     assertEquals(Role.STANDBY, role(lost));
-    assertTrue(stage.node(other(lost)).isActive("web"));
+    assertTrue(cluster.node(other(lost)).isActive("web"));
   }
 
   @Test
   void ordersOfAnEarlierBootDoNotDelayTheStart() {
-    stage.channel.deaf("node-a", true);
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.node("node-a").reboot();
+    cluster.channel.deaf("node-a", true);
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.node("node-a").reboot();
 
-    stage.play(6);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+    cluster.advance(6);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
 
     assertEquals(Role.ACTIVE, role("node-a"));
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertTrue(cluster.node("node-b").isActive("web"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
   void ownerWithAMalformedBeatIsOrderedToStandByBeforeTheNextStarts(String lost) {
     serveOn(lost);
-    leaveNonsense(lost);
+    storeMalformed(lost);
 
-    assertEquals(other(lost), stage.owner());
+    assertEquals(other(lost), cluster.owner());
     assertEquals(Role.STANDBY, role(lost));
-    assertTrue(stage.node(other(lost)).isActive("web"));
+    assertTrue(cluster.node(other(lost)).isActive("web"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b"})
   void noStartIsOrderedWhileOrdersBehindAMalformedBeatCannotBeReplaced(String lost) {
     serveOn(lost);
-    stage.channel.deaf(lost, true);
-    leaveNonsense(lost);
+    cluster.channel.deaf(lost, true);
+    storeMalformed(lost);
 
-    assertEquals(other(lost), stage.owner());
+    assertEquals(other(lost), cluster.owner());
     assertEquals(Role.ACTIVE, role(lost));
-    assertFalse(stage.node(other(lost)).isActive("web"));
+    assertFalse(cluster.node(other(lost)).isActive("web"));
   }
 
   @Test
@@ -94,7 +94,7 @@ class OrderSenderTest {
     fencing.channel.poisonBeat(fencing.spec, fencing.spec.node("node-a").orElseThrow(), "{");
 
     fencing.evaluate(Trigger.SCHEDULE);
-    fencing.play(6);
+    fencing.advance(6);
     fencing.evaluate(Trigger.SCHEDULE);
 
     assertEquals("node-b", fencing.owner());
@@ -108,79 +108,79 @@ class OrderSenderTest {
     serveOn(lost);
     lose(lost);
 
-    stage.channel.throttled(lost, true);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+    cluster.channel.throttled(lost, true);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
 
     assertEquals(Role.STANDBY, role(other(lost)));
-    assertFalse(stage.node(other(lost)).isActive("web"));
+    assertFalse(cluster.node(other(lost)).isActive("web"));
   }
 
   @Test
   void startTimeoutBeginsWithTheStartOrder() {
     lose("node-a");
-    stage.channel.throttled("node-a", true);
+    cluster.channel.throttled("node-a", true);
     for (int minute = 0; minute < 5; minute++) {
-      stage.schedule();
+      cluster.schedule();
     }
     assertEquals(Role.STANDBY, role("node-b"));
 
-    stage.channel.throttled("node-a", false);
-    stage.channel.deaf("node-a", false);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+    cluster.channel.throttled("node-a", false);
+    cluster.channel.deaf("node-a", false);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
 
-    assertEquals(List.of(), stage.happenings(ClusterEvent.StartFailed.class));
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertEquals(List.of(), cluster.events(ClusterEvent.StartFailed.class));
+    assertTrue(cluster.node("node-b").isActive("web"));
   }
 
   @Test
   void laterStartOrderBehindAMalformedBeatKeepsTheOwnerFromStarting() {
-    NodeSpec other = stage.spec.node("node-b").orElseThrow();
+    NodeSpec other = cluster.spec.node("node-b").orElseThrow();
     Order start = new Order("web", 9, Role.ACTIVE, Map.of());
-    stage.channel.send(
-        stage.spec,
+    cluster.channel.send(
+        cluster.spec,
         other,
-        new Orders("boot-1", stage.orders("node-b").revision() + 1, "a plan", List.of(start)));
-    stage.node("node-b").die();
-    stage.channel.poisonBeat(stage.spec, other, "{");
-    stage.channel.deaf("node-b", true);
+        new Orders("boot-1", cluster.orders("node-b").revision() + 1, "a plan", List.of(start)));
+    cluster.node("node-b").die();
+    cluster.channel.poisonBeat(cluster.spec, other, "{");
+    cluster.channel.deaf("node-b", true);
 
-    stage.schedule();
+    cluster.schedule();
 
     assertEquals(Role.STANDBY, role("node-a"));
   }
 
   /** The node dies, and its stored beat is malformed. */
-  private void leaveNonsense(String node) {
-    stage.node(node).die();
-    stage.channel.poisonBeat(stage.spec, stage.spec.node(node).orElseThrow(), "{");
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(6);
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(3);
+  private void storeMalformed(String node) {
+    cluster.node(node).die();
+    cluster.channel.poisonBeat(cluster.spec, cluster.spec.node(node).orElseThrow(), "{");
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(6);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(3);
   }
 
   private void serveOn(String node) {
-    if (!node.equals(stage.owner())) {
-      stage.operate(new OperatorCommand.Move("web", node, null));
-      stage.play(6);
+    if (!node.equals(cluster.owner())) {
+      cluster.operate(new OperatorCommand.Move("web", node, null));
+      cluster.advance(6);
     }
-    assertEquals(node, stage.owner());
-    assertTrue(stage.node(node).isActive("web"));
+    assertEquals(node, cluster.owner());
+    assertTrue(cluster.node(node).isActive("web"));
   }
 
   /** The node falls silent, and its orders cannot be replaced. */
   private void lose(String node) {
-    stage.channel.deaf(node, true);
-    stage.node(node).die();
-    stage.play(5);
-    stage.node(other(node)).reportMissed(stage.node(node), Duration.ofSeconds(5));
-    stage.play(4);
+    cluster.channel.deaf(node, true);
+    cluster.node(node).die();
+    cluster.advance(5);
+    cluster.node(other(node)).reportMissed(cluster.node(node), Duration.ofSeconds(5));
+    cluster.advance(4);
   }
 
   private Role role(String node) {
-    return stage.orders(node).of("web").orElseThrow().role();
+    return cluster.orders(node).of("web").orElseThrow().role();
   }
 
   private static String other(String node) {

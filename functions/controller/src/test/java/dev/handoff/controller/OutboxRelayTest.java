@@ -12,79 +12,79 @@ import org.junit.jupiter.api.Test;
 /** Entries reach the journal before the notifier, and leave the outbox only after both. */
 class OutboxRelayTest {
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void noAlertIsSentBeforeItIsJournaled() {
-    int before = stage.notifier.delivered().size();
-    stage.journal.outage("throttled");
+    int before = cluster.notifier.delivered().size();
+    cluster.journal.outage("throttled");
 
-    stage.node("node-a").leave();
-    stage.evaluate();
+    cluster.node("node-a").leave();
+    cluster.evaluate();
 
-    assertEquals("node-b", stage.owner());
-    assertEquals(before, stage.notifier.delivered().size());
+    assertEquals("node-b", cluster.owner());
+    assertEquals(before, cluster.notifier.delivered().size());
   }
 
   @Test
   void entryStaysInTheOutboxUntilItIsJournaled() {
-    stage.journal.outage("throttled");
+    cluster.journal.outage("throttled");
 
-    stage.node("node-a").leave();
-    stage.evaluate();
+    cluster.node("node-a").leave();
+    cluster.evaluate();
 
-    assertTrue(stage.record().outbox().size() > 1, stage.record().outbox().toString());
+    assertTrue(cluster.record().outbox().size() > 1, cluster.record().outbox().toString());
   }
 
   @Test
   void pendingAlertsAreSentOnceTheJournalAnswers() {
-    int before = stage.notifier.delivered().size();
-    stage.journal.outage("throttled");
-    stage.node("node-a").leave();
-    stage.evaluate();
+    int before = cluster.notifier.delivered().size();
+    cluster.journal.outage("throttled");
+    cluster.node("node-a").leave();
+    cluster.evaluate();
 
-    stage.journal.outage(null);
-    stage.play(3);
-    stage.schedule();
+    cluster.journal.outage(null);
+    cluster.advance(3);
+    cluster.schedule();
 
-    assertEquals(before + 1, stage.notifier.delivered().size());
-    assertEquals(List.of(), stage.record().outbox());
+    assertEquals(before + 1, cluster.notifier.delivered().size());
+    assertEquals(List.of(), cluster.record().outbox());
   }
 
   @Test
   void resolvingAlertReplacesAnUnsentOpeningAlert() {
-    int before = stage.notifier.delivered().size();
-    stage.journal.outage("throttled");
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(2);
-    assertEquals(Phase.Settled.class, stage.phase().getClass());
+    int before = cluster.notifier.delivered().size();
+    cluster.journal.outage("throttled");
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(2);
+    assertEquals(Phase.Settled.class, cluster.phase().getClass());
 
-    stage.journal.outage(null);
-    stage.schedule();
+    cluster.journal.outage(null);
+    cluster.schedule();
 
-    Alert only = stage.notifier.delivered().get(before).alert();
-    assertEquals(before + 1, stage.notifier.delivered().size());
+    Alert only = cluster.notifier.delivered().get(before).alert();
+    assertEquals(before + 1, cluster.notifier.delivered().size());
     assertEquals("owner-changed", only.attributes().get("event"));
     assertEquals(
-        2, stage.happenings(ClusterEvent.HandoverBegun.class).size(), "the journal has both");
+        2, cluster.events(ClusterEvent.HandoverBegun.class).size(), "the journal has both");
   }
 
   @Test
   void returnOfASilentNodeIsAlertedEvenAfterAHold() {
     lose("node-b");
-    stage.schedule();
-    stage.node("node-a").die();
-    stage.schedule();
-    stage.schedule();
-    int before = stage.notifier.delivered().size();
+    cluster.schedule();
+    cluster.node("node-a").die();
+    cluster.schedule();
+    cluster.schedule();
+    int before = cluster.notifier.delivered().size();
 
-    stage.node("node-a").thaw();
-    stage.node("node-b").thaw();
-    stage.play(8);
+    cluster.node("node-a").resume();
+    cluster.node("node-b").resume();
+    cluster.advance(8);
 
     List<String> news =
-        stage.notifier.delivered().stream()
+        cluster.notifier.delivered().stream()
             .skip(before)
             .map(message -> message.alert().attributes().get("event"))
             .toList();
@@ -92,8 +92,8 @@ class OutboxRelayTest {
   }
 
   private void lose(String node) {
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.node(node).die();
-    stage.schedule();
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.node(node).die();
+    cluster.schedule();
   }
 }

@@ -18,92 +18,92 @@ class ParkingTest {
 
   @Test
   void groupAtItsLimitDoesNotMoveToABetterNode() {
-    TestCluster stage = parkedOnNodeB();
+    TestCluster cluster = parkedOnNodeB();
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Hold.MoveLimitReached.class, stage.group().hold());
-    assertEquals(1, stage.happenings(ClusterEvent.Held.class).size());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Hold.MoveLimitReached.class, cluster.group().hold());
+    assertEquals(1, cluster.events(ClusterEvent.Held.class).size());
   }
 
   @Test
   void parkedGroupLeavesANodeWhoseServiceFails() {
-    TestCluster stage = parkedOnNodeB();
+    TestCluster cluster = parkedOnNodeB();
 
-    failTwice(stage, "node-b");
-    stage.play(4);
+    failTwice(cluster, "node-b");
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertNull(stage.group().hold());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertNull(cluster.group().hold());
   }
 
   @Test
   void parkedGroupLeavesANodeThatShutsDown() {
-    TestCluster stage = parkedOnNodeB();
+    TestCluster cluster = parkedOnNodeB();
 
-    stage.node("node-b").leave();
-    stage.evaluate();
-    stage.play(4);
+    cluster.node("node-b").leave();
+    cluster.evaluate();
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertNull(stage.group().hold());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertNull(cluster.group().hold());
   }
 
   @Test
   void parkingEndsWithTheWindow() {
-    TestCluster stage = parkedOnNodeB();
+    TestCluster cluster = parkedOnNodeB();
 
-    stage.after(Duration.ofHours(1));
-    stage.play(4);
+    cluster.after(Duration.ofHours(1));
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertNull(stage.group().hold());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertNull(cluster.group().hold());
   }
 
   @Test
   void manualMoveEndsParking() {
-    TestCluster stage = parkedOnNodeB();
+    TestCluster cluster = parkedOnNodeB();
 
-    stage.operate(new OperatorCommand.Move("web", "node-a", null));
-    stage.play(4);
+    cluster.operate(new OperatorCommand.Move("web", "node-a", null));
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-a").isActive("web"));
-    assertNull(stage.group().hold());
+    assertTrue(cluster.node("node-a").isActive("web"));
+    assertNull(cluster.group().hold());
   }
 
   @Test
   void aParkedGroupStartsAgainWhereItsNodeHasRebooted() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().limits(new Limits(1, Duration.ofHours(1))).spec());
-    failTwice(stage, "node-a");
-    stage.node("node-a").reboot();
-    stage.play(2);
-    assertEquals("node-b", stage.owner());
+    failTwice(cluster, "node-a");
+    cluster.node("node-a").reboot();
+    cluster.advance(2);
+    assertEquals("node-b", cluster.owner());
 
-    stage.node("node-b").reboot();
-    stage.play(5);
+    cluster.node("node-b").reboot();
+    cluster.advance(5);
 
-    assertEquals("node-b", stage.owner());
-    assertTrue(stage.node("node-b").isActive("web"));
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    assertEquals("node-b", cluster.owner());
+    assertTrue(cluster.node("node-b").isActive("web"));
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 
-  private static void failTwice(TestCluster stage, String node) {
-    stage.node(node).fail("web", "httpd", false);
-    stage.play(1);
-    stage.node(node).fail("web", "httpd", true);
-    stage.play(4);
+  private static void failTwice(TestCluster cluster, String node) {
+    cluster.node(node).fail("web", "httpd", false);
+    cluster.advance(1);
+    cluster.node(node).fail("web", "httpd", true);
+    cluster.advance(4);
   }
 
   private static TestCluster parkedOnNodeB() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .preferring("node-a", 5000)
                 .limits(new Limits(1, Duration.ofHours(1)))
                 .spec());
-    failTwice(stage, "node-a");
-    stage.node("node-a").reboot();
-    stage.play(4);
-    return stage;
+    failTwice(cluster, "node-a");
+    cluster.node("node-a").reboot();
+    cluster.advance(4);
+    return cluster;
   }
 }

@@ -25,18 +25,18 @@ class PartialGroupTest {
 
   /** Both nodes at their threshold: first node-a, then node-b. */
   private static TestCluster failedEverywhere() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    failTwice(stage, "node-a");
-    assertEquals("node-b", stage.owner());
-    failTwice(stage, "node-b");
-    return stage;
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    failTwice(cluster, "node-a");
+    assertEquals("node-b", cluster.owner());
+    failTwice(cluster, "node-b");
+    return cluster;
   }
 
-  private static void failTwice(TestCluster stage, String node) {
-    stage.node(node).fail("web", "httpd", false);
-    stage.play(2);
-    stage.node(node).fail("web", "httpd", true);
-    stage.play(4);
+  private static void failTwice(TestCluster cluster, String node) {
+    cluster.node(node).fail("web", "httpd", false);
+    cluster.advance(2);
+    cluster.node(node).fail("web", "httpd", true);
+    cluster.advance(4);
   }
 
   private static ClusterSpec httpd(GroupSpec.TargetRole role) {
@@ -46,95 +46,95 @@ class PartialGroupTest {
 
   @Test
   void theAddressStaysWhereItIsAndTheServiceThatNoNodeMayRunStops() {
-    TestCluster stage = failedEverywhere();
+    TestCluster cluster = failedEverywhere();
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.PartiallyActive.class, stage.phase());
-    assertEquals(List.of("httpd"), stage.group().inactive());
-    assertEquals(List.of("httpd"), stage.orders("node-b").of("web").orElseThrow().stopped());
-    assertFalse(stage.node("node-b").runs("web", "httpd"));
-    assertEquals(new FaultyAddresses.Call("eip", "node-b"), stage.addresses.calls().getLast());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.PartiallyActive.class, cluster.phase());
+    assertEquals(List.of("httpd"), cluster.group().inactive());
+    assertEquals(List.of("httpd"), cluster.orders("node-b").of("web").orElseThrow().stopped());
+    assertFalse(cluster.node("node-b").runs("web", "httpd"));
+    assertEquals(new FaultyAddresses.Call("eip", "node-b"), cluster.addresses.calls().getLast());
   }
 
   @Test
   void alertNamesTheRunningAndTheStoppedResources() {
-    TestCluster stage = failedEverywhere();
+    TestCluster cluster = failedEverywhere();
 
-    Alert alert = stage.notifier.delivered().getLast().alert();
+    Alert alert = cluster.notifier.delivered().getLast().alert();
     assertEquals("cluster-1/web: eip on node-b, httpd stopped (no eligible node)", alert.subject());
     assertTrue(alert.text().contains("- node-a: httpd failed 2 of 2"), alert.text());
     assertTrue(alert.text().contains("- node-b: httpd failed 2 of 2"), alert.text());
-    assertEquals(1, stage.happenings(ClusterEvent.GroupPartiallyActive.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.GroupPartiallyActive.class).size());
   }
 
   @Test
   void aCleanupWhereTheAddressIsStartsTheServiceThere() {
-    TestCluster stage = failedEverywhere();
+    TestCluster cluster = failedEverywhere();
 
-    stage.operate(CLEAN_B);
-    stage.play(3);
+    cluster.operate(CLEAN_B);
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-b").runs("web", "httpd"));
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-b").runs("web", "httpd"));
   }
 
   @Test
   void aCleanupElsewhereTakesTheAddressThere() {
-    TestCluster stage = failedEverywhere();
+    TestCluster cluster = failedEverywhere();
 
-    stage.operate(new OperatorCommand.Cleanup("httpd", "node-a"));
-    stage.play(4);
+    cluster.operate(new OperatorCommand.Cleanup("httpd", "node-a"));
+    cluster.advance(4);
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.node("node-a").runs("web", "httpd"));
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.node("node-a").runs("web", "httpd"));
   }
 
   @Test
   void addressOfAPartialGroupMovesOffALostNode() {
-    TestCluster stage = failedEverywhere();
+    TestCluster cluster = failedEverywhere();
 
-    stage.node("node-b").die();
-    stage.schedule();
-    stage.schedule();
-    stage.play(3);
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(List.of("httpd"), stage.group().inactive());
-    assertFalse(stage.node("node-a").runs("web", "httpd"));
-    assertEquals(new FaultyAddresses.Call("eip", "node-a"), stage.addresses.calls().getLast());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(List.of("httpd"), cluster.group().inactive());
+    assertFalse(cluster.node("node-a").runs("web", "httpd"));
+    assertEquals(new FaultyAddresses.Call("eip", "node-a"), cluster.addresses.calls().getLast());
   }
 
   @Test
   void memberWithTargetRoleStoppedDoesNotRun() {
-    TestCluster stage = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
-    stage.apply(stage.spec);
-    stage.play(6);
+    TestCluster cluster = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(List.of("httpd"), stage.group().inactive());
-    assertFalse(stage.node("node-a").runs("web", "httpd"));
+    assertEquals("node-a", cluster.owner());
+    assertEquals(List.of("httpd"), cluster.group().inactive());
+    assertFalse(cluster.node("node-a").runs("web", "httpd"));
     assertEquals(
         "cluster-1/web: eip on node-a, httpd stopped (target-role is stopped)",
-        stage.notifier.delivered().getLast().alert().subject());
+        cluster.notifier.delivered().getLast().alert().subject());
   }
 
   @Test
   void memberStartsWhenItsTargetRoleIsStartedAgain() {
-    TestCluster stage = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
-    stage.apply(stage.spec);
-    stage.play(6);
+    TestCluster cluster = new TestCluster(httpd(GroupSpec.TargetRole.STOPPED));
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
 
-    stage.apply(httpd(GroupSpec.TargetRole.STARTED));
-    stage.play(4);
+    cluster.apply(httpd(GroupSpec.TargetRole.STARTED));
+    cluster.advance(4);
 
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node("node-a").runs("web", "httpd"));
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node("node-a").runs("web", "httpd"));
   }
 
   @Test
   void membersAfterTheOneThatFailsStopWithIt() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .resources(
@@ -143,16 +143,16 @@ class PartialGroupTest {
                     Specs.service("php", Service.Runs.ACTIVE))
                 .meta(Specs.failing(2, Duration.ZERO))
                 .spec());
-    stage.operate(new OperatorCommand.Ban("web", "node-b", null));
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", null));
 
-    failTwice(stage, "node-a");
+    failTwice(cluster, "node-a");
 
-    assertEquals(List.of("httpd", "php"), stage.group().inactive());
+    assertEquals(List.of("httpd", "php"), cluster.group().inactive());
   }
 
   @Test
   void inactiveAddressIsNotMoved() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes()
                 .resources(
@@ -160,17 +160,17 @@ class PartialGroupTest {
                     Specs.service("httpd", Service.Runs.ACTIVE),
                     Specs.EIP)
                 .spec());
-    failTwice(stage, "node-a");
-    failTwice(stage, "node-b");
-    assertEquals(List.of("httpd", "eip"), stage.group().inactive());
-    int calls = stage.addresses.calls().size();
+    failTwice(cluster, "node-a");
+    failTwice(cluster, "node-b");
+    assertEquals(List.of("httpd", "eip"), cluster.group().inactive());
+    int calls = cluster.addresses.calls().size();
 
-    stage.node("node-b").die();
-    stage.schedule();
-    stage.schedule();
-    stage.play(3);
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(calls, stage.addresses.calls().size());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(calls, cluster.addresses.calls().size());
   }
 }

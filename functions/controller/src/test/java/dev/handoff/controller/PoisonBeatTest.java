@@ -40,7 +40,7 @@ class PoisonBeatTest {
   private static final int LARGEST_ENTRY = 8_000;
   private static final int BEATS_BEFORE_HEALING = 20;
 
-  private TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
   private int beats;
   private long epoch;
 
@@ -53,14 +53,14 @@ class PoisonBeatTest {
   @Test
   void extremelyLongSilenceIsReportedNormally() {
     String witness = beat("node-a", State.RUNNING).replace("PT8S", "PT9223372036854775807S");
-    stage.node("node-b").die();
+    cluster.node("node-b").die();
     long sequence = sequenceOf("node-b");
-    stage.clock.advance(Duration.ofSeconds(8));
+    cluster.clock.advance(Duration.ofSeconds(8));
     poison("node-a", witness.replace("\"sequence\":5", "\"sequence\":" + sequence));
     evaluated(Trigger.BEAT);
 
-    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
-    assertEquals(List.of(), stage.record().outbox(), "people were told");
+    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
+    assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
   @Test
@@ -68,10 +68,10 @@ class PoisonBeatTest {
     String failed = beat("node-a", State.FAILED).replace("\"active\"", "\"failed\"");
     poison("node-a", failed.replace(TestCluster.NOON.toString(), "-1000000000-01-01T00:00:00Z"));
     evaluated(Trigger.BEAT);
-    stage.play(6);
+    cluster.advance(6);
 
-    assertEquals("node-b", stage.owner());
-    assertEquals(List.of(), stage.record().outbox(), "people were told");
+    assertEquals("node-b", cluster.owner());
+    assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
   @Test
@@ -82,7 +82,7 @@ class PoisonBeatTest {
     poison("node-a", json.replaceFirst("\\{\"resource\":[^}]*}", many));
     evaluated(Trigger.BEAT);
 
-    assertEquals(1, stage.happenings(ClusterEvent.ResourceFailed.class).size());
+    assertEquals(1, cluster.events(ClusterEvent.ResourceFailed.class).size());
   }
 
   @Test
@@ -92,7 +92,7 @@ class PoisonBeatTest {
     evaluated(Trigger.BEAT);
 
     ClusterEvent.ResourceFailed failed =
-        stage.happenings(ClusterEvent.ResourceFailed.class).getFirst();
+        cluster.events(ClusterEvent.ResourceFailed.class).getFirst();
     String detail = String.valueOf(failed.detail());
     assertTrue(detail.length() <= ResourceReport.MAX_DETAIL_LENGTH, detail);
     assertTrue(detail.startsWith("\\u001b[31mx"), detail);
@@ -106,7 +106,7 @@ class PoisonBeatTest {
     String many = String.join(",", Collections.nCopies(10_000, one));
     poison("node-a", json.replaceFirst("\\{\"resource\":[^}]*}", many));
 
-    assertInstanceOf(NodeReading.Malformed.class, stage.channel.read(stage.spec).get("node-a"));
+    assertInstanceOf(NodeReading.Malformed.class, cluster.channel.read(cluster.spec).get("node-a"));
     evaluated(Trigger.BEAT);
   }
 
@@ -114,46 +114,46 @@ class PoisonBeatTest {
   void beatWithAnOversizedBootIdIsMalformed() {
     poison("node-a", beat("node-a", State.RUNNING).replaceFirst("boot-1", "b".repeat(100_000)));
 
-    assertInstanceOf(NodeReading.Malformed.class, stage.channel.read(stage.spec).get("node-a"));
+    assertInstanceOf(NodeReading.Malformed.class, cluster.channel.read(cluster.spec).get("node-a"));
     evaluated(Trigger.BEAT);
   }
 
   @Test
   void nodeThatDiesAfterAMalformedBeatLosesItsGroup() {
-    stage.node("node-a").die();
+    cluster.node("node-a").die();
     poison("node-a", "{\"cluster\":\"nonsense\"");
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(6);
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(6);
 
-    assertEquals("node-b", stage.owner());
-    assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
-    assertEquals(1, stage.happenings(ClusterEvent.NodeSilent.class).size());
+    assertEquals("node-b", cluster.owner());
+    assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
+    assertEquals(1, cluster.events(ClusterEvent.NodeSilent.class).size());
   }
 
   @Test
   void nodeThatDiedAfterAMalformedBeatReturnsWithAValidOne() {
-    stage.node("node-a").die();
+    cluster.node("node-a").die();
     poison("node-a", "{\"cluster\":\"nonsense\"");
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.play(6);
-    stage.node("node-a").reboot();
-    stage.play(2);
-    stage.schedule();
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.advance(6);
+    cluster.node("node-a").reboot();
+    cluster.advance(2);
+    cluster.schedule();
 
-    assertEquals(NodeRecord.Presence.PRESENT, stage.record().node("node-a").presence());
-    assertEquals(List.of(), stage.record().outbox(), "people were told");
+    assertEquals(NodeRecord.Presence.PRESENT, cluster.record().node("node-a").presence());
+    assertEquals(List.of(), cluster.record().outbox(), "people were told");
   }
 
   @Test
   void liveNodeWithOccasionalMalformedBeatsKeepsItsGroup() {
     for (int i = 0; i < 3; i++) {
       poison("node-a", "{\"cluster\":\"nonsense\"");
-      stage.evaluate(Trigger.SCHEDULE);
-      stage.play(6);
+      cluster.evaluate(Trigger.SCHEDULE);
+      cluster.advance(6);
     }
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
+    assertEquals("node-a", cluster.owner());
+    assertEquals(List.of(), cluster.events(ClusterEvent.NodeSilent.class));
   }
 
   @Test
@@ -162,28 +162,28 @@ class PoisonBeatTest {
         IntStream.range(0, 400)
             .mapToObj(i -> Specs.service("s" + i, Service.Runs.EVERYWHERE))
             .toArray(Service[]::new);
-    stage = new TestCluster(Specs.twoNodes().resources(services).spec());
-    stage.apply(stage.spec);
-    stage.play(6);
+    cluster = new TestCluster(Specs.twoNodes().resources(services).spec());
+    cluster.apply(cluster.spec);
+    cluster.advance(6);
     String reports =
         IntStream.range(0, 400)
             .mapToObj("{\"resource\":\"s%d\",\"state\":\"failed\",\"failures\":1}"::formatted)
             .collect(Collectors.joining(","));
     poison("node-b", beat("node-b", State.FAILED).replaceFirst("\\{\"resource\":[^}]*}", reports));
     for (int seen : List.of(100, 200, 300, 400, 400)) {
-      stage.evaluate(Trigger.BEAT);
-      assertEquals(seen, stage.happenings(ClusterEvent.ResourceFailed.class).size());
+      cluster.evaluate(Trigger.BEAT);
+      assertEquals(seen, cluster.events(ClusterEvent.ResourceFailed.class).size());
     }
   }
 
   private long sequenceOf(String node) {
-    return stage.channel.read(stage.spec).get(node) instanceof NodeReading.Heard heard
+    return cluster.channel.read(cluster.spec).get(node) instanceof NodeReading.Heard heard
         ? heard.beat().sequence()
         : -1;
   }
 
   private void poison(String node, String json) {
-    stage.channel.poisonBeat(stage.spec, stage.spec.node(node).orElseThrow(), json);
+    cluster.channel.poisonBeat(cluster.spec, cluster.spec.node(node).orElseThrow(), json);
   }
 
   private static String beat(String node, State state) {
@@ -209,31 +209,31 @@ class PoisonBeatTest {
     poison(name, text);
     evaluated(Trigger.BEAT);
     evaluated(Trigger.SCHEDULE);
-    stage.clock.advance(stage.spec.beat().timeout());
+    cluster.clock.advance(cluster.spec.beat().timeout());
     evaluated(Trigger.SCHEDULE);
     checkOutput();
     if (++beats % BEATS_BEFORE_HEALING == 0) {
       heal();
-      stage = TestCluster.serving(Specs.twoNodes().spec());
+      cluster = TestCluster.serving(Specs.twoNodes().spec());
       epoch = 0;
     }
   }
 
   private void evaluated(Trigger trigger) {
-    assertInstanceOf(Outcome.Evaluated.class, stage.evaluate(trigger));
-    assertTrue(stage.group().epoch() >= epoch, "the epoch went back");
-    epoch = stage.group().epoch();
-    int size = Json.write(stage.record()).length();
+    assertInstanceOf(Outcome.Evaluated.class, cluster.evaluate(trigger));
+    assertTrue(cluster.group().epoch() >= epoch, "the epoch went back");
+    epoch = cluster.group().epoch();
+    int size = Json.write(cluster.record()).length();
     assertTrue(size < LARGEST_RECORD, () -> "the record has " + size + " characters");
   }
 
   private void checkOutput() {
-    for (JournalEntry entry : stage.journal.newest(stage.spec.cluster(), 20)) {
+    for (JournalEntry entry : cluster.journal.newest(cluster.spec.cluster(), 20)) {
       String json = Json.write(entry);
       assertTrue(json.length() < LARGEST_ENTRY, json);
       assertTrue(Nasty.isPlainLine(json), json);
     }
-    for (MemoryNotifier.Message message : stage.notifier.delivered()) {
+    for (MemoryNotifier.Message message : cluster.notifier.delivered()) {
       Alert alert = message.alert();
       assertTrue(alert.subject().matches("[ -~]{1,99}"), alert.subject());
       assertTrue(Nasty.isPlain(alert.text()), alert.text());
@@ -243,16 +243,16 @@ class PoisonBeatTest {
 
   /** The nodes return to normal. */
   private void heal() {
-    stage.actors.values().forEach(TestNode::heal);
-    stage.play(3);
-    stage.operate(new OperatorCommand.Cleanup("web", null));
+    cluster.actors.values().forEach(TestNode::heal);
+    cluster.advance(3);
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
     for (int minute = 0; minute < 4; minute++) {
-      stage.schedule();
+      cluster.schedule();
     }
-    String owner = stage.owner();
-    assertNotNull(owner, () -> "nobody serves: " + stage.group());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node(owner).isActive("web"), () -> owner + " does not run it");
-    assertEquals(List.of(), stage.record().outbox());
+    String owner = cluster.owner();
+    assertNotNull(owner, () -> "nobody serves: " + cluster.group());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node(owner).isActive("web"), () -> owner + " does not run it");
+    assertEquals(List.of(), cluster.record().outbox());
   }
 }

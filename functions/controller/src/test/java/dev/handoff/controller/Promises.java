@@ -22,23 +22,23 @@ import java.util.stream.IntStream;
 /** The invariants of a test cluster: those for every moment, and those after all faults end. */
 final class Promises {
 
-  private final TestCluster stage;
+  private final TestCluster cluster;
   private final Map<Long, String> ownerOf = new HashMap<>();
   private long epoch;
   private int callsSeen;
 
-  Promises(TestCluster stage) {
-    this.stage = stage;
+  Promises(TestCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** One owner an epoch, epochs only grow, and no address is moved without an announced cause. */
   void checkSafety() {
-    Assignment group = stage.group();
+    Assignment group = cluster.group();
     assertTrue(group.epoch() >= epoch, "the epoch went back");
     epoch = group.epoch();
     String owner = String.valueOf(group.owner());
     assertEquals(owner, ownerOf.computeIfAbsent(epoch, e -> owner), "two owners of epoch " + epoch);
-    List<FaultyAddresses.Call> calls = stage.addresses.calls();
+    List<FaultyAddresses.Call> calls = cluster.addresses.calls();
     List<String> announced = announced();
     for (FaultyAddresses.Call call : calls.subList(callsSeen, calls.size())) {
       assertTrue(announced.contains(call.node()), call + " has no cause in " + announced);
@@ -48,49 +48,50 @@ final class Promises {
 
   /** Returns the handover targets in the journal and the outbox. */
   private List<String> announced() {
-    List<JournalEntry> history = new ArrayList<>(stage.journal.newest(stage.spec.cluster(), 1000));
-    history.addAll(stage.record().outbox());
+    List<JournalEntry> history =
+        new ArrayList<>(cluster.journal.newest(cluster.spec.cluster(), 1000));
+    history.addAll(cluster.record().outbox());
     return history.stream()
         .map(JournalEntry::happening)
         .filter(ClusterEvent.HandoverBegun.class::isInstance)
-        .map(happening -> String.valueOf(((ClusterEvent.HandoverBegun) happening).to()))
+        .map(event -> String.valueOf(((ClusterEvent.HandoverBegun) event).to()))
         .toList();
   }
 
   /** Ends every fault, as an operator would, and lets enough time pass. */
   void heal() {
-    stage.actors.values().forEach(TestNode::heal);
-    stage.addresses.heal();
-    stage.store.heal();
-    stage.notifier.heal();
-    stage.addresses.land();
-    stage.play(3);
-    stage.operate(new OperatorCommand.Maintenance(false));
-    stage.operate(new OperatorCommand.Clear("web", null));
-    stage.operate(new OperatorCommand.Cleanup("web", null));
-    stage.actors.keySet().forEach(node -> stage.operate(new OperatorCommand.Online(node)));
-    stage.play(3);
+    cluster.actors.values().forEach(TestNode::heal);
+    cluster.addresses.heal();
+    cluster.store.heal();
+    cluster.notifier.heal();
+    cluster.addresses.land();
+    cluster.advance(3);
+    cluster.operate(new OperatorCommand.Maintenance(false));
+    cluster.operate(new OperatorCommand.Clear("web", null));
+    cluster.operate(new OperatorCommand.Cleanup("web", null));
+    cluster.actors.keySet().forEach(node -> cluster.operate(new OperatorCommand.Online(node)));
+    cluster.advance(3);
     for (int quarter = 0; quarter < 4; quarter++) {
-      stage.play(12);
-      stage.evaluate(Trigger.SCHEDULE);
+      cluster.advance(12);
+      cluster.evaluate(Trigger.SCHEDULE);
     }
   }
 
   /** Checks that exactly one node serves, that it has the address, and that all alerts are sent. */
   void checkServed() {
     checkSafety();
-    String owner = stage.owner();
-    assertNotNull(owner, () -> "nobody serves: " + stage.group());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
-    assertTrue(stage.node(owner).isActive("web"), () -> owner + " does not run it");
-    Place place = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst().place();
+    String owner = cluster.owner();
+    assertNotNull(owner, () -> "nobody serves: " + cluster.group());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
+    assertTrue(cluster.node(owner).isActive("web"), () -> owner + " does not run it");
+    Place place = cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst().place();
     assertEquals(new Place.AtNode(owner), place);
-    stage.actors.forEach((name, actor) ->
+    cluster.actors.forEach((name, actor) ->
         assertTrue(name.equals(owner) || !actor.isActive("web"), () -> name + " runs it too"));
-    assertInstanceOf(Reading.Found.class, stage.store.read(stage.spec.cluster()));
-    assertEquals(List.of(), stage.record().outbox());
+    assertInstanceOf(Reading.Found.class, cluster.store.read(cluster.spec.cluster()));
+    assertEquals(List.of(), cluster.record().outbox());
     List<Long> numbers =
-        stage.journal.all(stage.spec.cluster()).stream().map(JournalEntry::number).toList();
+        cluster.journal.all(cluster.spec.cluster()).stream().map(JournalEntry::number).toList();
     assertEquals(
         IntStream.rangeClosed(1, numbers.size()).mapToObj(i -> (long) i).toList(), numbers);
   }

@@ -21,15 +21,16 @@ class RaceTest {
 
   @RepeatedTest(20)
   void onlyOneOfTwoConcurrentEvaluationsCallsTheCloud() throws Exception {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").leave();
-    int before = stage.addresses.calls().size();
+    TestCluster testCluster = TestCluster.serving(Specs.twoNodes().spec());
+    testCluster.node("node-a").leave();
+    int before = testCluster.addresses.calls().size();
     CyclicBarrier together = new CyclicBarrier(2);
 
     try (ExecutorService functions = Executors.newFixedThreadPool(2)) {
       List<Future<Outcome>> outcomes =
           functions.invokeAll(
-              List.of(() -> evaluate(stage, together), () -> evaluate(stage, together)));
+              List.of(
+                  () -> evaluate(testCluster, together), () -> evaluate(testCluster, together)));
       for (Future<Outcome> outcome : outcomes) {
         assertInstanceOf(Outcome.Evaluated.class, outcome.get());
       }
@@ -37,15 +38,15 @@ class RaceTest {
 
     assertEquals(
         List.of(new FaultyAddresses.Call("eip", "node-b")),
-        stage.addresses.calls().subList(before, stage.addresses.calls().size()));
-    assertEquals(2, stage.group().epoch());
-    stage.play(2);
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+        testCluster.addresses.calls().subList(before, testCluster.addresses.calls().size()));
+    assertEquals(2, testCluster.group().epoch());
+    testCluster.advance(2);
+    assertInstanceOf(Phase.Settled.class, testCluster.phase());
   }
 
   /** Both have read the same version before either commits. */
-  private static Outcome evaluate(TestCluster stage, CyclicBarrier together) {
-    Ports real = stage.ports;
+  private static Outcome evaluate(TestCluster testCluster, CyclicBarrier together) {
+    Ports real = testCluster.ports;
     ClusterStore store = new MeetingStore(real.store(), together);
     return new Evaluation(
             new Ports(
@@ -57,7 +58,7 @@ class RaceTest {
                 real.fence(),
                 real.fleet(),
                 real.time()))
-        .run(stage.spec.cluster(), Trigger.BEAT);
+        .run(testCluster.spec.cluster(), Trigger.BEAT);
   }
 
   /** A store at which the first commit of each evaluation waits for the other's. */

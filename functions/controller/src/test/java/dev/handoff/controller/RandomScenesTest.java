@@ -33,12 +33,12 @@ class RandomScenesTest {
   @TestFactory
   Stream<DynamicTest> invariantsHoldUnderRandomFaults() {
     return IntStream.range(0, SEEDS)
-        .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Run(seed).play()));
+        .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> new Run(seed).advance()));
   }
 
   private static final class Run {
     private final Random random;
-    private final TestCluster stage;
+    private final TestCluster cluster;
     private final List<String> script = new ArrayList<>();
     private final Promises promises;
 
@@ -51,21 +51,21 @@ class RandomScenesTest {
       if (random.nextInt(3) == 0) {
         specs = specs.isolation(new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP));
       }
-      stage = TestCluster.serving(specs.spec());
-      promises = new Promises(stage);
+      cluster = TestCluster.serving(specs.spec());
+      promises = new Promises(cluster);
     }
 
-    void play() {
+    void advance() {
       try {
         for (int i = 0; i < TROUBLES; i++) {
-          trouble();
-          stage.play(random.nextInt(4));
+          problem();
+          cluster.advance(random.nextInt(4));
           if (random.nextInt(4) == 0) {
-            stage.evaluate(Trigger.SCHEDULE);
+            cluster.evaluate(Trigger.SCHEDULE);
           }
           promises.checkSafety();
         }
-        script.add(stage.clock.now() + " healed");
+        script.add(cluster.clock.now() + " healed");
         promises.heal();
         promises.checkServed();
       } catch (AssertionError | RuntimeException e) {
@@ -73,29 +73,29 @@ class RandomScenesTest {
       }
     }
 
-    private void trouble() {
-      List<String> names = List.copyOf(stage.actors.keySet());
+    private void problem() {
+      List<String> names = List.copyOf(cluster.actors.keySet());
       String name = names.get(random.nextInt(names.size()));
-      TestNode node = stage.node(name);
+      TestNode node = cluster.node(name);
       int kind = random.nextInt(17);
-      script.add(stage.clock.now() + " trouble " + kind + " at " + name + ", " + stage.group());
+      script.add(cluster.clock.now() + " trouble " + kind + " at " + name + ", " + cluster.group());
       switch (kind) {
         case 0 -> node.die();
-        case 1 -> node.thaw();
+        case 1 -> node.resume();
         case 2 -> node.reboot();
         case 3 -> node.leave();
         case 4 -> node.fail("web", "httpd", random.nextBoolean());
         case 5 -> node.startsFail(random.nextBoolean());
         case 6 -> node.ignoresOrders(random.nextBoolean());
         case 7 -> node.cannotStop("web");
-        case 8 -> stage.addresses.failNext("eip", pick(FaultyAddresses.Fault.values()));
-        case 9 -> stage.store.failNext(pick(FaultyClusterStore.Fault.values()));
-        case 10 -> stage.notifier.failNext(pick(MemoryNotifier.Fault.values()));
-        case 11 -> stage.operate(command(name));
+        case 8 -> cluster.addresses.failNext("eip", pick(FaultyAddresses.Fault.values()));
+        case 9 -> cluster.store.failNext(pick(FaultyClusterStore.Fault.values()));
+        case 10 -> cluster.notifier.failNext(pick(MemoryNotifier.Fault.values()));
+        case 11 -> cluster.operate(command(name));
         case 12 -> accuse(name, names);
         case 13 -> killAnEvaluation();
-        case 14 -> stage.addresses.land();
-        case 15 -> stage.clock.jump(stage.clock.now().plusSeconds(random.nextInt(-600, 600)));
+        case 14 -> cluster.addresses.land();
+        case 15 -> cluster.clock.jump(cluster.clock.now().plusSeconds(random.nextInt(-600, 600)));
         case 16 -> node.fail("web", "httpd", pick(DEMANDS));
         default -> throw new IllegalStateException();
       }
@@ -120,14 +120,15 @@ class RandomScenesTest {
     private void accuse(String accused, List<String> names) {
       names.stream()
           .filter(name -> !name.equals(accused))
-          .forEach(
-              name -> stage.node(name).reportMissed(stage.node(accused), Duration.ofSeconds(5)));
+          .forEach(name ->
+              cluster.node(name).reportMissed(cluster.node(accused), Duration.ofSeconds(5)));
     }
 
     private void killAnEvaluation() {
-      Killing killing = new Killing(stage.ports, random.nextInt(12), pick(Killing.Moment.values()));
+      Killing killing =
+          new Killing(cluster.ports, random.nextInt(12), pick(Killing.Moment.values()));
       try {
-        new Evaluation(killing.ports()).run(stage.spec.cluster(), Trigger.BEAT);
+        new Evaluation(killing.ports()).run(cluster.spec.cluster(), Trigger.BEAT);
       } catch (Killing.Killed expected) {
         killing.land();
       }

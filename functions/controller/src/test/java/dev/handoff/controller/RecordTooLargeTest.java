@@ -23,59 +23,59 @@ class RecordTooLargeTest {
   /** Characters that are enough for the hold, and not for a handover. */
   static final int ROOM = 700;
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
   private void fill() {
-    stage.store.limit(Json.write(stage.record()).length() + ROOM);
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.node("node-a").fail("web", "httpd", true);
+    cluster.store.limit(Json.write(cluster.record()).length() + ROOM);
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.node("node-a").fail("web", "httpd", true);
   }
 
   @Test
   void holdIsAlertedOnce() {
     fill();
-    stage.play(1);
+    cluster.advance(1);
 
-    assertInstanceOf(Outcome.TooLarge.class, stage.evaluate());
-    assertInstanceOf(Outcome.TooLarge.class, stage.evaluate(Trigger.SCHEDULE));
-    assertInstanceOf(Hold.RecordTooLarge.class, stage.record().hold());
+    assertInstanceOf(Outcome.TooLarge.class, cluster.evaluate());
+    assertInstanceOf(Outcome.TooLarge.class, cluster.evaluate(Trigger.SCHEDULE));
+    assertInstanceOf(Hold.RecordTooLarge.class, cluster.record().hold());
     List<String> subjects =
-        stage.notifier.delivered().stream()
+        cluster.notifier.delivered().stream()
             .map(MemoryNotifier.Message::alert)
             .map(alert -> alert.subject())
             .filter(subject -> subject.contains("on hold"))
             .toList();
     assertEquals(List.of("cluster-1: on hold, the cluster record is too large"), subjects);
-    assertEquals(List.of(), stage.record().outbox());
-    assertEquals("node-a", stage.owner());
+    assertEquals(List.of(), cluster.record().outbox());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void clusterResumesOnceTheRecordFits() {
     fill();
-    stage.play(1);
-    stage.store.limit(Integer.MAX_VALUE);
-    stage.schedule();
-    stage.schedule();
+    cluster.advance(1);
+    cluster.store.limit(Integer.MAX_VALUE);
+    cluster.schedule();
+    cluster.schedule();
 
-    assertEquals("node-b", stage.owner());
-    assertEquals(1, stage.happenings(ClusterEvent.HoldEnded.class).size());
+    assertEquals("node-b", cluster.owner());
+    assertEquals(1, cluster.events(ClusterEvent.HoldEnded.class).size());
   }
 
   @Test
   void holdThatDoesNotFitIsReportedInTheOutcome() {
-    stage.store.limit(Json.write(stage.record()).length() - 1);
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.play(1);
+    cluster.store.limit(Json.write(cluster.record()).length() - 1);
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.advance(1);
 
-    assertInstanceOf(Outcome.TooLarge.class, stage.evaluate());
+    assertInstanceOf(Outcome.TooLarge.class, cluster.evaluate());
   }
 
   @Test
   void anOperatorIsRefusedWithTheReason() {
-    stage.store.limit(Json.write(stage.record()).length());
+    cluster.store.limit(Json.write(cluster.record()).length());
 
-    Operator.Reply reply = stage.operate(new OperatorCommand.Standby("node-a"));
+    Operator.Reply reply = cluster.operate(new OperatorCommand.Standby("node-a"));
 
     assertTrue(assertInstanceOf(Operator.Reply.Refused.class, reply).why().contains("characters"));
   }
@@ -87,7 +87,7 @@ class RecordTooLargeTest {
             .mapToObj(i -> Specs.service("service-" + i, Service.Runs.ACTIVE))
             .toArray(Service[]::new);
 
-    Operator.Reply reply = stage.apply(Specs.twoNodes().resources(services).spec());
+    Operator.Reply reply = cluster.apply(Specs.twoNodes().resources(services).spec());
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
     assertTrue(why.contains("split the cluster"), why);
@@ -98,38 +98,38 @@ class RecordTooLargeTest {
     failing(2_000);
     for (int i = 0; i < 40; i++) {
       owe(10);
-      stage.evaluate();
+      cluster.evaluate();
     }
 
-    assertEquals(300, stage.record().outbox().size());
+    assertEquals(300, cluster.record().outbox().size());
   }
 
   @Test
   void aTopicThatDoesNotAnswerIsNotAskedForEveryAlert() {
     failing(3);
     owe(5);
-    int before = stage.notifier.delivered().size();
+    int before = cluster.notifier.delivered().size();
 
-    stage.evaluate();
-    assertEquals(before, stage.notifier.delivered().size());
-    stage.evaluate();
-    assertEquals(before + 5, stage.notifier.delivered().size());
+    cluster.evaluate();
+    assertEquals(before, cluster.notifier.delivered().size());
+    cluster.evaluate();
+    assertEquals(before + 5, cluster.notifier.delivered().size());
   }
 
   private void failing(int times) {
-    stage.notifier.failNext(
+    cluster.notifier.failNext(
         Collections.nCopies(times, MemoryNotifier.Fault.FAIL).toArray(MemoryNotifier.Fault[]::new));
   }
 
   /** Commits events whose alerts are not sent yet. */
   private void owe(int alerts) {
-    ClusterRecord record = stage.record();
+    ClusterRecord record = cluster.record();
     for (int i = 0; i < alerts; i++) {
       record =
           record.withEvent(
               TestCluster.NOON, new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "no"));
     }
-    long version = ((Reading.Found) stage.store.read("cluster-1")).version();
-    stage.store.commit("cluster-1", version, record);
+    long version = ((Reading.Found) cluster.store.read("cluster-1")).version();
+    cluster.store.commit("cluster-1", version, record);
   }
 }

@@ -15,36 +15,36 @@ class ResourceOptionsTest {
 
   @Test
   void aServiceLeavesAtItsOwnThreshold() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(3, Duration.ZERO))));
 
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(2);
-    assertEquals("node-a", stage.owner());
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
+    assertEquals("node-a", cluster.owner());
 
-    stage.node("node-a").fail("web", "httpd", true);
-    stage.play(3);
-    assertEquals("node-b", stage.owner());
+    cluster.node("node-a").fail("web", "httpd", true);
+    cluster.advance(3);
+    assertEquals("node-b", cluster.owner());
     assertEquals(
         new Cause.ServiceFailed("httpd", "node-a", 3, 3),
-        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
-    assertEquals(3, stage.happenings(ClusterEvent.ResourceFailed.class).getLast().threshold());
+        cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
+    assertEquals(3, cluster.events(ClusterEvent.ResourceFailed.class).getLast().threshold());
   }
 
   @Test
   void aServicesFailuresAreForgivenAfterItsOwnTimeout() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes().with("httpd", o -> o.with(Specs.failing(2, Duration.ofSeconds(30)))));
 
-    stage.node("node-a").fail("web", "httpd", false);
-    stage.play(2);
-    assertEquals(1, stage.record().node("node-a").failures("httpd").count());
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
+    assertEquals(1, cluster.record().node("node-a").failures("httpd").count());
 
-    stage.schedule();
-    assertEquals(0, stage.record().node("node-a").failures("httpd").count());
+    cluster.schedule();
+    assertEquals(0, cluster.record().node("node-a").failures("httpd").count());
   }
 
   @Test
@@ -52,12 +52,12 @@ class ResourceOptionsTest {
     ClusterSpec spec =
         Specs.twoNodes()
             .with("httpd", o -> new ResourceOptions(o.meta(), o.targetRole(), false, true));
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.apply(spec);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.apply(spec);
 
-    stage.operate(new OperatorCommand.Ban("web", "node-a", null));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Ban("web", "node-a", null));
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
   }
 }

@@ -22,35 +22,36 @@ import org.junit.jupiter.api.Test;
 /** The record is restored from a backup that is older than the nodes' orders. */
 class RestoreTest {
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-  private final ClusterRecord backup = stage.record();
+  private final TestCluster testCluster = TestCluster.serving(Specs.twoNodes().spec());
+  private final ClusterRecord backup = testCluster.record();
 
   @Test
   void theClusterConvergesAlthoughItsVersionsCountFromALowerNumber() {
     moveAway();
     restore();
 
-    stage.schedule();
-    stage.schedule();
-    stage.schedule();
+    testCluster.schedule();
+    testCluster.schedule();
+    testCluster.schedule();
 
-    assertTrue(stage.phase() instanceof Phase.Settled, () -> stage.group().toString());
-    String owner = Objects.requireNonNull(stage.owner());
-    assertTrue(stage.node(owner).isActive("web"), owner);
-    assertFalse(stage.node(other(owner)).isActive("web"), other(owner));
+    assertTrue(testCluster.phase() instanceof Phase.Settled, () -> testCluster.group().toString());
+    String owner = Objects.requireNonNull(testCluster.owner());
+    assertTrue(testCluster.node(owner).isActive("web"), owner);
+    assertFalse(testCluster.node(other(owner)).isActive("web"), other(owner));
   }
 
   @Test
   void ordersOfALaterVersionThanTheNewestAreReplaced() {
-    Orders right = stage.orders("node-a");
-    NodeSpec node = stage.spec.node("node-a").orElseThrow();
+    Orders right = testCluster.orders("node-a");
+    NodeSpec node = testCluster.spec.node("node-a").orElseThrow();
     Orders later = new Orders(right.boot(), 1_000, right.planVersion(), List.of());
-    assertEquals(new Sent.Done(), stage.channel.send(stage.spec, node, later));
+    assertEquals(new Sent.Done(), testCluster.channel.send(testCluster.spec, node, later));
 
-    stage.evaluate(Trigger.SCHEDULE);
+    testCluster.evaluate(Trigger.SCHEDULE);
 
-    assertTrue(stage.orders("node-a").sameAs(right), () -> stage.orders("node-a").toString());
-    assertTrue(stage.orders("node-a").revision() > later.revision());
+    assertTrue(
+        testCluster.orders("node-a").sameAs(right), () -> testCluster.orders("node-a").toString());
+    assertTrue(testCluster.orders("node-a").revision() > later.revision());
   }
 
   @Test
@@ -59,59 +60,62 @@ class RestoreTest {
     restore();
 
     for (int beat = 0; beat < 300; beat++) {
-      stage.play(1);
+      testCluster.advance(1);
       if (beat % 30 == 0) {
-        stage.evaluate(Trigger.SCHEDULE);
+        testCluster.evaluate(Trigger.SCHEDULE);
       }
       assertFalse(
-          stage.node("node-a").isActive("web") && stage.node("node-b").isActive("web"),
-          "both run it after beat " + beat + ": " + stage.group());
+          testCluster.node("node-a").isActive("web") && testCluster.node("node-b").isActive("web"),
+          "both run it after beat " + beat + ": " + testCluster.group());
     }
   }
 
   @Test
   void nextEpochExceedsAllOrderedEpochs() {
     moveAway();
-    long told = stage.group().epoch();
+    long reported = testCluster.group().epoch();
     restore();
 
-    stage.schedule();
-    stage.schedule();
+    testCluster.schedule();
+    testCluster.schedule();
 
-    assertTrue(stage.group().epoch() > told, () -> stage.group() + " after epoch " + told);
+    assertTrue(
+        testCluster.group().epoch() > reported,
+        () -> testCluster.group() + " after epoch " + reported);
   }
 
   @Test
   void aNodeThatHasYetToFetchTheOrderToStartIsStoppedFirst() {
-    orderToStart(stage.orders("node-b").boot());
+    orderToStart(testCluster.orders("node-b").boot());
 
-    stage.evaluate(Trigger.SCHEDULE);
+    testCluster.evaluate(Trigger.SCHEDULE);
 
-    assertTrue(stage.phase() instanceof Phase.Releasing, () -> stage.group().toString());
-    assertEquals(List.of("node-b"), stage.group().otherHolders());
-    assertEquals(10, stage.group().epoch());
+    assertTrue(
+        testCluster.phase() instanceof Phase.Releasing, () -> testCluster.group().toString());
+    assertEquals(List.of("node-b"), testCluster.group().otherHolders());
+    assertEquals(10, testCluster.group().epoch());
   }
 
   @Test
   void ordersOfAnEarlierBootAreVoid() {
     orderToStart("an earlier boot");
 
-    stage.evaluate(Trigger.SCHEDULE);
-    assertEquals(Role.STANDBY, stage.orders("node-b").of("web").orElseThrow().role());
-    stage.play(3);
+    testCluster.evaluate(Trigger.SCHEDULE);
+    assertEquals(Role.STANDBY, testCluster.orders("node-b").of("web").orElseThrow().role());
+    testCluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.phase() instanceof Phase.Settled, () -> stage.group().toString());
+    assertEquals("node-a", testCluster.owner());
+    assertTrue(testCluster.phase() instanceof Phase.Settled, () -> testCluster.group().toString());
   }
 
   @Test
   void storedOrdersAreNotReplacedByOlderOnesBeforeADecision() {
-    orderToStart(stage.orders("node-b").boot());
-    stage.channel.throttled("node-a", true);
+    orderToStart(testCluster.orders("node-b").boot());
+    testCluster.channel.throttled("node-a", true);
 
-    stage.evaluate(Trigger.SCHEDULE);
+    testCluster.evaluate(Trigger.SCHEDULE);
 
-    Order order = stage.orders("node-b").of("web").orElseThrow();
+    Order order = testCluster.orders("node-b").of("web").orElseThrow();
     assertEquals(9, order.epoch());
     assertEquals(Role.ACTIVE, order.role());
   }
@@ -120,9 +124,9 @@ class RestoreTest {
   void epochOrderedToAnEarlierBootIsNotReused() {
     orderToStart("an earlier boot");
 
-    stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    testCluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
-    assertEquals(10, stage.group().epoch());
+    assertEquals(10, testCluster.group().epoch());
   }
 
   @Test
@@ -133,9 +137,9 @@ class RestoreTest {
     fencing.channel.poisonBeat(fencing.spec, fencing.spec.node("node-b").orElseThrow(), "{");
 
     fencing.node("node-a").reboot();
-    fencing.play(6);
+    fencing.advance(6);
     fencing.evaluate(Trigger.SCHEDULE);
-    fencing.play(6);
+    fencing.advance(6);
 
     assertTrue(fencing.fence.isOff("node-b"));
     assertTrue(fencing.node("node-a").isActive("web"));
@@ -143,50 +147,50 @@ class RestoreTest {
 
   /** node-b got the group under epoch 9, which the restored record does not know. */
   private void orderToStart(String boot) {
-    orderToStart(stage, boot);
+    orderToStart(testCluster, boot);
   }
 
-  private static void orderToStart(TestCluster stage, String boot) {
-    Orders now = stage.orders("node-b");
+  private static void orderToStart(TestCluster testCluster, String boot) {
+    Orders now = testCluster.orders("node-b");
     Order start = new Order("web", 9, Role.ACTIVE, Map.of());
     Orders forgotten = new Orders(boot, now.revision() + 1, now.planVersion(), List.of(start));
-    NodeSpec node = stage.spec.node("node-b").orElseThrow();
-    assertEquals(new Sent.Done(), stage.channel.send(stage.spec, node, forgotten));
+    NodeSpec node = testCluster.spec.node("node-b").orElseThrow();
+    assertEquals(new Sent.Done(), testCluster.channel.send(testCluster.spec, node, forgotten));
   }
 
   private void moveAway() {
     for (int minute = 0; minute < 30; minute++) {
-      stage.schedule();
+      testCluster.schedule();
     }
     for (int i = 0; i < 2; i++) {
-      stage.operate(new OperatorCommand.Move("web", "node-b", null));
-      stage.play(6);
-      stage.operate(new OperatorCommand.Clear("web", null));
-      stage.schedule();
+      testCluster.operate(new OperatorCommand.Move("web", "node-b", null));
+      testCluster.advance(6);
+      testCluster.operate(new OperatorCommand.Clear("web", null));
+      testCluster.schedule();
     }
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", testCluster.owner());
   }
 
   @Test
   void unreportedServicesAwaitProbesAfterARestore() {
     moveAway();
-    stage.node("node-b").knowsNoPlan(true);
-    stage.play(1);
+    testCluster.node("node-b").knowsNoPlan(true);
+    testCluster.advance(1);
     restore();
 
-    stage.evaluate();
-    assertEquals(List.of("httpd"), stage.group().awaitingProbes());
+    testCluster.evaluate();
+    assertEquals(List.of("httpd"), testCluster.group().awaitingProbes());
 
-    stage.node("node-b").knowsNoPlan(false);
-    stage.schedule();
-    assertEquals(List.of(), stage.group().awaitingProbes());
+    testCluster.node("node-b").knowsNoPlan(false);
+    testCluster.schedule();
+    assertEquals(List.of(), testCluster.group().awaitingProbes());
   }
 
   private void restore() {
-    String cluster = stage.spec.cluster();
-    Reading.Found found = (Reading.Found) stage.store.read(cluster);
-    stage.store.remove(cluster, found.version());
-    stage.store.commit(cluster, 0, backup);
+    String cluster = testCluster.spec.cluster();
+    Reading.Found found = (Reading.Found) testCluster.store.read(cluster);
+    testCluster.store.remove(cluster, found.version());
+    testCluster.store.commit(cluster, 0, backup);
   }
 
   private static String other(String node) {

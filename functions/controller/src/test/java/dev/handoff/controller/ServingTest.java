@@ -27,79 +27,82 @@ class ServingTest {
 
   @Test
   void anOldBeatDoesNotShowThatAGroupIsServed() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    assertEquals(State.SERVED, after(stage, 3).state());
-    assertEquals(State.UNKNOWN, after(stage, 4).state());
-    assertEquals("no beat from node-a for 70 s; it may still serve", after(stage, 70).reason());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    assertEquals(State.SERVED, after(cluster, 3).state());
+    assertEquals(State.UNKNOWN, after(cluster, 4).state());
+    assertEquals("no beat from node-a for 70 s; it may still serve", after(cluster, 70).reason());
   }
 
   @Test
   void anIsolatedOwnerHasStoppedOnceItsTimeIsOver() {
-    TestCluster stage = TestCluster.serving(ISOLATING.spec());
-    assertEquals(State.UNKNOWN, after(stage, 3).state());
-    assertTrue(after(stage, 70).isDown());
-    assertEquals(stage.time.now().plusMillis(3300), after(stage, 70).since());
+    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+    assertEquals(State.UNKNOWN, after(cluster, 3).state());
+    assertTrue(after(cluster, 70).isDown());
+    assertEquals(cluster.time.now().plusMillis(3300), after(cluster, 70).since());
   }
 
   @Test
   void isolationStopsNothingInMaintenance() {
-    TestCluster stage = TestCluster.serving(ISOLATING.spec());
-    stage.operate(new OperatorCommand.Maintenance(true));
-    assertEquals(State.UNKNOWN, after(stage, 70).state());
+    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 
   @Test
   void isolationDoesNotStopAServiceThatRunsEverywhere() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             ISOLATING.resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE)).spec());
-    assertEquals(State.UNKNOWN, after(stage, 70).state());
+    assertEquals(State.UNKNOWN, after(cluster, 70).state());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-600, 600})
   void aWrongClockOnTheOwnerIsNoOutage(int seconds) {
-    TestCluster stage = TestCluster.serving(ISOLATING.spec());
-    stage.clock.jump(stage.time.now().plusSeconds(seconds));
-    stage.node("node-a").beat();
-    ServiceStatus status = after(stage, -seconds);
+    TestCluster cluster = TestCluster.serving(ISOLATING.spec());
+    cluster.clock.jump(cluster.time.now().plusSeconds(seconds));
+    cluster.node("node-a").beat();
+    ServiceStatus status = after(cluster, -seconds);
     assertEquals(State.UNKNOWN, status.state());
     assertTrue(status.describe().contains("clock"), status::describe);
   }
 
   @Test
   void anAddressWhoseOnlyServiceTheSpecStopsIsNotServed() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.apply(
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.apply(
         Specs.twoNodes()
             .with(
                 "httpd",
                 own -> new ResourceOptions(own.meta(), GroupSpec.TargetRole.STOPPED, true, true)));
-    stage.play(3);
-    assertEquals(State.NOT_SERVED, after(stage, 0).state());
-    assertEquals(Outage.INTENDED, after(stage, 0).outage());
+    cluster.advance(3);
+    assertEquals(State.NOT_SERVED, after(cluster, 0).state());
+    assertEquals(Outage.INTENDED, after(cluster, 0).outage());
   }
 
   @Test
   void anEvaluationReportsAPartialStartAsDown() {
-    var outcome = (Outcome.Evaluated) Mailed.PARTIAL_START.stage().evaluate();
+    var outcome = (Outcome.Evaluated) Mailed.PARTIAL_START.cluster().evaluate();
     assertEquals(1, outcome.service().values().stream().filter(ServiceStatus::isDown).count());
   }
 
   @Test
   void aPartialStartResolvesNoIncident() {
     List<String> resolves =
-        Mailed.PARTIAL_START.play().stream()
+        Mailed.PARTIAL_START.advance().stream()
             .map(alert -> alert.attributes().getOrDefault("resolves", ""))
             .distinct()
             .toList();
     assertEquals(List.of("false"), resolves);
   }
 
-  private static ServiceStatus after(TestCluster stage, int seconds) {
-    ClusterRecord record = stage.record();
+  private static ServiceStatus after(TestCluster cluster, int seconds) {
+    ClusterRecord record = cluster.record();
     return new Serving(
-            record, stage.channel.read(stage.spec), Map.of(), stage.time.now().plusSeconds(seconds))
+            record,
+            cluster.channel.read(cluster.spec),
+            Map.of(),
+            cluster.time.now().plusSeconds(seconds))
         .of(record.spec().groups().getFirst());
   }
 }

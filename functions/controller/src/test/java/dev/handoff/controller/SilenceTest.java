@@ -23,49 +23,48 @@ class SilenceTest {
 
   @Test
   void movesTheGroupsOfASilentNode() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-a").die();
-    stage.play(5);
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(3);
+    cluster.node("node-a").die();
+    cluster.advance(5);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertEquals("node-b", cluster.owner());
+    assertTrue(cluster.node("node-b").isActive("web"));
     assertInstanceOf(
-        Cause.NodeSilent.class,
-        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
+        Cause.NodeSilent.class, cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
   }
 
   @Test
   void scheduleFindsASilentNodeWithoutWatchers() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.schedule();
-    stage.node("node-a").die();
-    stage.schedule();
-    stage.schedule();
-    stage.play(3);
+    cluster.schedule();
+    cluster.node("node-a").die();
+    cluster.schedule();
+    cluster.schedule();
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   /** The new group is checked every interval, and the timeout is 3.5 intervals. */
   @Test
   void findsASilentNodeAlsoWhileANewGroupWaitsForItsAnswer() {
     ClusterSpec spec = rare(Specs.twoNodes().spec());
-    TestCluster stage = TestCluster.serving(spec);
-    stage.schedule();
-    stage.node("node-a").die();
+    TestCluster cluster = TestCluster.serving(spec);
+    cluster.schedule();
+    cluster.node("node-a").die();
     List<GroupSpec> both =
         List.of(spec.groups().getFirst(), Specs.twoNodes().group("db", "mysqld"));
-    stage.apply(spec.with(spec.nodes(), both));
+    cluster.apply(spec.with(spec.nodes(), both));
 
     for (int minute = 0; minute < 5; minute++) {
-      stage.schedule();
+      cluster.schedule();
     }
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   /** Returns the spec with a beat every 30 s. */
@@ -86,120 +85,120 @@ class SilenceTest {
 
   @Test
   void ignoresAPeerReportAfterANewerBeat() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(3);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(3);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(List.of(), stage.happenings(ClusterEvent.NodeSilent.class));
+    assertEquals("node-a", cluster.owner());
+    assertEquals(List.of(), cluster.events(ClusterEvent.NodeSilent.class));
   }
 
   @Test
   void holdsWhenEveryNodeIsSilent() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.evaluate(Trigger.SCHEDULE);
-    long calls = stage.addresses.calls().size();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    long calls = cluster.addresses.calls().size();
 
-    stage.node("node-a").die();
-    stage.node("node-b").die();
-    stage.schedule();
-    stage.schedule();
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(calls, stage.addresses.calls().size());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(calls, cluster.addresses.calls().size());
     assertEquals(
         List.of(new ClusterEvent.Held(null, new Hold.AllSilent())),
-        stage.happenings(ClusterEvent.Held.class));
+        cluster.events(ClusterEvent.Held.class));
   }
 
   @Test
   void givesEveryNodeAGracePeriodAfterAHold() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.evaluate(Trigger.SCHEDULE);
-    stage.node("node-a").die();
-    stage.node("node-b").die();
-    stage.schedule();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.evaluate(Trigger.SCHEDULE);
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+    cluster.schedule();
 
-    stage.node("node-b").thaw();
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(1);
-    assertEquals("node-a", stage.owner());
+    cluster.node("node-b").resume();
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(1);
+    assertEquals("node-a", cluster.owner());
 
-    stage.play(4);
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(2);
-    assertEquals("node-b", stage.owner());
+    cluster.advance(4);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(2);
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void holdsWhenTooManyClustersLoseANodeAtOnce() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     for (String other : List.of("c2", "c3", "c4")) {
-      stage.fleet.noteLoss(other, stage.clock.now(), Duration.ofMinutes(5));
+      cluster.fleet.noteLoss(other, cluster.clock.now(), Duration.ofMinutes(5));
     }
-    stage.node("node-a").die();
-    stage.play(5);
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(2);
+    cluster.node("node-a").die();
+    cluster.advance(5);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(2);
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
     assertEquals(
         List.of(new ClusterEvent.Held(null, new Hold.SelfPreservation(4, 10))),
-        stage.happenings(ClusterEvent.Held.class));
+        cluster.events(ClusterEvent.Held.class));
   }
 
   @Test
   void failsOverOnceSelfPreservationEnds() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     for (String other : List.of("c2", "c3", "c4")) {
-      stage.fleet.noteLoss(other, stage.clock.now(), Duration.ofMinutes(5));
+      cluster.fleet.noteLoss(other, cluster.clock.now(), Duration.ofMinutes(5));
     }
-    stage.node("node-a").die();
+    cluster.node("node-a").die();
     for (int minute = 0; minute < 7; minute++) {
-      stage.schedule();
-      stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
+      cluster.schedule();
+      cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
     }
-    stage.play(6);
+    cluster.advance(6);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void doesNothingWhileBeatsCannotBeRead() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    long commits = stage.store.commits();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    long commits = cluster.store.commits();
 
-    stage.channel.outage("the table is gone");
-    stage.evaluate(Trigger.SCHEDULE);
+    cluster.channel.outage("the table is gone");
+    cluster.evaluate(Trigger.SCHEDULE);
 
-    assertEquals(commits, stage.store.commits());
-    assertEquals("node-a", stage.owner());
+    assertEquals(commits, cluster.store.commits());
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test
   void failsOverAtOnceFromANodeThatShutDown() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(3);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(3);
 
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 
   @Test
   void powersASilentNodeOffBeforeItTakesItsGroup() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
-    stage.node("node-a").die();
-    stage.play(5);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    cluster.node("node-a").die();
+    cluster.advance(5);
 
-    stage.node("node-b").reportMissed(stage.node("node-a"), LONG_SILENCE);
-    stage.play(4);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), LONG_SILENCE);
+    cluster.advance(4);
 
-    assertTrue(stage.fence.isOff("node-a"));
-    assertEquals("node-b", stage.owner());
-    assertInstanceOf(Phase.Settled.class, stage.phase());
+    assertTrue(cluster.fence.isOff("node-a"));
+    assertEquals("node-b", cluster.owner());
+    assertInstanceOf(Phase.Settled.class, cluster.phase());
   }
 }

@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 
 /** Lets the tests of other modules look at scenes in virtual time. The nodes are fakes. */
 public final class SimulatedCluster {
-  private final TestCluster stage;
+  private final TestCluster cluster;
   private Place place = new Place.Nowhere();
 
-  private SimulatedCluster(TestCluster stage) {
-    this.stage = stage;
+  private SimulatedCluster(TestCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** Returns the cluster after the scene of a golden mail, such as {@code partial-start}. */
   public static SimulatedCluster after(String scene) {
     return new SimulatedCluster(
-        Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).stage());
+        Mailed.valueOf(scene.toUpperCase(Locale.ROOT).replace('-', '_')).cluster());
   }
 
   /** Names every row of docs/reference/faults.md. */
@@ -29,31 +29,31 @@ public final class SimulatedCluster {
   }
 
   /** Plays one row for four minutes, and runs the observer every second. */
-  public static void play(String row, Function<SimulatedCluster, Runnable> observer) {
+  public static void advance(String row, Function<SimulatedCluster, Runnable> observer) {
     String[] names = row.split(" ", -1);
-    TestCluster stage = Moment.valueOf(names[0]).set();
-    Runnable look = observer.apply(new SimulatedCluster(stage));
+    TestCluster cluster = Moment.valueOf(names[0]).set();
+    Runnable look = observer.apply(new SimulatedCluster(cluster));
     look.run();
-    stage.clock.everySecond(look);
-    Mishap.valueOf(names[1]).happen(stage);
+    cluster.clock.everySecond(look);
+    Mishap.valueOf(names[1]).happen(cluster);
     for (int minute = 0; minute < 4; minute++) {
-      stage.schedule();
-      stage.addresses.land();
+      cluster.schedule();
+      cluster.addresses.land();
     }
   }
 
   public Ports ports() {
-    return stage.ports;
+    return cluster.ports;
   }
 
   public ClusterSpec spec() {
-    return stage.spec;
+    return cluster.spec;
   }
 
   /** Whether a client of the address gets an answer. It does not need the cloud's API for that. */
   public boolean answers() {
-    Place shown = stage.addresses.locate(stage.spec, List.of(Specs.EIP)).getFirst().place();
+    Place shown = cluster.addresses.locate(cluster.spec, List.of(Specs.EIP)).getFirst().place();
     place = shown instanceof Place.Unreadable ? place : shown;
-    return place instanceof Place.AtNode at && stage.node(at.node()).answers("web", "httpd");
+    return place instanceof Place.AtNode at && cluster.node(at.node()).answers("web", "httpd");
   }
 }

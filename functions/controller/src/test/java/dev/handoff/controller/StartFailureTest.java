@@ -24,138 +24,138 @@ class StartFailureTest {
 
   @Test
   void aFailedStartThatIsNotFatalDoesNotBanTheNode() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().lenient());
+    cluster.node("node-b").startsFail(true);
 
-    stage.operate(TO_B);
-    while (stage.record().node("node-b").failures("httpd").count() == 0) {
-      stage.play(1);
+    cluster.operate(TO_B);
+    while (cluster.record().node("node-b").failures("httpd").count() == 0) {
+      cluster.advance(1);
     }
-    stage.node("node-b").startsFail(false);
-    stage.play(4);
+    cluster.node("node-b").startsFail(false);
+    cluster.advance(4);
 
-    assertEquals("node-b", stage.owner());
-    assertEquals(List.of(), stage.happenings(ClusterEvent.StartFailed.class));
-    assertEquals(1, stage.record().node("node-b").failures("httpd").count());
+    assertEquals("node-b", cluster.owner());
+    assertEquals(List.of(), cluster.events(ClusterEvent.StartFailed.class));
+    assertEquals(1, cluster.record().node("node-b").failures("httpd").count());
   }
 
   @Test
   void thresholdLimitsRepeatedStartFailures() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().lenient());
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().lenient());
+    cluster.node("node-b").startsFail(true);
 
-    stage.operate(TO_B);
-    stage.play(4);
+    cluster.operate(TO_B);
+    cluster.advance(4);
 
-    assertEquals("node-a", stage.owner());
+    assertEquals("node-a", cluster.owner());
     assertEquals(
         new Cause.ServiceFailed("httpd", "node-b", 2, 2),
-        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().cause());
+        cluster.events(ClusterEvent.OwnerChanged.class).getLast().cause());
     assertTrue(
-        stage.record().constraints().stream()
+        cluster.record().constraints().stream()
             .noneMatch(b -> b.kind() == OperatorConstraint.Kind.START_FAILED));
   }
 
   @Test
   void retryingNodeDoesNotCountAsUnresponsive() {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(
             Specs.twoNodes().meta(Specs.failing(1_000_000, Duration.ZERO)).lenient());
-    stage.node("node-b").startsForeverFail();
+    cluster.node("node-b").startsForeverFail();
 
-    stage.operate(TO_B);
-    stage.play(60);
+    cluster.operate(TO_B);
+    cluster.advance(60);
 
-    assertEquals("node-b", stage.owner());
-    assertEquals(List.of(), stage.happenings(ClusterEvent.StartFailed.class));
+    assertEquals("node-b", cluster.owner());
+    assertEquals(List.of(), cluster.events(ClusterEvent.StartFailed.class));
   }
 
   @Test
   void aFatalFailedStartSendsTheGroupBackAtOnce() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-b").startsFail(true);
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-b").startsFail(true);
 
-    stage.operate(TO_B);
-    stage.play(4);
+    cluster.operate(TO_B);
+    cluster.advance(4);
 
-    assertEquals("node-a", stage.owner());
-    assertEquals(1_000_000, stage.record().node("node-b").failures("httpd").count());
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1_000_000, cluster.record().node("node-b").failures("httpd").count());
   }
 
   @Test
   void lateOrdersStartNothingBesideTheNextOwner() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
-    stage.node("node-b").ignoresOrders(true);
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.play(5);
-    stage.clock.advance(stage.spec.beat().timeout().multipliedBy(5));
-    stage.evaluate();
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
+    cluster.node("node-b").ignoresOrders(true);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(5);
+    cluster.clock.advance(cluster.spec.beat().timeout().multipliedBy(5));
+    cluster.evaluate();
 
-    assertEquals(1, stage.happenings(ClusterEvent.StartFailed.class).size());
-    assertTrue(stage.orders("node-c").of("web").filter(o -> o.role() == Role.ACTIVE).isEmpty());
-    stage.node("node-b").ignoresOrders(false);
-    stage.play(4);
+    assertEquals(1, cluster.events(ClusterEvent.StartFailed.class).size());
+    assertTrue(cluster.orders("node-c").of("web").filter(o -> o.role() == Role.ACTIVE).isEmpty());
+    cluster.node("node-b").ignoresOrders(false);
+    cluster.advance(4);
 
-    assertEquals("node-c", stage.owner());
-    assertFalse(stage.node("node-b").isActive("web"));
+    assertEquals("node-c", cluster.owner());
+    assertFalse(cluster.node("node-b").isActive("web"));
   }
 
   @Test
   void banAfterAFailedStartEndsWithTheFailureTimeout() {
-    TestCluster stage = bannedFromItsLastNode(Duration.ofMinutes(5));
+    TestCluster cluster = bannedFromItsLastNode(Duration.ofMinutes(5));
 
-    stage.after(Duration.ofMinutes(5));
-    stage.play(3);
+    cluster.after(Duration.ofMinutes(5));
+    cluster.advance(3);
 
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertTrue(cluster.node("node-b").isActive("web"));
   }
 
   @Test
   void banAfterAFailedStartEndsWithAReboot() {
-    TestCluster stage = bannedFromItsLastNode(Duration.ZERO);
+    TestCluster cluster = bannedFromItsLastNode(Duration.ZERO);
 
-    stage.node("node-b").reboot();
-    stage.play(4);
+    cluster.node("node-b").reboot();
+    cluster.advance(4);
 
-    assertTrue(stage.node("node-b").isActive("web"));
+    assertTrue(cluster.node("node-b").isActive("web"));
   }
 
   @Test
   void equalFailuresOnAllNodesAreNamedAsOneCause() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
-    stage
+    cluster
         .actors
         .values()
         .forEach(
             node -> node.reports(new ResourceReport("httpd", State.FAILED, 2, "answered 503")));
-    stage.play(4);
+    cluster.advance(4);
 
     assertEquals(
         "httpd fails in the same way on node-a and node-b, so check what they share: answered 503",
-        stage.happenings(ClusterEvent.GroupPartiallyActive.class).getLast().reasons().getLast());
+        cluster.events(ClusterEvent.GroupPartiallyActive.class).getLast().reasons().getLast());
   }
 
   @Test
   void explainSaysThatWithoutAThresholdOnlyAFailedStartMovesTheGroup() {
-    TestCluster stage = TestCluster.serving(Specs.twoNodes().meta(Meta.DEFAULT).spec());
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().meta(Meta.DEFAULT).spec());
 
     assertEquals(
         "a failed start of httpd, but no other failure: its migration-threshold is INFINITY",
-        stage.explain("web").movers().getLast());
+        cluster.explain("web").movers().getLast());
   }
 
   private static TestCluster bannedFromItsLastNode(Duration failureTimeout) {
-    TestCluster stage =
+    TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().meta(Specs.failing(2, failureTimeout)).spec());
-    stage.node("node-b").ignoresOrders(true);
-    stage.node("node-a").leave();
-    stage.evaluate();
-    stage.schedule();
-    stage.node("node-b").heal();
-    stage.schedule();
-    assertNull(stage.owner());
-    return stage;
+    cluster.node("node-b").ignoresOrders(true);
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.schedule();
+    cluster.node("node-b").heal();
+    cluster.schedule();
+    assertNull(cluster.owner());
+    return cluster;
   }
 }

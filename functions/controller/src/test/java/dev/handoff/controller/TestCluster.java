@@ -52,13 +52,13 @@ final class TestCluster {
 
   /** Returns a serving cluster: every node has reported, and the group is settled on node-a. */
   static TestCluster serving(ClusterSpec spec) {
-    TestCluster stage = new TestCluster(spec);
-    stage.apply(spec);
-    stage.play(6);
-    if (!"node-a".equals(stage.owner()) || !(stage.phase() instanceof Phase.Settled)) {
-      throw new IllegalStateException("the scene is not set: " + stage.group());
+    TestCluster cluster = new TestCluster(spec);
+    cluster.apply(spec);
+    cluster.advance(6);
+    if (!"node-a".equals(cluster.owner()) || !(cluster.phase() instanceof Phase.Settled)) {
+      throw new IllegalStateException("the scene is not set: " + cluster.group());
     }
-    return stage;
+    return cluster;
   }
 
   Operator.Reply apply(ClusterSpec applied) {
@@ -83,7 +83,7 @@ final class TestCluster {
   }
 
   /** Lets some beat intervals pass: each living node beats, and urgent beats are evaluated. */
-  void play(int beats) {
+  void advance(int beats) {
     for (int i = 0; i < beats; i++) {
       clock.advance(spec.beat().interval());
       boolean urgent = false;
@@ -112,14 +112,14 @@ final class TestCluster {
   /** Runs the schedule a minute later. Live nodes keep beating meanwhile. */
   Outcome schedule() {
     int beats = (int) (Duration.ofMinutes(1).toMillis() / spec.beat().interval().toMillis());
-    play(beats);
+    advance(beats);
     return evaluate(Trigger.SCHEDULE);
   }
 
   /** Skips time in which nothing changes, and then runs the schedule. */
   void after(Duration time) {
     clock.advance(time);
-    play(1);
+    advance(1);
     evaluate(Trigger.SCHEDULE);
   }
 
@@ -140,12 +140,12 @@ final class TestCluster {
     return group().phase();
   }
 
-  List<ClusterEvent> happenings() {
+  List<ClusterEvent> events() {
     return journal.newest(spec.cluster(), 1000).stream().map(JournalEntry::happening).toList();
   }
 
-  <T extends ClusterEvent> List<T> happenings(Class<T> type) {
-    return happenings().stream().filter(type::isInstance).map(type::cast).toList();
+  <T extends ClusterEvent> List<T> events(Class<T> type) {
+    return events().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   Orders orders(String node) {

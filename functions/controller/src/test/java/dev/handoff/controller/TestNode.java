@@ -24,7 +24,7 @@ import java.util.TreeMap;
 /** A fake node. At each beat it applies the newest orders. */
 final class TestNode {
 
-  private final TestCluster stage;
+  private final TestCluster cluster;
   private final NodeSpec node;
   private final Map<String, Long> failures = new TreeMap<>();
   private final Map<String, OnFailAction> aftermaths = new TreeMap<>();
@@ -44,8 +44,8 @@ final class TestNode {
   private int beatsWithoutPlan;
   private boolean changed = true;
 
-  TestNode(TestCluster stage, NodeSpec node) {
-    this.stage = stage;
+  TestNode(TestCluster cluster, NodeSpec node) {
+    this.cluster = cluster;
     this.node = node;
   }
 
@@ -66,14 +66,14 @@ final class TestNode {
 
   private void publish(boolean urgent, boolean leaving) {
     sequence++;
-    stage.channel.beat(
+    cluster.channel.beat(
         new Beat(
-            stage.spec.cluster(),
+            cluster.spec.cluster(),
             node.name(),
             boot,
             sequence,
             Duration.ofSeconds(sequence),
-            stage.time.now(),
+            cluster.time.now(),
             urgent,
             leaving,
             "",
@@ -94,7 +94,7 @@ final class TestNode {
     if (knowsNoPlan) {
       return reports;
     }
-    for (GroupSpec group : stage.spec.groups()) {
+    for (GroupSpec group : cluster.spec.groups()) {
       for (Service service : group.services()) {
         reports.add(
             new ResourceReport(
@@ -126,7 +126,7 @@ final class TestNode {
   }
 
   private void obey() {
-    Optional<Orders> orders = stage.channel.orders(stage.spec, node);
+    Optional<Orders> orders = cluster.channel.orders(cluster.spec, node);
     if (ignoresOrders || orders.isEmpty() || !orders.get().boot().equals(boot)) {
       return;
     }
@@ -152,7 +152,7 @@ final class TestNode {
   }
 
   private Progress failStart(Order order) {
-    boolean fatal = stage.spec.startFailureIsFatal();
+    boolean fatal = cluster.spec.startFailureIsFatal();
     failures.merge("httpd", fatal ? ResourceReport.FATAL : 1, Long::sum);
     return fatal || (count(order) >= 2 && !neverGivesUp) ? Progress.FAILED : Progress.STARTING;
   }
@@ -247,7 +247,7 @@ final class TestNode {
   }
 
   /** The node resumes, as after a pause. */
-  void thaw() {
+  void resume() {
     alive = true;
     changed = true;
   }
@@ -259,7 +259,7 @@ final class TestNode {
     ignoresOrders = false;
     progress.replaceAll((group, p) -> p == Progress.STOP_FAILED ? Progress.STANDBY : p);
     missed.clear();
-    thaw();
+    resume();
   }
 
   void reboot() {
@@ -269,7 +269,7 @@ final class TestNode {
     aftermaths.clear();
     progress.clear();
     epochs.clear();
-    thaw();
+    resume();
   }
 
   /** Shuts down with its services still up: an older plan did not name them, for example. */

@@ -17,56 +17,56 @@ class UnreadableNodeTest {
   private static final Rule GATEWAY =
       new Rule.Compare("ping", Rule.Operator.EQ, "1000", Rule.Type.NUMBER);
 
-  private TestCluster stage;
+  private TestCluster cluster;
 
   @BeforeEach
   void servesOnNodeA() {
-    stage = TestCluster.serving(Specs.twoNodes().spec());
-    stage.node("node-a").measures("ping", "1000");
-    stage.node("node-b").measures("ping", "1000");
-    stage.play(2);
+    cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-a").measures("ping", "1000");
+    cluster.node("node-b").measures("ping", "1000");
+    cluster.advance(2);
   }
 
   @Test
   void unreadableAttributeDoesNotCountAsUndefined() {
-    stage.apply(Specs.twoNodes().ruled(NO_GATEWAY, Score.MINUS_INFINITY).spec());
+    cluster.apply(Specs.twoNodes().ruled(NO_GATEWAY, Score.MINUS_INFINITY).spec());
 
     unreadable("node-a");
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
   }
 
   @Test
   void aNodeThatScoresByARuleKeepsItsGroupWhileItCannotBeRead() {
-    stage.apply(Specs.twoNodes().ruled(GATEWAY, new Score(500)).spec());
+    cluster.apply(Specs.twoNodes().ruled(GATEWAY, new Score(500)).spec());
 
     unreadable("node-a");
 
-    assertEquals("node-a", stage.owner());
-    assertTrue(stage.phase() instanceof Phase.Settled, stage.phase().toString());
+    assertEquals("node-a", cluster.owner());
+    assertTrue(cluster.phase() instanceof Phase.Settled, cluster.phase().toString());
   }
 
   @Test
   void theRuleCountsAgainOnceTheNodeIsRead() {
-    stage.apply(Specs.twoNodes().ruled(NO_GATEWAY, Score.MINUS_INFINITY).spec());
+    cluster.apply(Specs.twoNodes().ruled(NO_GATEWAY, Score.MINUS_INFINITY).spec());
     unreadable("node-a");
-    stage.node("node-a").forgets("ping");
+    cluster.node("node-a").forgets("ping");
 
-    stage.channel.throttled("node-a", false);
-    stage.play(1);
-    stage.evaluate(Trigger.SCHEDULE);
+    cluster.channel.throttled("node-a", false);
+    cluster.advance(1);
+    cluster.evaluate(Trigger.SCHEDULE);
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void operatorCommandAppliesToAnUnreadableNode() {
     unreadable("node-a");
 
-    stage.operate(new OperatorCommand.Standby("node-a"));
+    cluster.operate(new OperatorCommand.Standby("node-a"));
 
-    assertEquals("node-b", stage.record().group("web").owner());
+    assertEquals("node-b", cluster.record().group("web").owner());
   }
 
   @Test
@@ -75,11 +75,11 @@ class UnreadableNodeTest {
 
     assertEquals(
         "nothing but a ban or the loss of node-a: its state cannot be read at present",
-        stage.explain("web").movers().getFirst());
+        cluster.explain("web").movers().getFirst());
   }
 
   private void unreadable(String node) {
-    stage.channel.throttled(node, true);
-    stage.evaluate(Trigger.SCHEDULE);
+    cluster.channel.throttled(node, true);
+    cluster.evaluate(Trigger.SCHEDULE);
   }
 }

@@ -23,25 +23,25 @@ class WarningsTest {
   private static final ResourceReport NO_UNIT =
       new ResourceReport("httpd", State.STOPPED, 0, null, null, "unit httpd is not installed");
 
-  private final TestCluster stage = TestCluster.serving(Specs.twoNodes().spec());
+  private final TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
   @Test
   void checkThatStaysUnavailableIsAlertedOnce() {
-    stage.node("node-a").reports(UNCHECKED);
+    cluster.node("node-a").reports(UNCHECKED);
 
-    stage.schedule();
-    stage.schedule();
+    cluster.schedule();
+    cluster.schedule();
 
     assertEquals(List.of("httpd cannot be checked on node-a: no such command"), raised());
   }
 
   @Test
   void checkThatIsBrieflyUnavailableIsNotAlerted() {
-    stage.node("node-a").reports(UNCHECKED);
-    stage.play(10);
+    cluster.node("node-a").reports(UNCHECKED);
+    cluster.advance(10);
 
-    stage.node("node-a").heal();
-    stage.schedule();
+    cluster.node("node-a").heal();
+    cluster.schedule();
 
     assertEquals(List.of(), raised());
     assertEquals(List.of(), cleared());
@@ -49,44 +49,44 @@ class WarningsTest {
 
   @Test
   void warningIsRepeatedDaily() {
-    stage.node("node-a").reports(UNCHECKED);
-    stage.schedule();
+    cluster.node("node-a").reports(UNCHECKED);
+    cluster.schedule();
 
-    stage.after(Duration.ofDays(1));
+    cluster.after(Duration.ofDays(1));
 
     assertEquals(2, raised().size());
   }
 
   @Test
   void warningIsClearedOnlyByAReport() {
-    stage.node("node-b").reports(UNCHECKED);
-    stage.schedule();
+    cluster.node("node-b").reports(UNCHECKED);
+    cluster.schedule();
 
-    stage.channel.throttled("node-b", true);
-    stage.node("node-b").heal();
-    stage.schedule();
+    cluster.channel.throttled("node-b", true);
+    cluster.node("node-b").heal();
+    cluster.schedule();
     assertEquals(List.of(), cleared());
 
-    stage.channel.throttled("node-b", false);
-    stage.schedule();
+    cluster.channel.throttled("node-b", false);
+    cluster.schedule();
     assertEquals(List.of(Kind.CHECK_UNAVAILABLE), cleared());
   }
 
   @Test
   void refusedPlanIsAlerted() {
-    stage.node("node-b").measures(Beat.REFUSED_PLAN, "/bin/x is not allowed");
+    cluster.node("node-b").measures(Beat.REFUSED_PLAN, "/bin/x is not allowed");
 
-    stage.schedule();
-    stage.schedule();
+    cluster.schedule();
+    cluster.schedule();
 
     assertEquals(List.of("node-b refuses the spec: /bin/x is not allowed"), raised());
   }
 
   @Test
   void standbyWithoutTheUnitIsAlerted() {
-    stage.node("node-b").reports(NO_UNIT);
+    cluster.node("node-b").reports(NO_UNIT);
 
-    stage.schedule();
+    cluster.schedule();
 
     assertEquals(
         List.of("node-b would not be able to start httpd: unit httpd is not installed"), raised());
@@ -94,10 +94,10 @@ class WarningsTest {
 
   @Test
   void standbyWithoutTheUnitCannotTakeTheGroup() {
-    stage.node("node-b").reports(NO_UNIT);
-    stage.play(1);
+    cluster.node("node-b").reports(NO_UNIT);
+    cluster.advance(1);
 
-    Operator.Reply reply = stage.operate(new OperatorCommand.Move("web", "node-b", null));
+    Operator.Reply reply = cluster.operate(new OperatorCommand.Move("web", "node-b", null));
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
     assertTrue(why.contains("httpd cannot start there: unit httpd is not installed"), why);
@@ -122,28 +122,27 @@ class WarningsTest {
     takeAddress();
     takeAddress();
 
-    stage.after(Duration.ofMinutes(30));
+    cluster.after(Duration.ofMinutes(30));
 
     assertEquals(List.of(Kind.ADDRESS_CONTESTED), cleared());
   }
 
   @Test
   void driftCountsFromTheLastTimeThatTheAddressWasLocated() {
-    stage.schedule();
+    cluster.schedule();
 
     takeAddress();
 
     assertEquals(
-        Duration.ofMinutes(1),
-        stage.happenings(ClusterEvent.OwnerChanged.class).getLast().detect());
+        Duration.ofMinutes(1), cluster.events(ClusterEvent.OwnerChanged.class).getLast().detect());
   }
 
   @Test
   void failureInMaintenanceIsAlertedAtOnce() {
-    stage.operate(new OperatorCommand.Maintenance(true));
+    cluster.operate(new OperatorCommand.Maintenance(true));
 
-    stage.node("node-a").reports(new ResourceReport("httpd", State.FAILED, 1, "killed"));
-    stage.play(1);
+    cluster.node("node-a").reports(new ResourceReport("httpd", State.FAILED, 1, "killed"));
+    cluster.advance(1);
 
     assertEquals(
         List.of("httpd is down on node-a and is not restarted: killed; maintenance is on"),
@@ -152,23 +151,23 @@ class WarningsTest {
 
   @Test
   void maintenanceEndsAfterItsLifetime() {
-    stage.operate(new OperatorCommand.Maintenance(true));
-    stage.node("node-a").leave();
-    stage.after(Duration.ofMinutes(59));
-    assertEquals("node-a", stage.owner());
+    cluster.operate(new OperatorCommand.Maintenance(true));
+    cluster.node("node-a").leave();
+    cluster.after(Duration.ofMinutes(59));
+    assertEquals("node-a", cluster.owner());
 
-    stage.schedule();
+    cluster.schedule();
 
-    assertEquals("node-b", stage.owner());
+    assertEquals("node-b", cluster.owner());
   }
 
   @Test
   void statesWithoutAnEndAreRemindedOf() {
-    stage.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
-    stage.operate(new OperatorCommand.Standby("node-b"));
-    stage.operate(new OperatorCommand.Maintenance(true, Lifetime.FOREVER));
+    cluster.operate(new OperatorCommand.Ban("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(new OperatorCommand.Maintenance(true, Lifetime.FOREVER));
 
-    stage.after(Duration.ofDays(1));
+    cluster.after(Duration.ofDays(1));
 
     assertEquals(
         List.of(
@@ -180,11 +179,11 @@ class WarningsTest {
 
   @Test
   void groupThatStaysDownIsAlertedWithWhatEndsThat() {
-    stage.operate(new OperatorCommand.Standby("node-b"));
-    stage.operate(new OperatorCommand.Standby("node-a"));
-    stage.play(3);
+    cluster.operate(new OperatorCommand.Standby("node-b"));
+    cluster.operate(new OperatorCommand.Standby("node-a"));
+    cluster.advance(3);
 
-    stage.after(Duration.ofMinutes(11));
+    cluster.after(Duration.ofMinutes(11));
 
     assertTrue(
         raised().getFirst().matches("web is still not running: .*handoff online node-a.*"),
@@ -193,26 +192,26 @@ class WarningsTest {
 
   @Test
   void groupThatTheSpecStopsIsNoWarning() {
-    stage.apply(Specs.twoNodes().stopped().spec());
+    cluster.apply(Specs.twoNodes().stopped().spec());
 
-    stage.after(Duration.ofDays(1));
+    cluster.after(Duration.ofDays(1));
 
     assertEquals(List.of(), raised());
   }
 
   private void takeAddress() {
-    stage.addresses.lead(Specs.EIP, "i-stranger");
-    stage.schedule();
+    cluster.addresses.assign(Specs.EIP, "i-stranger");
+    cluster.schedule();
   }
 
   private List<String> raised() {
-    return stage.happenings(ClusterEvent.WarningRaised.class).stream()
+    return cluster.events(ClusterEvent.WarningRaised.class).stream()
         .map(event -> event.warning().describe())
         .toList();
   }
 
   private List<Kind> cleared() {
-    return stage.happenings(ClusterEvent.WarningCleared.class).stream()
+    return cluster.events(ClusterEvent.WarningCleared.class).stream()
         .map(event -> event.warning().kind())
         .toList();
   }

@@ -130,7 +130,7 @@ public final class Dispatcher {
    * @return a {@link DoctorReport} as JSON
    * @throws CloudUnavailable if the clusters cannot be listed
    */
-  public String checkup(EventLog log) {
+  public String selfTest(EventLog log) {
     Map<String, List<Permission>> permissions = new TreeMap<>();
     Map<String, String> unreadable = new TreeMap<>();
     for (String cluster : ports.store().clusters()) {

@@ -19,11 +19,9 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
   public List<JournalEntry> append(List<JournalEntry> entries) {
     List<JournalEntry> added = journal.append(entries);
     for (JournalEntry entry : entries) {
-      JsonElement happening =
-          JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class));
+      JsonElement event = JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class));
       log.info(
-          "journal",
-          Map.of("cluster", entry.cluster(), "entry", entry.id(), "happening", happening));
+          "journal", Map.of("cluster", entry.cluster(), "entry", entry.id(), "happening", event));
     }
     return added;
   }

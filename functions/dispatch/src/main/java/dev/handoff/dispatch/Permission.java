@@ -7,10 +7,10 @@ package dev.handoff.dispatch;
  * @param on the display name of what it would change
  * @param detail empty if it is permitted; else the cloud's answer, or why it was not asked
  */
-public record Permission(String call, String on, Ruling ruling, String detail) {
+public record Permission(String call, String on, Decision ruling, String detail) {
 
   /** Whether the call would be permitted. */
-  public enum Ruling {
+  public enum Decision {
     PERMITTED,
     REFUSED,
     /** Refused, but only releasing an address needs this call, and no failover. */

@@ -20,7 +20,7 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Samples;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import java.time.Duration;
@@ -48,7 +48,7 @@ class DispatcherTest {
               new MemoryFleet(() -> 2),
               time),
           spec ->
-              List.of(new Permission("AssociateAddress", spec.cluster(), Ruling.REFUSED, "no")));
+              List.of(new Permission("AssociateAddress", spec.cluster(), Decision.REFUSED, "no")));
   private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
   private final EventLog log = new EventLog(lines::add, "request-1");
 
@@ -67,13 +67,13 @@ class DispatcherTest {
     apply("one");
     apply("two");
 
-    DoctorReport checkup = Json.read(dispatcher.checkup(log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(dispatcher.selfTest(log), DoctorReport.class);
 
     assertEquals(
-        List.of(new Permission("AssociateAddress", "two", Ruling.REFUSED, "no")),
-        checkup.permissions().get("two"));
-    assertEquals(Set.of("one", "two"), checkup.permissions().keySet());
-    assertTrue(checkup.unreadable().isEmpty());
+        List.of(new Permission("AssociateAddress", "two", Decision.REFUSED, "no")),
+        selfTest.permissions().get("two"));
+    assertEquals(Set.of("one", "two"), selfTest.permissions().keySet());
+    assertTrue(selfTest.unreadable().isEmpty());
   }
 
   @Test
@@ -81,10 +81,10 @@ class DispatcherTest {
     apply("good");
     store.poison("bad", "no record");
 
-    DoctorReport checkup = Json.read(dispatcher.checkup(log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(dispatcher.selfTest(log), DoctorReport.class);
 
-    assertEquals(Set.of("good"), checkup.permissions().keySet());
-    assertEquals(Set.of("bad"), checkup.unreadable().keySet());
+    assertEquals(Set.of("good"), selfTest.permissions().keySet());
+    assertEquals(Set.of("bad"), selfTest.unreadable().keySet());
   }
 
   @Test
@@ -113,7 +113,7 @@ class DispatcherTest {
   @Test
   void missingTopicIsLogged() {
     apply("one");
-    hear("one");
+    storeBeat("one");
     dispatcher.schedule(log);
     notifier.drop(String.valueOf(Samples.spec("one", 2).topic()));
 
@@ -127,7 +127,7 @@ class DispatcherTest {
   @Test
   void malformedClusterFailsTheScheduleOnlyAfterAllOthers() {
     apply("good");
-    hear("good");
+    storeBeat("good");
     store.poison("bad", "no record");
     long version = version("good");
 
@@ -153,13 +153,13 @@ class DispatcherTest {
   void evaluatesOnlyTheNamedCluster() {
     apply("web");
     apply("other");
-    hear("web");
+    storeBeat("web");
     long version = version("web");
     long others = version("other");
 
-    EvaluationSummary survey = dispatcher.evaluate(Set.of("web"), Trigger.BEAT, log);
+    EvaluationSummary summary = dispatcher.evaluate(Set.of("web"), Trigger.BEAT, log);
 
-    assertEquals(Set.of("web"), survey.outcomes().keySet());
+    assertEquals(Set.of("web"), summary.outcomes().keySet());
     assertTrue(version("web") > version);
     assertEquals(others, version("other"));
   }
@@ -184,7 +184,7 @@ class DispatcherTest {
   @Test
   void aHandoverUnderWayIsLoggedWithItsEpochAndCause() {
     apply("one");
-    hear("one");
+    storeBeat("one");
     lines.clear();
 
     dispatcher.evaluate(Set.of("one"), Trigger.BEAT, log);
@@ -224,7 +224,7 @@ class DispatcherTest {
         "done", type(operate(cluster, new OperatorCommand.Apply(Samples.spec(cluster, 2)))));
   }
 
-  private void hear(String cluster) {
+  private void storeBeat(String cluster) {
     channel.beat(Samples.beat(cluster, "n1", 2));
     channel.beat(Samples.beat(cluster, "n2", 2));
   }

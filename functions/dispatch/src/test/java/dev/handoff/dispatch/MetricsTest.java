@@ -44,7 +44,7 @@ class MetricsTest {
   private final FaultyJournal journal = new FaultyJournal();
   private final VirtualTime time = new VirtualTime(Samples.NOON);
   private final EventLog log = new EventLog(_ -> {}, "request-1");
-  private final List<ClusterMetrics> told = new ArrayList<>();
+  private final List<ClusterMetrics> reported = new ArrayList<>();
   private final Ports ports =
       new Ports(
           store,
@@ -55,13 +55,13 @@ class MetricsTest {
           new MemoryFence(),
           new MemoryFleet(() -> 2),
           time);
-  private final Dispatcher dispatcher = new Dispatcher(ports, _ -> List.of(), told::add);
+  private final Dispatcher dispatcher = new Dispatcher(ports, _ -> List.of(), reported::add);
 
   @Test
   void eachEvaluatedClusterIsReported() {
     apply("one");
     apply("two");
-    told.clear();
+    reported.clear();
 
     dispatcher.schedule(log);
 
@@ -69,7 +69,7 @@ class MetricsTest {
         List.of(
             new ClusterMetrics("one", 1, 0, 0, List.of()),
             new ClusterMetrics("two", 1, 0, 0, List.of())),
-        told);
+        reported);
   }
 
   @Test
@@ -78,7 +78,7 @@ class MetricsTest {
 
     assertThrows(EvaluationsFailed.class, () -> dispatcher.schedule(log));
 
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 
   @Test
@@ -89,11 +89,11 @@ class MetricsTest {
     ClusterRecord silent =
         record.withNodes(Map.of("n1", record.node("n1").present(Presence.SILENT)));
     assertTrue(store.commit("one", version, silent) instanceof Commit.Committed);
-    told.clear();
+    reported.clear();
 
     dispatcher.evaluate(Set.of("one"), Trigger.BEAT, log);
 
-    assertEquals(1, told.getFirst().silentNodes());
+    assertEquals(1, reported.getFirst().silentNodes());
   }
 
   @Test
@@ -105,9 +105,9 @@ class MetricsTest {
 
     watched.commit("one", 1, record);
     watched.remove("one", 1);
-    tally.publishTo(told::add);
+    tally.publishTo(reported::add);
 
-    assertEquals(new ClusterMetrics("one", 0, 2, 0, List.of()), told.getLast());
+    assertEquals(new ClusterMetrics("one", 0, 2, 0, List.of()), reported.getLast());
   }
 
   @Test
@@ -115,10 +115,10 @@ class MetricsTest {
     MetricsCollector tally = new MetricsCollector();
 
     tally.instrument(ports).journal().append(List.of(moved(1, new Cause.NodeSilent("n1"))));
-    tally.publishTo(told::add);
+    tally.publishTo(reported::add);
 
     assertEquals(
-        List.of(new ClusterMetrics("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), told);
+        List.of(new ClusterMetrics("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), reported);
   }
 
   @Test
@@ -126,9 +126,9 @@ class MetricsTest {
     MetricsCollector tally = new MetricsCollector();
 
     tally.instrument(ports).journal().append(List.of(moved(1, new Cause.Operator("move web n2"))));
-    tally.publishTo(told::add);
+    tally.publishTo(reported::add);
 
-    assertEquals(List.of(new Move(null, MOVE)), told.getFirst().moves());
+    assertEquals(List.of(new Move(null, MOVE)), reported.getFirst().moves());
   }
 
   @Test
@@ -136,9 +136,9 @@ class MetricsTest {
     MetricsCollector tally = new MetricsCollector();
 
     tally.instrument(ports).journal().append(List.of(Samples.entry("one", 3)));
-    tally.publishTo(told::add);
+    tally.publishTo(reported::add);
 
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 
   /** This happens every minute while the topic refuses its alert. */
@@ -149,9 +149,9 @@ class MetricsTest {
     MetricsCollector minuteLater = new MetricsCollector();
 
     minuteLater.instrument(ports).journal().append(List.of(moved));
-    minuteLater.publishTo(told::add);
+    minuteLater.publishTo(reported::add);
 
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 
   /** It is appended again, and would count twice. */
@@ -164,9 +164,9 @@ class MetricsTest {
     assertThrows(
         CloudUnavailable.class,
         () -> watched.append(List.of(moved(1, new Cause.NodeSilent("n1")))));
-    tally.publishTo(told::add);
+    tally.publishTo(reported::add);
 
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
   }
 
   private static JournalEntry moved(long number, Cause cause) {

@@ -60,13 +60,13 @@ final class AccountLookup implements IdLookup {
     List<CloudResource> held =
         all.stream().filter(new AddressChecks(cloud, nodes)::isOnANode).toList();
     String preset = held.size() == 1 ? held.getFirst().id() : "";
-    String question =
+    String request =
         "Which public IP should resource '%s' move?%s"
             .formatted(resource, preset.isEmpty() ? "" : " [" + preset + "]");
     return prompter.get(
         "--ip",
         given,
-        question + Prompter.list(all),
+        request + Prompter.list(all),
         text -> one(all, text.isEmpty() ? preset : text));
   }
 
@@ -75,12 +75,12 @@ final class AccountLookup implements IdLookup {
       throws InvalidInput, IOException {
     // There is no default: a route in the wrong table can cut off a whole subnet.
     List<CloudResource> all = account.routeTables(first().network());
-    String question =
+    String request =
         "Which route tables should resource '" + resource + "' change? Separate them with commas.";
     return prompter.get(
         "--route-table",
         String.join(",", given),
-        question + Prompter.list(all),
+        request + Prompter.list(all),
         text -> {
           List<String> ids = new ArrayList<>();
           for (String table : text.split(",", -1)) {

@@ -4,7 +4,7 @@ import dev.handoff.cli.CloudName;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
             "--cluster",
             options.cluster,
             "What is the name of the cluster? [web]",
-            text -> text.isEmpty() ? "web" : Prompter.require(text, Forms.CLUSTER_NAME));
+            text -> text.isEmpty() ? "web" : Prompter.require(text, Formats.CLUSTER_NAME));
     String nodes = nodes();
     boolean linked =
         nodes.lines().filter(line -> !line.startsWith(" ")).count() <= LinkSpec.MAX_NODES;
@@ -58,12 +58,12 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
   }
 
   private String nodes() throws InvalidInput, IOException {
-    String question = "Which instances are the nodes? Separate their names with commas.";
+    String request = "Which instances are the nodes? Separate their names with commas.";
     Map<String, String> wanted =
         prompter.get(
             "--node",
             String.join(",", options.nodes),
-            question + lookup.instanceChoices(),
+            request + lookup.instanceChoices(),
             text -> {
               Prompter.require(text, text.contains(","), "at least two nodes, such as lb1,lb2");
               return NodeArguments.parse(List.of(text.split(",", -1)));
@@ -81,7 +81,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
   private String address() throws InvalidInput, IOException {
     List<String> kinds =
         List.of(cloud == CloudName.aws ? "elastic-ip" : "public-ip", "private-ip", "route");
-    String question =
+    String request =
         """
         Which kind of address should move?
           %-10s  for clients on the internet
@@ -93,7 +93,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
         prompter.get(
             "--address",
             options.address,
-            question,
+            request,
             text ->
                 Prompter.require(
                     text,
@@ -154,13 +154,13 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
   }
 
   private static String units(String text) throws InvalidInput {
-    if (Prompter.require(text, Forms.ANY).equals("none")) {
+    if (Prompter.require(text, Formats.ANY).equals("none")) {
       return "";
     }
     StringBuilder yaml = new StringBuilder();
     for (String unit : Prompter.words(text)) {
       String name =
-          Prompter.require(unit, Forms.UNIT)
+          Prompter.require(unit, Formats.UNIT)
               .replaceFirst("\\.service$", "")
               .replaceAll("[^\\w-]", "-");
       yaml.append(

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.InvalidInput;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ final class NodeArguments {
     Map<String, String> nodes = new LinkedHashMap<>();
     for (String value : values) {
       String[] parts = value.strip().split("=", 2);
-      String name = Prompter.require(parts[0], Forms.NODE_NAME);
+      String name = Prompter.require(parts[0], Formats.NODE_NAME);
       if (nodes.put(name, parts.length == 2 ? parts[1] : "") != null) {
         throw new InvalidInput("node " + name + " is given twice");
       }

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.InvalidInput;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.init.account.CloudResource;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -34,17 +34,17 @@ final class Prompter {
    * @param given the value of the option; empty if it was left out
    * @param parser gets an empty text for no answer, and rejects it if there is no default
    */
-  <T> T get(String option, String given, String question, Parser<T> parser)
+  <T> T get(String option, String given, String request, Parser<T> parser)
       throws InvalidInput, IOException {
     if (!given.isEmpty() || terminal == null) {
       try {
         return parser.parse(given);
       } catch (InvalidInput e) {
         throw new InvalidInput(
-            given.isEmpty() ? option + " is missing. " + question : option + ": " + e.getMessage());
+            given.isEmpty() ? option + " is missing. " + request : option + ": " + e.getMessage());
       }
     }
-    out.println("\n" + question);
+    out.println("\n" + request);
     while (true) {
       out.print("> ");
       out.flush();
@@ -79,7 +79,7 @@ final class Prompter {
     return Stream.of(text.split("[,\\s]+", -1)).filter(word -> !word.isEmpty()).toList();
   }
 
-  static String require(String text, Forms form) throws InvalidInput {
+  static String require(String text, Formats form) throws InvalidInput {
     return require(text, form.matches(text), form.allowed());
   }
 

@@ -38,14 +38,14 @@ final class RunDirectoryTest {
 
   @Test
   void leavesOtherLabsAndOtherFilesAlone() throws IOException {
-    Path stranger = Files.createDirectories(parent.resolve("handoff-lab-notes"));
+    Path foreign = Files.createDirectories(parent.resolve("handoff-lab-notes"));
     try (RunDirectory other = RunDirectory.create(parent)) {
       Path node = Files.createDirectories(other.node("node-a"));
 
       RunDirectory.create(parent).close();
 
       assertTrue(Files.exists(node));
-      assertTrue(Files.exists(stranger));
+      assertTrue(Files.exists(foreign));
     }
   }
 }

@@ -33,7 +33,7 @@ record Responder(Dispatcher dispatcher, AcceptedCalls accepted) {
       case Event.Schedule _ -> dispatcher.schedule(log);
       case Event.Look request -> evaluate(request, log);
       case Event.Operator(var asked) -> dispatcher.operate(asked, log);
-      case Event.Doctor _ -> dispatcher.checkup(log);
+      case Event.Doctor _ -> dispatcher.selfTest(log);
     };
   }
 

@@ -90,9 +90,9 @@ class ResponderTest {
   void doctorReportsEveryCluster() throws Exception {
     apply("one");
 
-    DoctorReport checkup = Json.read(operators.answer(DOCTOR, log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(operators.answer(DOCTOR, log), DoctorReport.class);
 
-    assertEquals(Set.of("one"), checkup.permissions().keySet());
+    assertEquals(Set.of("one"), selfTest.permissions().keySet());
   }
 
   @Test

@@ -55,32 +55,32 @@ final class LocalScores {
     List<PlacementConstraint> all = table.problem.constraints();
     for (int i = all.size() - 1; i >= 0; i--) {
       switch (all.get(i)) {
-        case PlacementConstraint.OnNode wish -> onNode(wish);
-        case PlacementConstraint.ByRule wish -> byRule(wish);
-        case PlacementConstraint.Colocation wish -> {}
-        case PlacementConstraint.Order wish -> {}
-        case PlacementConstraint.Clone wish -> {}
+        case PlacementConstraint.OnNode constraint -> onNode(constraint);
+        case PlacementConstraint.ByRule constraint -> byRule(constraint);
+        case PlacementConstraint.Colocation constraint -> {}
+        case PlacementConstraint.Order constraint -> {}
+        case PlacementConstraint.Clone constraint -> {}
       }
     }
   }
 
-  private void onNode(PlacementConstraint.OnNode wish) {
-    int end = table.ends.indexOf(wish.subject());
-    int node = table.nodes.indexOf(wish.node());
-    if (end >= 0 && node >= 0 && !wish.isOver(table.problem.now())) {
-      locate(end, node, wish.score().value(), Source.LOCATION, wish);
+  private void onNode(PlacementConstraint.OnNode constraint) {
+    int end = table.ends.indexOf(constraint.subject());
+    int node = table.nodes.indexOf(constraint.node());
+    if (end >= 0 && node >= 0 && !constraint.isOver(table.problem.now())) {
+      locate(end, node, constraint.score().value(), Source.LOCATION, constraint);
     }
   }
 
-  private void byRule(PlacementConstraint.ByRule wish) {
-    int end = table.ends.indexOf(wish.subject());
+  private void byRule(PlacementConstraint.ByRule constraint) {
+    int end = table.ends.indexOf(constraint.subject());
     if (end < 0) {
       return;
     }
     for (int node = 0; node < table.nodeCount; node++) {
       Candidate candidate = table.problem.nodes().get(node);
-      if (RuleTest.holds(wish.rule(), candidate, table.problem.now())) {
-        locate(end, node, wish.score().value(), Source.RULE, wish);
+      if (RuleTest.holds(constraint.rule(), candidate, table.problem.now())) {
+        locate(end, node, constraint.score().value(), Source.RULE, constraint);
       }
     }
   }
@@ -88,12 +88,15 @@ final class LocalScores {
   /**
    * A group's location counts once, on its first member. For the others it only allows the node.
    */
-  private void locate(int end, int node, int score, Source source, PlacementConstraint wish) {
+  private void locate(int end, int node, int score, Source source, PlacementConstraint constraint) {
     if (table.clones.isHead(end)) {
-      table.clones.instances(end).forEach(instance -> locate(instance, node, score, source, wish));
+      table
+          .clones
+          .instances(end)
+          .forEach(instance -> locate(instance, node, score, source, constraint));
     }
     int first = table.firstMember(end);
-    table.add(first, node, score, source, wish);
+    table.add(first, node, score, source, constraint);
     for (int member = first + 1; member <= table.lastMember(end); member++) {
       if (table.score(member, node) == Sum.ABSENT) {
         table.scores[member * table.nodeCount + node] = 0;

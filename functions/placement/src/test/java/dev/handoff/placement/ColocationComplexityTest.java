@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ColocationComplexityTest {
 
   private final List<Unit> units = new ArrayList<>();
-  private final List<PlacementConstraint> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> constraints = new ArrayList<>();
 
   @Test
   void refusesManyStackedDiamonds() {
@@ -91,7 +91,7 @@ final class ColocationComplexityTest {
   }
 
   private void together(String dependent, String primary) {
-    wishes.add(
+    constraints.add(
         new PlacementConstraint.Colocation(
             dependent + "-with-" + primary, dependent, primary, Score.of(100)));
   }
@@ -105,6 +105,6 @@ final class ColocationComplexityTest {
         List.of(
             new Candidate("node1", Candidate.Availability.ONLINE, Map.of()),
             new Candidate("node2", Candidate.Availability.ONLINE, Map.of()));
-    return new PlacementProblem(Instant.EPOCH, Policy.NORMAL, nodes, units, wishes);
+    return new PlacementProblem(Instant.EPOCH, Policy.NORMAL, nodes, units, constraints);
   }
 }

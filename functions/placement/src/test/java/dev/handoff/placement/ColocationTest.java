@@ -25,9 +25,9 @@ class ColocationTest {
   /** [E14a] */
   @Test
   void aDependentFollowsItsPrimary() {
-    Scene scene = pair().location("p", "n2", 10).colocation("d", "p", INFINITY);
+    Scene scenario = pair().location("p", "n2", 10).colocation("d", "p", INFINITY);
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   /** [E14d] */
@@ -51,24 +51,24 @@ class ColocationTest {
   /** [E15c] */
   @Test
   void minusInfinityOnTheOnlyNodeStopsTheDependent() {
-    Scene scene = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -INFINITY);
+    Scene scenario = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -INFINITY);
 
-    assertEquals("- n1", scene.placed());
+    assertEquals("- n1", scenario.placed());
   }
 
   /** [E15d] */
   @Test
   void finiteAntiColocationThatLeavesNoNodeIsRolledBack() {
-    Scene scene = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -1000);
+    Scene scenario = pair().node("n2", Availability.OFFLINE).colocation("d", "p", -1000);
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   /** [E14b] */
   @ParameterizedTest
   @CsvSource({"99, n1", "101, n2"})
   void dependentsScoreReachesThePrimaryScaledByTheFactor(int stickiness, String node) {
-    Scene scene =
+    Scene scenario =
         pair()
             .on("n1", "p")
             .sticky(50, "p")
@@ -76,52 +76,52 @@ class ColocationTest {
             .sticky(stickiness, "d")
             .colocation("d", "p", 500_000);
 
-    assertEquals(node, scene.placed("p"));
+    assertEquals(node, scenario.placed("p"));
   }
 
   /** [E14c] */
   @Test
   void theStickinessOfADependentHoldsThePrimary() {
-    Scene scene =
+    Scene scenario =
         pair()
             .on("n1", "p", "d")
             .sticky(100, "d")
             .location("p", "n2", 50)
             .colocation("d", "p", INFINITY);
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   /** [E14e] */
   @Test
   void theBanOfADependentMovesThePrimary() {
-    Scene scene =
+    Scene scenario =
         pair()
             .on("n1", "p", "d")
             .threshold(1, "d")
             .failed("d", "n1", 1)
             .colocation("d", "p", INFINITY);
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   /** [E15b] */
   @Test
   void negativeScoreOfAnAntiColocatedDependentDoesNotAttract() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2", "n3")
             .resource("p")
             .resource("d")
             .location("d", "n2", -500)
             .colocation("d", "p", -INFINITY);
 
-    assertEquals("n1", scene.placed("p"));
+    assertEquals("n1", scenario.placed("p"));
   }
 
   /** [E14g] */
   @Test
   void scoresPropagateAlongColocationChains() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("a")
             .resource("b")
@@ -130,39 +130,39 @@ class ColocationTest {
             .colocation("b", "a", INFINITY)
             .colocation("c", "b", INFINITY);
 
-    assertEquals("n2 n2 n2", scene.placed());
+    assertEquals("n2 n2 n2", scenario.placed());
   }
 
   @Test
   void dependentWithoutInfluenceDoesNotMoveARunningPrimary() {
-    Scene scene =
+    Scene scenario =
         pair()
             .on("n1", "p")
             .location("d", "n2", 500)
-            .wish(
+            .constraint(
                 new PlacementConstraint.Colocation(
                     "c", "d", "p", dev.handoff.events.spec.Score.INFINITY, false));
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   /** [E28a] */
   @Test
   void mandatoryDependentOfAGroupNeedsItsLastMember() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
             .resource("x")
             .stopped("b")
             .colocation("x", "g", INFINITY);
 
-    assertEquals("n1 - -", scene.placed());
+    assertEquals("n1 - -", scenario.placed());
   }
 
   /** [E28b] */
   @Test
   void optionalDependentOfAGroupFollowsItsFirstMember() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
             .resource("x")
@@ -170,13 +170,13 @@ class ColocationTest {
             .stopped("b")
             .colocation("x", "g", 100);
 
-    assertEquals("n2 - n2", scene.placed());
+    assertEquals("n2 - n2", scenario.placed());
   }
 
   /** [E28c] */
   @Test
   void groupStopsWithItsMandatoryPrimary() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
             .on("n1", "a", "b")
@@ -184,12 +184,12 @@ class ColocationTest {
             .stopped("x")
             .colocation("g", "x", INFINITY);
 
-    assertEquals("- - -", scene.placed());
+    assertEquals("- - -", scenario.placed());
   }
 
   @Test
   void colocationCyclesTerminate() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("a")
             .resource("b")
@@ -199,6 +199,6 @@ class ColocationTest {
             .colocation("b", "c", INFINITY)
             .colocation("c", "a", INFINITY);
 
-    assertEquals("n2 n2 n2", scene.placed());
+    assertEquals("n2 n2 n2", scenario.placed());
   }
 }

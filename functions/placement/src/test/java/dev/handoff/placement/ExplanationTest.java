@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class ExplanationTest {
 
   /** The explanation of a unit as a text: the outcome, then a line for each node. */
-  private static String explained(Scene scene, String unit) {
+  private static String explained(Scene scenario, String unit) {
     MemberExplanation whole =
-        Placement.explain(scene.problem(), unit).map(Explanation::whole).orElseThrow();
+        Placement.explain(scenario.problem(), unit).map(Explanation::whole).orElseThrow();
     StringBuilder text = new StringBuilder(whole.outcome().describe());
     for (NodeScore node : whole.nodes()) {
       text.append(
@@ -29,7 +29,7 @@ class ExplanationTest {
 
   @Test
   void namesTheTermsOfEveryScore() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("front", "eip", "httpd")
             .sticky(200, "eip", "httpd")
@@ -42,12 +42,12 @@ class ExplanationTest {
         n1: 450 = location n1 +50, stickiness 2 × 200: chosen: highest score
         n2: 0: n1 scores 450 higher\
         """,
-        explained(scene, "front"));
+        explained(scenario, "front"));
   }
 
   @Test
   void explainsAPinnedGroupAndItsPrimary() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("front", "eip", "httpd")
             .resource("back")
@@ -62,19 +62,19 @@ class ExplanationTest {
         n1: -INFINITY = back on n2 -INFINITY: back on n2 -INFINITY
         n2: INFINITY = a handover to it is under way: chosen: no other node is eligible\
         """,
-        explained(scene, "front"));
+        explained(scenario, "front"));
     assertEquals(
         """
         runs on the best node
         n1: 50 = location n1 +50: n2 scores 999950 higher
         n2: INFINITY = pulled by eip +INFINITY, pulled by httpd +INFINITY: chosen: highest score\
         """,
-        explained(scene, "back"));
+        explained(scenario, "back"));
   }
 
   @Test
   void namesTheFailuresThatBan() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("front", "eip", "httpd")
             .threshold(2, "httpd")
@@ -89,19 +89,19 @@ class ExplanationTest {
         httpd failed 2 of 2, forgiven after 2026-01-01T13:00:00Z
         n2: 0: chosen: no other node is eligible\
         """,
-        explained(scene, "front"));
+        explained(scenario, "front"));
   }
 
   /** The pitfall of the second setup: a forgotten ban, and every other node has failed. */
   @Test
   void namesTheBanThatLeavesNoNode() {
-    Scene scene =
+    Scene scenario =
         Scene.with("node1", "node2")
             .group("web", "vip", "httpd")
             .threshold(3, "httpd")
             .failed("httpd", "node1", 3)
             .on("node1", "vip")
-            .wish(
+            .constraint(
                 new PlacementConstraint.OnNode(
                     "cli-ban-web-on-node2",
                     "web",
@@ -117,7 +117,7 @@ class ExplanationTest {
         node2: -INFINITY = ban cli-ban-web-on-node2 until 2026-01-01T12:10:00Z: \
         ban cli-ban-web-on-node2 until 2026-01-01T12:10:00Z\
         """,
-        explained(scene, "web"));
+        explained(scenario, "web"));
   }
 
   @Test
@@ -127,7 +127,7 @@ class ExplanationTest {
             List.of(
                 new Rule.NotDefined("ping"),
                 new Rule.Compare("ping", Rule.Operator.LT, "1000", Rule.Type.NUMBER)));
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .attribute("n2", "ping", "1000")
@@ -140,12 +140,12 @@ class ExplanationTest {
         not defined ping or ping < 1000 -INFINITY
         n2: 0: chosen: no other node is eligible\
         """,
-        explained(scene, "r"));
+        explained(scenario, "r"));
   }
 
   @Test
   void namesTheStateOfUnavailableNodes() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2", "n3")
             .resource("r")
             .node("n1", Availability.OFFLINE)
@@ -158,12 +158,12 @@ class ExplanationTest {
         n2: -INFINITY = standby: standby
         n3: 0: chosen: no other node is eligible\
         """,
-        explained(scene, "r"));
+        explained(scenario, "r"));
   }
 
   @Test
   void namesWhatDecidesATie() {
-    Scene scene = Scene.with("n1", "n2", "n3").resource("a").resource("b");
+    Scene scenario = Scene.with("n1", "n2", "n3").resource("a").resource("b");
 
     assertEquals(
         """
@@ -172,12 +172,12 @@ class ExplanationTest {
         n2: 0: chosen: equal score, and first by name
         n3: 0: equal score, but n2 comes first by name\
         """,
-        explained(scene, "b"));
+        explained(scenario, "b"));
   }
 
   @Test
   void namesDependentsAndPrimaries() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("db")
             .resource("web")
@@ -190,31 +190,32 @@ class ExplanationTest {
         n1: 0: n2 scores 50 higher
         n2: 50 = pulled by web +50: chosen: highest score\
         """,
-        explained(scene, "db"));
+        explained(scenario, "db"));
     assertEquals(
         """
         runs on the best node
         n1: 0: n2 scores 500100 higher
         n2: 500100 = location n2 +100, db on n2 +500000: chosen: highest score\
         """,
-        explained(scene, "web"));
+        explained(scenario, "web"));
   }
 
   @Test
   void namesWhatAResourceWaitsFor() {
-    Scene scene = Scene.with("n1").resource("db").resource("web").stopped("db").order("db", "web");
+    Scene scenario =
+        Scene.with("n1").resource("db").resource("web").stopped("db").order("db", "web");
 
     assertEquals(
         """
         needs db, which does not run
         n1: 0: chosen: no other node is eligible\
         """,
-        explained(scene, "web"));
+        explained(scenario, "web"));
   }
 
   @Test
   void namesTheFailureThatBlocks() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2").resource("r").on("n1", "r").failure("r", "n1", Reaction.BLOCK);
 
     assertEquals(
@@ -223,12 +224,12 @@ class ExplanationTest {
         n1: INFINITY = r is not managed and stays: not considered: the resource is not managed
         n2: 0: not considered: the resource is not managed\
         """,
-        explained(scene, "r"));
+        explained(scenario, "r"));
   }
 
   @Test
   void saysWhenAClusterIsOptIn() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .location("r", "n1", 0)
@@ -241,6 +242,6 @@ class ExplanationTest {
         n2: -INFINITY = no location names it, and the cluster is opt-in: \
         no location names it, and the cluster is opt-in\
         """,
-        explained(scene, "r"));
+        explained(scenario, "r"));
   }
 }

@@ -35,52 +35,53 @@ class FailurePlacementTest {
   /** [E10f] */
   @Test
   void aResourceThatHasFailedEverywhereStops() {
-    Scene scene = onN1().threshold(1, "r").failed("r", "n1", 1).failed("r", "n2", 1);
+    Scene scenario = onN1().threshold(1, "r").failed("r", "n1", 1).failed("r", "n2", 1);
 
-    assertEquals("-", scene.placed("r"));
+    assertEquals("-", scenario.placed("r"));
   }
 
   /** [E11a–d, E12b] */
   @ParameterizedTest
   @CsvSource({"60, 59, n2", "60, 60, n2", "60, 61, n1", "0, 99999, n2"})
   void failuresExpireStrictlyAfterTheirTimeout(long timeout, long age, String node) {
-    Scene scene =
+    Scene scenario =
         onN1()
             .threshold(1, "r")
             .failureTimeout(Duration.ofSeconds(timeout), "r")
             .failed("r", "n1", 1, Scene.NOON.minusSeconds(age));
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   /** [E11d] */
   @Test
   void failuresWithoutATimeNeverExpire() {
     @Nullable Instant unknown = null;
-    Scene scene =
+    Scene scenario =
         onN1()
             .threshold(1, "r")
             .failureTimeout(Duration.ofSeconds(1), "r")
             .failed("r", "n1", 1, unknown);
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 
   /** [E25] */
   @Test
   void ignoredFailuresBanNothing() {
-    Scene scene = onN1().threshold(1, "r").failed("r", "n1", 5).failure("r", "n1", Reaction.IGNORE);
+    Scene scenario =
+        onN1().threshold(1, "r").failed("r", "n1", 5).failure("r", "n1", Reaction.IGNORE);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   /** [E25b] */
   @Test
   void aBlockedResourceIsFrozenEvenOnStandby() {
-    Scene scene =
+    Scene scenario =
         onN1().failure("r", "n1", Reaction.BLOCK).node("n1", Candidate.Availability.STANDBY);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   /** [E25c] */
@@ -105,27 +106,27 @@ class FailurePlacementTest {
   /** [E25g] */
   @Test
   void resourceOrderedAfterABlockedOneStops() {
-    Scene scene =
+    Scene scenario =
         onN1()
             .resource("then")
             .on("n1", "then")
             .order("r", "then")
             .failure("r", "n1", Reaction.BLOCK);
 
-    assertEquals("n1 -", scene.placed());
+    assertEquals("n1 -", scenario.placed());
   }
 
   /** [E25h] */
   @Test
   void theMembersAfterABlockedOneStopAndThoseBeforeCannotLeave() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b", "c")
             .on("n1", "a", "b", "c")
             .location("g", "n2", 1000)
             .failure("b", "n1", Reaction.BLOCK);
 
-    assertEquals("n1 n1 -", scene.placed());
+    assertEquals("n1 n1 -", scenario.placed());
   }
 
   /** [E25i] */
@@ -137,18 +138,19 @@ class FailurePlacementTest {
   /** [E25j] */
   @Test
   void onFailStandbyEmptiesTheNode() {
-    Scene scene = onN1().resource("other").on("n1", "other").failure("r", "n1", Reaction.STANDBY);
+    Scene scenario =
+        onN1().resource("other").on("n1", "other").failure("r", "n1", Reaction.STANDBY);
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   /** [E29] */
   @ParameterizedTest
   @EnumSource(names = {"ONLINE", "STANDBY"})
   void aFailedStopLeavesItWhereItIs(Candidate.Availability availability) {
-    Scene scene = onN1().failure("r", "n1", Reaction.STUCK).node("n1", availability);
+    Scene scenario = onN1().failure("r", "n1", Reaction.STUCK).node("n1", availability);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   @Test
@@ -158,9 +160,9 @@ class FailurePlacementTest {
 
   @Test
   void theHistoryOfALostNodeDoesNotCount() {
-    Scene scene =
+    Scene scenario =
         onN1().failure("r", "n1", Reaction.STOP).node("n1", Candidate.Availability.OFFLINE);
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 }

@@ -16,36 +16,37 @@ class GroupPlacementTest {
   @ParameterizedTest
   @CsvSource({"299, n1", "300, n1", "301, n2"})
   void theStickinessOfActiveMembersAddsUp(int preference, String node) {
-    Scene scene = threeOnN1().sticky(100, "a", "b", "c").location("g", "n2", preference);
+    Scene scenario = threeOnN1().sticky(100, "a", "b", "c").location("g", "n2", preference);
 
-    assertEquals(node, scene.placed("a"));
+    assertEquals(node, scenario.placed("a"));
   }
 
   /** [E13a] */
   @Test
   void aBanOnAnyMemberMovesTheWholeGroup() {
-    Scene scene = threeOnN1().threshold(2, "b").failed("b", "n1", 2);
+    Scene scenario = threeOnN1().threshold(2, "b").failed("b", "n1", 2);
 
-    assertEquals("n2 n2 n2", scene.placed());
+    assertEquals("n2 n2 n2", scenario.placed());
   }
 
   /** [E13b] */
   @Test
   void withoutAnAlternativeTheMembersBeforeTheBannedOneStay() {
-    Scene scene =
+    Scene scenario =
         threeOnN1()
             .threshold(2, "b")
             .failed("b", "n1", 2)
             .node("n2", Candidate.Availability.OFFLINE);
 
-    assertEquals("n1 - -", scene.placed());
+    assertEquals("n1 - -", scenario.placed());
   }
 
   /** [E13c] */
   @Test
   void aBanBeatsALocationOfInfinity() {
-    Scene scene = threeOnN1().threshold(2, "b").failed("b", "n1", 2).location("g", "n1", 1_000_000);
+    Scene scenario =
+        threeOnN1().threshold(2, "b").failed("b", "n1", 2).location("g", "n1", 1_000_000);
 
-    assertEquals("n2 n2 n2", scene.placed());
+    assertEquals("n2 n2 n2", scenario.placed());
   }
 }

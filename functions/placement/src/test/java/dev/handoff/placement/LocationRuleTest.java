@@ -95,7 +95,7 @@ class LocationRuleTest {
             List.of(
                 new Rule.NotDefined("ping"),
                 new Compare("ping", Rule.Operator.LT, "1000", Rule.Type.NUMBER)));
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .on("n1", "r")
@@ -104,7 +104,7 @@ class LocationRuleTest {
             .attribute("n2", "ping", onN2)
             .rule("r", unreachable, -1_000_000);
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   @Test

@@ -31,35 +31,36 @@ class NodeAndOperatorTest {
   /** [E19a] */
   @Test
   void nothingNewArrivesOnANodeInMaintenance() {
-    Scene scene = Scene.with("n1").resource("r").node("n1", Availability.MAINTENANCE);
+    Scene scenario = Scene.with("n1").resource("r").node("n1", Availability.MAINTENANCE);
 
-    assertEquals("-", scene.placed("r"));
+    assertEquals("-", scenario.placed("r"));
   }
 
   /** [E19b] */
   @Test
   void inMaintenanceNothingMovesOrStarts() {
-    Scene scene =
+    Scene scenario =
         stickyOnN1()
             .resource("stopped")
             .location("r", "n1", -INFINITY)
             .policy(new Policy(true, true, false, Quorum.HELD));
 
-    assertEquals("n1 -", scene.placed());
+    assertEquals("n1 -", scenario.placed());
   }
 
   /** [E20a] */
   @Test
   void stoppedMemberStopsAllLaterMembers() {
-    Scene scene = Scene.with("n1").group("g", "a", "b", "c").on("n1", "a", "b", "c").stopped("b");
+    Scene scenario =
+        Scene.with("n1").group("g", "a", "b", "c").on("n1", "a", "b", "c").stopped("b");
 
-    assertEquals("n1 - -", scene.placed());
+    assertEquals("n1 - -", scenario.placed());
   }
 
   /** [E20b, E20d] */
   @Test
   void unmanagedResourceStaysUnchanged() {
-    Scene scene =
+    Scene scenario =
         stickyOnN1()
             .unmanaged("r")
             .location("r", "n1", -INFINITY)
@@ -68,13 +69,13 @@ class NodeAndOperatorTest {
             .resource("idle")
             .unmanaged("idle");
 
-    assertEquals("n1 -", scene.placed());
+    assertEquals("n1 -", scenario.placed());
   }
 
   /** [E20c] */
   @Test
   void dependentStaysWithItsUnmanagedPrimary() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("fixed")
             .resource("r")
@@ -83,40 +84,40 @@ class NodeAndOperatorTest {
             .location("r", "n2", 1000)
             .colocation("r", "fixed", INFINITY);
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   /** [E24] */
   @Test
   void anOptInClusterRunsThingsOnlyWhereTheyAreNamed() {
-    Scene scene =
+    Scene scenario =
         stickyOnN1().location("r", "n2", 0).policy(new Policy(false, false, false, Quorum.HELD));
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 
   /** [E27] */
   @ParameterizedTest
   @CsvSource({"HELD, n1 n2", "LOST_STOP, - -", "LOST_FREEZE, n1 -"})
   void withoutQuorumThePolicyDecides(Quorum quorum, String placed) {
-    Scene scene = stickyOnN1().resource("new").policy(new Policy(true, false, false, quorum));
+    Scene scenario = stickyOnN1().resource("new").policy(new Policy(true, false, false, quorum));
 
-    assertEquals(placed, scene.placed());
+    assertEquals(placed, scenario.placed());
   }
 
   @Test
   void stopAllStopsWhatIsManaged() {
-    Scene scene =
+    Scene scenario =
         stickyOnN1()
             .resource("fixed")
             .on("n2", "fixed")
             .unmanaged("fixed")
             .policy(new Policy(true, false, true, Quorum.HELD));
 
-    assertEquals("- n2", scene.placed());
+    assertEquals("- n2", scenario.placed());
   }
 
-  private static OnNode wish(String subject, String node, Origin origin, Instant until) {
+  private static OnNode constraint(String subject, String node, Origin origin, Instant until) {
     Score score = origin == Origin.PREFER ? Score.INFINITY : Score.MINUS_INFINITY;
     return new OnNode("cli-%s".formatted(origin), subject, node, score, origin, until);
   }
@@ -125,51 +126,52 @@ class NodeAndOperatorTest {
   @ParameterizedTest
   @CsvSource({"-1, n1", "0, n1", "1, n2"})
   void banExpiresExactlyAtItsEndTime(long seconds, String node) {
-    Scene scene = stickyOnN1().wish(wish("r", "n1", Origin.BAN, Scene.NOON.plusSeconds(seconds)));
+    Scene scenario =
+        stickyOnN1().constraint(constraint("r", "n1", Origin.BAN, Scene.NOON.plusSeconds(seconds)));
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   /** [E23b] */
   @Test
   void moveToALostNodeHasNoEffect() {
-    Scene scene =
+    Scene scenario =
         stickyOnN1()
-            .wish(wish("r", "n2", Origin.PREFER, Instant.MAX))
+            .constraint(constraint("r", "n2", Origin.PREFER, Instant.MAX))
             .node("n2", Availability.OFFLINE);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   /** [E23c, E23e] */
   @ParameterizedTest
   @CsvSource({"g", "a", "b"})
   void aMoveOfAMemberMovesTheWholeGroup(String subject) {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b")
             .on("n1", "a", "b")
             .sticky(100, "a", "b")
-            .wish(wish(subject, "n2", Origin.PREFER, Instant.MAX));
+            .constraint(constraint(subject, "n2", Origin.PREFER, Instant.MAX));
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   /** [E23d] */
   @Test
   void aBanBeatsAMove() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
-            .wish(wish("r", "n1", Origin.PREFER, Instant.MAX))
-            .wish(wish("r", "n1", Origin.BAN, Instant.MAX));
+            .constraint(constraint("r", "n1", Origin.PREFER, Instant.MAX))
+            .constraint(constraint("r", "n1", Origin.BAN, Instant.MAX));
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 
   @Test
   void constraintsOnUnknownNamesHaveNoEffect() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1")
             .resource("r")
             .location("nobody", "n1", -INFINITY)
@@ -177,6 +179,6 @@ class NodeAndOperatorTest {
             .colocation("r", "nobody", INFINITY)
             .order("nobody", "r");
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 }

@@ -25,10 +25,10 @@ class OrderTest {
   /** [E17b] */
   @Test
   void anOptionalOrderHasNoEffectOnPlacement() {
-    Scene scene =
-        pair().stopped("a").wish(new PlacementConstraint.Order("o", "a", "b", false, true));
+    Scene scenario =
+        pair().stopped("a").constraint(new PlacementConstraint.Order("o", "a", "b", false, true));
 
-    assertEquals("- n1", scene.placed());
+    assertEquals("- n1", scenario.placed());
   }
 
   /** [E17c] */
@@ -45,21 +45,22 @@ class OrderTest {
 
   @Test
   void successorOfARecoveredResourceRestartsInPlace() {
-    Scene scene = pair().failure("a", "n1", Reaction.RECOVER).order("a", "b");
+    Scene scenario = pair().failure("a", "n1", Reaction.RECOVER).order("a", "b");
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   @Test
   void ordersAreTransitive() {
-    Scene scene = pair().resource("c").on("n1", "c").stopped("a").order("a", "b").order("b", "c");
+    Scene scenario =
+        pair().resource("c").on("n1", "c").stopped("a").order("a", "b").order("b", "c");
 
-    assertEquals("- - -", scene.placed());
+    assertEquals("- - -", scenario.placed());
   }
 
   @Test
   void groupOrderedAfterAnotherNeedsAllItsMembers() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1")
             .group("g", "a", "b")
             .group("h", "c", "d")
@@ -67,29 +68,29 @@ class OrderTest {
             .stopped("b")
             .order("g", "h");
 
-    assertEquals("n1 - - -", scene.placed());
+    assertEquals("n1 - - -", scenario.placed());
   }
 
   /** [E30e] */
   @Test
   void successorOfAnUnmanagedStoppedResourceStops() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1").resource("a").resource("b").unmanaged("a").on("n1", "b").order("a", "b");
 
-    assertEquals("- -", scene.placed());
+    assertEquals("- -", scenario.placed());
   }
 
   /** [E30a, E30b] */
   @Test
   void anActiveUnmanagedMemberHoldsTheEarlierOnes() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "a", "b", "c")
             .on("n1", "a", "b", "c")
             .unmanaged("b")
             .location("a", "n1", -1_000_000);
 
-    assertEquals("n1 n1 -", scene.placed());
+    assertEquals("n1 n1 -", scenario.placed());
   }
 
   /** [E30d] */
@@ -100,16 +101,16 @@ class OrderTest {
 
   @Test
   void asymmetricOrderDoesNotStopARunningResource() {
-    Scene scene =
-        pair().stopped("a").wish(new PlacementConstraint.Order("o", "a", "b", true, false));
+    Scene scenario =
+        pair().stopped("a").constraint(new PlacementConstraint.Order("o", "a", "b", true, false));
 
-    assertEquals("- n1", scene.placed());
+    assertEquals("- n1", scenario.placed());
   }
 
   @Test
   void orderCycleChangesNothing() {
-    Scene scene = Scene.with("n1").resource("a").resource("b").order("a", "b").order("b", "a");
+    Scene scenario = Scene.with("n1").resource("a").resource("b").order("a", "b").order("b", "a");
 
-    assertEquals("- -", scene.placed());
+    assertEquals("- -", scenario.placed());
   }
 }

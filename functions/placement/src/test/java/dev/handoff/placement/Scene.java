@@ -32,16 +32,16 @@ final class Scene {
   private final Map<String, Candidate> nodes = new LinkedHashMap<>();
   private final Map<String, Member> members = new HashMap<>();
   private final List<Shape> units = new ArrayList<>();
-  private final List<PlacementConstraint> wishes = new ArrayList<>();
+  private final List<PlacementConstraint> constraints = new ArrayList<>();
 
   private record Shape(String name, int priority, List<String> members, boolean group) {}
 
   static Scene with(String... nodes) {
-    Scene scene = new Scene();
+    Scene scenario = new Scene();
     for (String node : nodes) {
-      scene.nodes.put(node, Candidate.online(node));
+      scenario.nodes.put(node, Candidate.online(node));
     }
-    return scene;
+    return scenario;
   }
 
   Scene resource(String name) {
@@ -177,28 +177,29 @@ final class Scene {
   }
 
   Scene location(String subject, String node, int score) {
-    return wish(
+    return constraint(
         new PlacementConstraint.OnNode(
-            "location-" + wishes.size(), subject, node, Score.of(score)));
+            "location-" + constraints.size(), subject, node, Score.of(score)));
   }
 
   Scene rule(String subject, Rule rule, int score) {
-    return wish(
-        new PlacementConstraint.ByRule("rule-" + wishes.size(), subject, rule, Score.of(score)));
+    return constraint(
+        new PlacementConstraint.ByRule(
+            "rule-" + constraints.size(), subject, rule, Score.of(score)));
   }
 
   Scene colocation(String dependent, String primary, int score) {
-    return wish(
+    return constraint(
         new PlacementConstraint.Colocation(
-            "colocation-" + wishes.size(), dependent, primary, Score.of(score)));
+            "colocation-" + constraints.size(), dependent, primary, Score.of(score)));
   }
 
   Scene order(String first, String then) {
-    return wish(new PlacementConstraint.Order("order-" + wishes.size(), first, then));
+    return constraint(new PlacementConstraint.Order("order-" + constraints.size(), first, then));
   }
 
-  Scene wish(PlacementConstraint wish) {
-    wishes.add(wish);
+  Scene constraint(PlacementConstraint constraint) {
+    constraints.add(constraint);
     return this;
   }
 
@@ -218,7 +219,7 @@ final class Scene {
       List<Member> own = shape.members().stream().map(this::member).toList();
       placed.add(new Unit(shape.name(), shape.priority(), own, shape.group()));
     }
-    return new PlacementProblem(now, policy, List.copyOf(nodes.values()), placed, wishes);
+    return new PlacementProblem(now, policy, List.copyOf(nodes.values()), placed, constraints);
   }
 
   /** The node of a member, "-" when it is stopped. */

@@ -51,47 +51,47 @@ class ScoreAndTieTest {
   /** [E01] */
   @Test
   void aBanAlwaysBeatsAPreference() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .location("r", "n1", INFINITY)
             .location("r", "n1", -INFINITY);
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 
   /** [E03] */
   @ParameterizedTest
   @CsvSource({"99, n1", "100, n1", "101, n2"})
   void anotherNodeNeedsStrictlyMoreThanTheStickiness(int preference, String node) {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .on("n1", "r")
             .sticky(100, "r")
             .location("r", "n2", preference);
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   /** [E05] */
   @Test
   void nothingFiniteOrInfiniteBeatsAnInfiniteStickiness() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .on("n1", "r")
             .sticky(INFINITY, "r")
             .location("r", "n2", INFINITY);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   /** [E04a, E04b] */
   @ParameterizedTest
   @CsvSource({"0, n2", "1, n1"})
   void loadMovesAResourceOnlyAtScoreZero(int stickiness, String node) {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("other")
             .resource("r")
@@ -99,13 +99,13 @@ class ScoreAndTieTest {
             .sticky(1, "other")
             .sticky(stickiness, "r");
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   /** [E04c] */
   @Test
   void theCurrentNodeWinsATieAboveZeroWhateverItsLoad() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("a")
             .resource("b")
@@ -115,34 +115,34 @@ class ScoreAndTieTest {
             .location("r", "n1", 5)
             .location("r", "n2", 5);
 
-    assertEquals("n1", scene.placed("r"));
+    assertEquals("n1", scenario.placed("r"));
   }
 
   /** [E06b, E06c] */
   @Test
   void resourcesSpreadByTheLoadAssignedInThisPass() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2").group("g", "a", "b").resource("c").resource("d").resource("e");
 
-    assertEquals("n1 n1 n2 n2 n1", scene.placed());
+    assertEquals("n1 n1 n2 n2 n1", scenario.placed());
   }
 
   /** [E06d] */
   @Test
   void currentPlacementDoesNotCountAsLoad() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2").resource("new").resource("a").resource("b").on("n1", "a", "b");
 
-    assertEquals("n1", scene.placed("new"));
+    assertEquals("n1", scenario.placed("new"));
   }
 
   /** [E20f] */
   @Test
   void unmanagedResourcesCountAsLoad() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2").resource("fixed").resource("r").on("n1", "fixed").unmanaged("fixed");
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 
   /** [E06a] */
@@ -155,29 +155,29 @@ class ScoreAndTieTest {
   /** [E07] */
   @Test
   void higherPriorityIsPlacedFirst() {
-    Scene scene = Scene.with("n1", "n2").resource("a").resource("b", 10);
+    Scene scenario = Scene.with("n1", "n2").resource("a").resource("b", 10);
 
-    assertEquals("n2 n1", scene.placed());
+    assertEquals("n2 n1", scenario.placed());
   }
 
   /** [E12c, E12d, E18d] */
   @ParameterizedTest
   @CsvSource({"50, 100, n2", "100, 100, n2", "101, 100, n1"})
   void failbackHappensOnlyForAStrictlyHigherScore(int preference, int stickiness, String node) {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("r")
             .on("n2", "r")
             .sticky(stickiness, "r")
             .location("r", "n1", preference);
 
-    assertEquals(node, scene.placed("r"));
+    assertEquals(node, scenario.placed("r"));
   }
 
   @Test
   void negativeStickinessDoesNothing() {
-    Scene scene = Scene.with("n1", "n2").resource("r").on("n2", "r").sticky(-100, "r");
+    Scene scenario = Scene.with("n1", "n2").resource("r").on("n2", "r").sticky(-100, "r");
 
-    assertEquals("n2", scene.placed("r"));
+    assertEquals("n2", scenario.placed("r"));
   }
 }

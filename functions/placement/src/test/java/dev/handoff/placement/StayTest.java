@@ -24,33 +24,33 @@ class StayTest {
 
   @Test
   void pinnedGroupStaysDespiteALowerScore() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "g1", "g2")
             .on("n2", "g1", "g2")
             .location("g", "n1", INFINITY)
             .staying("g1", "g2");
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   @Test
   void aGroupLeavesANodeThatOneOfItsResourcesMayNotRunOn() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .group("g", "g1", "g2")
             .on("n2", "g1", "g2")
             .location("g2", "n2", -INFINITY)
             .staying("g1", "g2");
 
-    assertEquals("n1 n1", scene.placed());
+    assertEquals("n1 n1", scenario.placed());
   }
 
   @Test
   void stoppedResourceIsNotPinned() {
-    Scene scene = Scene.with("n1", "n2").group("g", "g1").location("g", "n2", 1).staying("g1");
+    Scene scenario = Scene.with("n1", "n2").group("g", "g1").location("g", "n2", 1).staying("g1");
 
-    assertEquals("n2", scene.placed());
+    assertEquals("n2", scenario.placed());
   }
 
   @Test
@@ -60,14 +60,14 @@ class StayTest {
 
   @Test
   void pinDoesNotRepelAnOptionallyAntiColocatedPrimary() {
-    Scene scene = follower(-50).location("p", "n2", 300);
+    Scene scenario = follower(-50).location("p", "n2", 300);
 
-    assertEquals("n2 n2 n2", scene.placed());
+    assertEquals("n2 n2 n2", scenario.placed());
   }
 
   @Test
   void pinHoldsAMandatoryPrimary() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("d")
             .resource("p")
@@ -77,12 +77,12 @@ class StayTest {
             .staying("d")
             .colocation("d", "p", INFINITY);
 
-    assertEquals("n2 n2", scene.placed());
+    assertEquals("n2 n2", scenario.placed());
   }
 
   @Test
   void pinRepelsAStrictlyAntiColocatedPrimary() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("d")
             .resource("p")
@@ -92,12 +92,12 @@ class StayTest {
             .staying("d")
             .colocation("d", "p", -INFINITY);
 
-    assertEquals("n2 n1", scene.placed());
+    assertEquals("n2 n1", scenario.placed());
   }
 
   @Test
   void pinDoesNotPropagateThroughAnOptionalLink() {
-    Scene scene =
+    Scene scenario =
         Scene.with("n1", "n2")
             .resource("e")
             .resource("d")
@@ -109,6 +109,6 @@ class StayTest {
             .colocation("e", "d", INFINITY)
             .colocation("d", "p", 50);
 
-    assertEquals("n2 n2 n1", scene.placed());
+    assertEquals("n2 n2 n1", scenario.placed());
   }
 }

@@ -39,7 +39,7 @@ public final class ClusterListText {
     for (Line line : sorted) {
       String name = line.view().cluster();
       String padded = name + " ".repeat(width - name.length());
-      rows.add(new Row(StatusText.mark(line.health().level()), 0, width, padded + words(line)));
+      rows.add(new Row(StatusText.mark(line.health().level()), 0, width, padded + text(line)));
     }
     return rows.stream().flatMap(row -> row.lines(columns, colors).stream()).toList();
   }
@@ -55,12 +55,12 @@ public final class ClusterListText {
     return lines.size() == 1 ? "1 cluster: " + counted : lines.size() + " clusters: " + counted;
   }
 
-  private static String words(Line line) {
+  private static String text(Line line) {
     String where =
         line.view().groups().stream().map(ClusterListText::where).collect(Collectors.joining(", "));
-    String troubles =
+    String problems =
         line.health().troubles().stream().map(Problem::words).collect(Collectors.joining("; "));
-    return troubles.isEmpty() ? where : troubles + " [" + where + "]";
+    return problems.isEmpty() ? where : problems + " [" + where + "]";
   }
 
   private static String where(GroupView group) {

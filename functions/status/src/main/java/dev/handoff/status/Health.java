@@ -35,34 +35,34 @@ public record Health(Level level, List<Problem> troubles) {
 
   /** Computes the health. */
   public static Health of(ClusterView view) {
-    List<Problem> troubles = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     if (view.hold() != null) {
-      troubles.add(new Problem(Level.DEGRADED, "on hold: " + view.hold()));
+      problems.add(new Problem(Level.DEGRADED, "on hold: " + view.hold()));
     }
     if (view.maintenance()) {
-      troubles.add(
+      problems.add(
           new Problem(
               Level.DEGRADED,
               "maintenance is on: nothing fails over; it "
                   + TimeText.ends(view.at(), view.maintenanceUntil(), "handoff maintenance off")));
     }
     if (view.closing() != null) {
-      troubles.add(new Problem(Level.DEGRADED, "being destroyed"));
+      problems.add(new Problem(Level.DEGRADED, "being destroyed"));
     }
     view.warnings()
-        .forEach(warning -> troubles.add(new Problem(Level.DEGRADED, warning.describe())));
+        .forEach(warning -> problems.add(new Problem(Level.DEGRADED, warning.describe())));
     for (GroupView group : view.groups()) {
-      of(group).ifPresent(troubles::add);
+      of(group).ifPresent(problems::add);
       if (group.state() == GroupState.HELD) {
-        troubles.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
+        problems.add(new Problem(Level.DEGRADED, group.name() + " is on hold: " + group.detail()));
       }
     }
     for (NodeView node : view.nodes()) {
-      of(node).ifPresent(troubles::add);
+      of(node).ifPresent(problems::add);
     }
-    troubles.sort((one, other) -> other.level().compareTo(one.level()));
-    Level worst = troubles.isEmpty() ? Level.OK : troubles.getFirst().level();
-    return new Health(worst, troubles);
+    problems.sort((one, other) -> other.level().compareTo(one.level()));
+    Level worst = problems.isEmpty() ? Level.OK : problems.getFirst().level();
+    return new Health(worst, problems);
   }
 
   /** Returns a group's problem, or empty if it is served and can fail over. */

@@ -44,8 +44,8 @@ final class HistoryTextTest {
           new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("httpd", "srv-lb01"), "ada"));
   private static final List<JournalEntry> ALL = List.of(APPLIED, FAILED, BEGUN, ASKED);
 
-  private static JournalEntry entry(long number, long secondsAgo, ClusterEvent happening) {
-    return new JournalEntry("web", number, NOW.minusSeconds(secondsAgo), happening);
+  private static JournalEntry entry(long number, long secondsAgo, ClusterEvent event) {
+    return new JournalEntry("web", number, NOW.minusSeconds(secondsAgo), event);
   }
 
   private static List<JournalEntry> admitted(JournalFilter filter) {
@@ -99,7 +99,7 @@ final class HistoryTextTest {
     "172799, 47 h ago",
     "172800, 2 d ago"
   })
-  void olderAgesUseCoarserUnits(long seconds, String words) {
-    assertEquals(words, RelativeTime.ago(NOW.minusSeconds(seconds), NOW));
+  void olderAgesUseCoarserUnits(long seconds, String text) {
+    assertEquals(text, RelativeTime.ago(NOW.minusSeconds(seconds), NOW));
   }
 }

@@ -85,8 +85,8 @@ final class ScreensTest {
   @ParameterizedTest
   @ValueSource(strings = {"NO_COLOR=1", "TERM=dumb"})
   void colorsCanBeDisabled(String variable) {
-    List<String> said = List.of(variable.split("=", -1));
-    Map<String, String> environment = Map.of(said.getFirst(), said.getLast());
+    List<String> output = List.of(variable.split("=", -1));
+    Map<String, String> environment = Map.of(output.getFirst(), output.getLast());
 
     assertFalse(AnsiColors.of(AnsiColors.When.AUTO, environment, true).isOn());
     assertTrue(AnsiColors.of(AnsiColors.When.ALWAYS, environment, false).isOn());

@@ -303,7 +303,7 @@ public enum Views {
                 + " 2026-01-01T04:00:00Z; fix: handoff cleanup front srv-lb01 and handoff"
                 + " clear front srv-lb01"),
         List.of(
-            "nothing would move it now: no other node may run it",
+            "it cannot move at present: no other node may run it",
             "2 more failures of httpd on srv-lb02 (0 of 2 so far)"),
         List.of(
             new Answer.NodeLine(

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BootedDebian implements Machine {
 
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   static final String SYSTEMD = "systemd-sysv dbus";
 
@@ -67,12 +67,12 @@ final class BootedDebian implements Machine {
   }
 
   void awaitBoot() throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!isUp()) {
       if (!outside.isAlive() || System.nanoTime() > end) {
-        String said = Files.readString(console);
+        String output = Files.readString(console);
         close();
-        assumeTrue(false, "systemd does not boot here: " + said);
+        assumeTrue(false, "systemd does not boot here: " + output);
       }
       Thread.sleep(100);
     }
@@ -113,7 +113,7 @@ final class BootedDebian implements Machine {
   /** Shuts it down as an operator does, and waits until it is off. */
   void powerOff() throws IOException, InterruptedException {
     run("systemctl", "poweroff");
-    if (!outside.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!outside.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new AssertionError("it does not go down: " + Files.readString(console));
     }
   }
@@ -122,7 +122,7 @@ final class BootedDebian implements Machine {
   void close() throws InterruptedException {
     // The first process ends after all others of its namespace, and its parent waits for it.
     outside.children().forEach(ProcessHandle::destroyForcibly);
-    if (!outside.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+    if (!outside.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       outside.destroyForcibly().waitFor();
     }
   }

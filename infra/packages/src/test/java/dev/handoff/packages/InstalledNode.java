@@ -21,7 +21,7 @@ public final class InstalledNode {
           + " libpam-systemd kmod iproute2 procps psmisc curl busybox-static needrestart resource-agents"
           + " mariadb-server postgresql redis-server haproxy nginx ^docker(.io|-cli)$";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   /**
    * The way to the store outlasts the beacon in a shutdown, and Docker leaves the network alone.
@@ -109,7 +109,7 @@ public final class InstalledNode {
 
   /** Waits for a condition, and fails with the end of the journal. */
   public void await(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() > end) {
         throw new AssertionError(

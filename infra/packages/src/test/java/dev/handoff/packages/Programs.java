@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Runs local programs. */
 public final class Programs {
 
-  private static final long PATIENCE_MINUTES = 10;
+  private static final long TIMEOUT_MINUTES = 10;
 
   /** The exit code and combined output. */
   public record Result(int code, String said) {
@@ -49,7 +49,7 @@ public final class Programs {
               .redirectInput(Path.of("/dev/null").toFile())
               .redirectOutput(output.toFile())
               .start();
-      if (!process.waitFor(PATIENCE_MINUTES, TimeUnit.MINUTES)) {
+      if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
         process.destroyForcibly();
         throw new AssertionError(command + " does not end: " + Files.readString(output));
       }

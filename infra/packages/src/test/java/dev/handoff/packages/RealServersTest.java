@@ -142,7 +142,7 @@ class RealServersTest extends SingleNodeCase {
     serve(unit("postgresql"));
 
     awaitDetail("unit has no process");
-    assertCheckSays("or name postgresql@");
+    assertCheckPrints("or name postgresql@");
   }
 
   @Test
@@ -178,7 +178,7 @@ class RealServersTest extends SingleNodeCase {
       begin(Role.STANDBY, CONTAINER);
       cloud.await("the plan", beat -> !beat.resources().isEmpty());
 
-      assertCheckSays("): Docker service is");
+      assertCheckPrints("): Docker service is");
     } finally {
       node.sh("systemctl start docker");
     }
@@ -233,7 +233,7 @@ class RealServersTest extends SingleNodeCase {
         missing);
     cloud.await("the plan", beat -> !beat.resources().isEmpty());
 
-    assertCheckSays(
+    assertCheckPrints(
         "docker.socket can start it",
         "systemctl disable docker",
         "unit is not-found",

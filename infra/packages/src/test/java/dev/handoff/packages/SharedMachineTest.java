@@ -128,7 +128,7 @@ class SharedMachineTest extends SingleNodeCase {
     crash("eager");
 
     assertEquals(1, failures());
-    assertCheckSays("remove it from /etc/systemd/system/eager.service.d/zzz.conf");
+    assertCheckPrints("remove it from /etc/systemd/system/eager.service.d/zzz.conf");
   }
 
   @Test

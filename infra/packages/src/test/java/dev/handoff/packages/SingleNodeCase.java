@@ -85,11 +85,10 @@ abstract class SingleNodeCase {
         progress.name(), beat -> cloud.beats().size() > seen && beat.groups().contains(wanted));
   }
 
-  void awaitDetail(String words) throws InterruptedException {
+  void awaitDetail(String text) throws InterruptedException {
     cloud.await(
-        words,
-        beat ->
-            beat.resources().stream().anyMatch(r -> String.valueOf(r.detail()).contains(words)));
+        text,
+        beat -> beat.resources().stream().anyMatch(r -> String.valueOf(r.detail()).contains(text)));
   }
 
   /** Kills the main process, and waits until that is counted and the group is active again. */
@@ -125,7 +124,7 @@ abstract class SingleNodeCase {
     }
   }
 
-  void assertCheckSays(String... parts) throws Exception {
+  void assertCheckPrints(String... parts) throws Exception {
     String table = node.sh("handoff-beacon check || :");
     for (String part : parts) {
       assertTrue(table.contains(part), () -> "no '" + part + "' in\n" + table);

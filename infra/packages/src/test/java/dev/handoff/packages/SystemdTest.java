@@ -139,10 +139,10 @@ class SystemdTest {
     assertFalse(LiveBeacon.isActive(last), last::toString);
   }
 
-  private String systemctl(String... words) throws IOException, InterruptedException {
-    String[] command = new String[words.length + 1];
+  private String systemctl(String... args) throws IOException, InterruptedException {
+    String[] command = new String[args.length + 1];
     command[0] = "systemctl";
-    System.arraycopy(words, 0, command, 1, words.length);
+    System.arraycopy(args, 0, command, 1, args.length);
     return machine.run(command).said().strip();
   }
 }

@@ -4,7 +4,7 @@ import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.config.BeaconConfig.Credentials;
 import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.YamlText;
 import java.net.InetSocketAddress;
@@ -120,17 +120,17 @@ public final class ConfigReader {
 
   private @Nullable BeaconConfig beacon(Node root) {
     Fields fields = Fields.of(root, "the beacon configuration", problems);
-    String cluster = fields.text("cluster", Forms.CLUSTER_NAME);
-    String node = fields.text("node", Forms.NODE_NAME);
-    String key = fields.optionalText("key", Forms.ANY);
-    String boot = fields.optionalText("boot", Forms.ANY);
-    Path state = Path.of(fields.text("state-directory", Forms.ANY));
+    String cluster = fields.text("cluster", Formats.CLUSTER_NAME);
+    String node = fields.text("node", Formats.NODE_NAME);
+    String key = fields.optionalText("key", Formats.ANY);
+    String boot = fields.optionalText("boot", Formats.ANY);
+    Path state = Path.of(fields.text("state-directory", Formats.ANY));
     if (fields.has("state-directory") && problems.none() && !state.isAbsolute()) {
       String wrong = "'state-directory' is not absolute";
       problems.add(fields.placeOf("state-directory"), wrong, "/var/lib/handoff, for example");
     }
     List<String> reboot = fields.optional("reboot") == null ? List.of() : fields.command("reboot");
-    String networkInterface = fields.optionalText("interface", Forms.NIC);
+    String networkInterface = fields.optionalText("interface", Formats.NIC);
     Node permissions = fields.optional("allow");
     Allowed allowed = permissions == null ? Allowed.NOTHING : allowed(permissions);
     LinkConfig link = link(fields.optional("link"));
@@ -158,7 +158,7 @@ public final class ConfigReader {
   }
 
   private @Nullable InetSocketAddress address(Fields fields, String key) {
-    String text = fields.optionalText(key, Forms.ANY);
+    String text = fields.optionalText(key, Formats.ANY);
     try {
       return text == null || text.isEmpty() ? null : LinkConfig.parse(text);
     } catch (IllegalArgumentException _) {
@@ -172,18 +172,19 @@ public final class ConfigReader {
 
   private Allowed allowed(Node node) {
     Fields fields = Fields.of(node, "'allow'", problems);
-    Names commands = names(fields, "commands", Forms.PROGRAM, "[/usr/local/bin/check-web] or any");
-    Names agents = names(fields, "agents", Forms.AGENT, "[heartbeat:apache] or any");
+    Names commands =
+        names(fields, "commands", Formats.PROGRAM, "[/usr/local/bin/check-web] or any");
+    Names agents = names(fields, "agents", Formats.AGENT, "[heartbeat:apache] or any");
     // If any program is allowed, variables and parameters add no risk.
     Names environment =
         fields.optional("environment") == null && commands.any()
             ? Names.ANY
-            : names(fields, "environment", Forms.ANY, "[PORT, MODE=live] or any");
+            : names(fields, "environment", Formats.ANY, "[PORT, MODE=live] or any");
     Names parameters =
         fields.optional("parameters") == null && agents.any()
             ? Names.ANY
-            : names(fields, "parameters", Forms.ANY, "[statusurl] or any");
-    String root = fields.optionalText("agent-root", Forms.PROGRAM);
+            : names(fields, "parameters", Formats.ANY, "[statusurl] or any");
+    String root = fields.optionalText("agent-root", Formats.PROGRAM);
     fields.refuseUnknown();
     return new Allowed(
         commands,
@@ -193,7 +194,7 @@ public final class ConfigReader {
         root == null ? Allowed.AGENT_ROOT : Path.of(root));
   }
 
-  private static Names names(Fields fields, String key, Forms form, String example) {
+  private static Names names(Fields fields, String key, Formats form, String example) {
     Node node = fields.optional(key);
     if (node == null) {
       return Names.NONE;
@@ -226,16 +227,16 @@ public final class ConfigReader {
 
   private static TransportConfig http(TransportFields transport) {
     return new TransportConfig.Http(
-        transport.store("url"), transport.fields().text("token", Forms.ANY));
+        transport.store("url"), transport.fields().text("token", Formats.ANY));
   }
 
   private TransportConfig dynamoDb(TransportFields transport) {
     Fields fields = transport.fields();
-    String region = fields.text("region", Forms.NAME);
+    String region = fields.text("region", Formats.NAME);
     URI given = fields.optional("endpoint") == null ? null : transport.store("endpoint");
     URI endpoint = given == null ? OF_AWS : given;
     return new TransportConfig.DynamoDb(
-        fields.text("table", Forms.ANY),
+        fields.text("table", Formats.ANY),
         region,
         given,
         credentials(transport, endpoint),
@@ -245,8 +246,8 @@ public final class ConfigReader {
   private Credentials credentials(TransportFields transport, URI endpoint) {
     Fields fields = transport.fields();
     URI metadata = transport.url("metadata", TransportFields.METADATA);
-    String accessKey = fields.optionalText("access-key", Forms.ANY);
-    String secretKey = fields.optionalText("secret-key", Forms.ANY);
+    String accessKey = fields.optionalText("access-key", Formats.ANY);
+    String secretKey = fields.optionalText("secret-key", Formats.ANY);
     if ("static".equals(transport.credentials("instance", "static"))) {
       transport.requireLoopback("static credentials", endpoint);
       return fixed(fields, accessKey, secretKey);

@@ -5,7 +5,7 @@ import dev.handoff.beacon.config.OciConfig.Function;
 import dev.handoff.beacon.config.OciConfig.Identity;
 import dev.handoff.beacon.config.OciConfig.Stream;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Problems;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,13 +31,13 @@ final class OciReader {
   }
 
   OciConfig read() {
-    String region = fields.text("region", Forms.NAME);
+    String region = fields.text("region", Formats.NAME);
     URI storage = URI.create("https://objectstorage." + region + ".oraclecloud.com");
     Bucket bucket =
         new Bucket(
             transport.store("objects", storage),
-            fields.text("namespace", Forms.NAME),
-            fields.text("bucket", Forms.NAME));
+            fields.text("namespace", Formats.NAME),
+            fields.text("bucket", Formats.NAME));
     Stream stream = new Stream(transport.store("messages"), ocid("stream", "stream"));
     Function function =
         new Function(
@@ -51,7 +51,7 @@ final class OciReader {
   }
 
   private String ocid(String key, String type) {
-    String id = fields.text(key, Forms.ANY);
+    String id = fields.text(key, Formats.ANY);
     String start = "ocid1." + type + ".";
     if (!id.isEmpty() && !id.matches("\\Q" + start + "\\E[A-Za-z0-9._-]+")) {
       problems.add(
@@ -85,8 +85,8 @@ final class OciReader {
   private Identity user() {
     String tenancy = ocid("tenancy", "tenancy");
     String user = ocid("user", "user");
-    String fingerprint = fields.text("fingerprint", Forms.ANY);
-    Path file = Path.of(fields.text("key-file", Forms.PATH));
+    String fingerprint = fields.text("fingerprint", Formats.ANY);
+    Path file = Path.of(fields.text("key-file", Formats.PATH));
     if (problems.none() && !Files.isReadable(file)) {
       problems.add(
           fields.placeOf("key-file"),

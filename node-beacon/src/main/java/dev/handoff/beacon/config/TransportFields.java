@@ -1,7 +1,7 @@
 package dev.handoff.beacon.config;
 
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Problems;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -18,12 +18,12 @@ record TransportFields(Fields fields, Problems problems) {
 
   /** Reads a required URL. */
   URI url(String key) {
-    return url(key, fields.text(key, Forms.ANY));
+    return url(key, fields.text(key, Formats.ANY));
   }
 
   /** Reads a URL, with a default. */
   URI url(String key, URI otherwise) {
-    String given = fields.optionalText(key, Forms.ANY);
+    String given = fields.optionalText(key, Formats.ANY);
     return given == null ? otherwise : url(key, given);
   }
 
@@ -74,7 +74,7 @@ record TransportFields(Fields fields, Problems problems) {
     List<String> paths =
         fields.optional("paths") == null
             ? List.of()
-            : fields.texts("paths", Forms.NIC, "[ens6, ens5]");
+            : fields.texts("paths", Formats.NIC, "[ens6, ens5]");
     if (!paths.isEmpty()) {
       for (URI store : stores) {
         if (!"https".equals(store.getScheme())) {

@@ -177,8 +177,8 @@ final class OcfDriver implements ServiceDriver {
       case Result.Exited r -> {
         OcfExit exit = OcfExit.of(r.code());
         String why = Reason.of(r.output());
-        String words = "%s %s (%d)".formatted(agent.name(), exit.describe(), r.code());
-        yield new Answer(exit, why.isEmpty() ? words : words + ": " + why);
+        String text = "%s %s (%d)".formatted(agent.name(), exit.describe(), r.code());
+        yield new Answer(exit, why.isEmpty() ? text : text + ": " + why);
       }
     };
   }

@@ -361,12 +361,12 @@ public final class BeaconLoop {
 
   private void beat(long now) {
     switch (shutdown.stage()) {
-      case STAYING, STOPPING -> {
+      case RUNNING, STOPPING -> {
         if (now >= firstBeat(now)) {
           publishIfDue(now);
         }
       }
-      case TELLING -> {
+      case ANNOUNCING -> {
         if (scheduler.isDue(true, now)) {
           shutdown.attempted(publish(true, true, now));
         }
@@ -433,8 +433,8 @@ public final class BeaconLoop {
 
   private long nextBeat(long now) {
     return switch (shutdown.stage()) {
-      case STAYING, STOPPING -> Math.max(scheduler.nextWake(hasUrgentChange), firstBeat(now));
-      case TELLING -> scheduler.nextWake(true);
+      case RUNNING, STOPPING -> Math.max(scheduler.nextWake(hasUrgentChange), firstBeat(now));
+      case ANNOUNCING -> scheduler.nextWake(true);
       case CLEARING, GONE -> Nanos.NEVER;
     };
   }

@@ -64,8 +64,8 @@ final class Recheck {
     };
   }
 
-  private long nextMultiple(Duration least, long now) {
-    Duration interval = least.compareTo(beatInterval) < 0 ? beatInterval : least;
+  private long nextMultiple(Duration min, long now) {
+    Duration interval = min.compareTo(beatInterval) < 0 ? beatInterval : min;
     return Nanos.after(now - now % Nanos.of(interval), interval);
   }
 

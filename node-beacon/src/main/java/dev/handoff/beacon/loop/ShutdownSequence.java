@@ -9,16 +9,16 @@ final class ShutdownSequence {
   /** Maximum attempts to send the last beat. */
   static final int LAST_BEAT_ATTEMPTS = 3;
 
-  private Stage stage = Stage.STAYING;
+  private Stage stage = Stage.RUNNING;
   private int attempts;
   private long firstAttempt;
 
   enum Stage {
-    STAYING,
+    RUNNING,
     /** Exclusive services go down. */
     STOPPING,
     /** The last beat is sent. */
-    TELLING,
+    ANNOUNCING,
     /** Services that run everywhere go down. */
     CLEARING,
     GONE
@@ -29,11 +29,11 @@ final class ShutdownSequence {
   }
 
   boolean isUnderWay() {
-    return stage != Stage.STAYING;
+    return stage != Stage.RUNNING;
   }
 
   void begin() {
-    if (stage == Stage.STAYING) {
+    if (stage == Stage.RUNNING) {
       stage = Stage.STOPPING;
     }
   }
@@ -46,9 +46,9 @@ final class ShutdownSequence {
   /** Advances once this stage has nothing left to stop. */
   void quiet() {
     switch (stage) {
-      case STOPPING -> stage = Stage.TELLING;
+      case STOPPING -> stage = Stage.ANNOUNCING;
       case CLEARING -> stage = Stage.GONE;
-      case STAYING, TELLING, GONE -> {}
+      case RUNNING, ANNOUNCING, GONE -> {}
     }
   }
 
@@ -62,14 +62,14 @@ final class ShutdownSequence {
 
   /** A beat has been acknowledged. */
   void acknowledged(long sequence) {
-    if (stage == Stage.TELLING && attempts > 0 && sequence >= firstAttempt) {
+    if (stage == Stage.ANNOUNCING && attempts > 0 && sequence >= firstAttempt) {
       stage = Stage.CLEARING;
     }
   }
 
   /** The newest beat has failed. */
   void failed() {
-    if (stage == Stage.TELLING && attempts >= LAST_BEAT_ATTEMPTS) {
+    if (stage == Stage.ANNOUNCING && attempts >= LAST_BEAT_ATTEMPTS) {
       stage = Stage.CLEARING;
     }
   }

@@ -37,9 +37,9 @@ public final class HttpCall {
    *
    * @param headers by their names as the server spells them
    */
-  public record Answer(int status, String body, Map<String, List<String>> headers) {
+  public record Response(int status, String body, Map<String, List<String>> headers) {
 
-    Answer(int status, String body) {
+    Response(int status, String body) {
       this(status, body, Map.of());
     }
 
@@ -64,7 +64,7 @@ public final class HttpCall {
    * @param timeout connect and read timeout
    * @throws IOException if no complete response arrived
    */
-  public static Answer send(
+  public static Response send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
       throws IOException {
     return send(method, url, headers, body, timeout, null);
@@ -75,7 +75,7 @@ public final class HttpCall {
    *
    * @param sockets used for {@code https} URLs; null: the JDK's default
    */
-  static Answer send(
+  static Response send(
       String method,
       URI url,
       Map<String, List<String>> headers,
@@ -111,11 +111,11 @@ public final class HttpCall {
   }
 
   /** Reads the answer to its end, so that the connection can be used again. */
-  private static Answer answer(HttpURLConnection connection) throws IOException {
+  private static Response answer(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
     if (stream == null) {
-      return new Answer(status, "", connection.getHeaderFields());
+      return new Response(status, "", connection.getHeaderFields());
     }
     try (stream) {
       byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
@@ -123,7 +123,7 @@ public final class HttpCall {
         connection.disconnect();
         throw new TooLarge();
       }
-      return new Answer(
+      return new Response(
           status, new String(bytes, StandardCharsets.UTF_8), connection.getHeaderFields());
     }
   }

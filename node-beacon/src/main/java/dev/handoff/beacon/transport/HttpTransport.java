@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport;
 
 import dev.handoff.beacon.loop.PeerBeat;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
@@ -52,7 +52,7 @@ public final class HttpTransport implements Transport {
   @Override
   public Reply publish(Beat beat) {
     try {
-      Answer answer = call("POST", "/beats", Json.write(beat));
+      Response answer = call("POST", "/beats", Json.write(beat));
       if (answer.status() == 204) {
         return new Reply.Acknowledged(null);
       }
@@ -85,7 +85,7 @@ public final class HttpTransport implements Transport {
   private <T> T read(String method, String path, String body, Class<T> type)
       throws StoreUnavailable {
     try {
-      Answer answer = call(method, path, body);
+      Response answer = call(method, path, body);
       if (!answer.isOk()) {
         throw new StoreUnavailable(refusal(path, answer));
       }
@@ -95,11 +95,11 @@ public final class HttpTransport implements Transport {
     }
   }
 
-  private Answer call(String method, String path, String body) throws IOException {
+  private Response call(String method, String path, String body) throws IOException {
     return HttpCall.send(method, URI.create(base + path), headers, body, TIMEOUT);
   }
 
-  private String refusal(String path, Answer answer) {
+  private String refusal(String path, Response answer) {
     return base + path + " answered " + answer.status() + ": " + answer.body().strip();
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class InterfaceFailover {
 
   /** Sends a request over one interface. */
   interface Attempt {
-    Answer by(String networkInterface) throws IOException;
+    Response by(String networkInterface) throws IOException;
   }
 
   /**
@@ -44,11 +44,11 @@ final class InterfaceFailover {
    *
    * @throws IOException if all fail: the first error, with the others suppressed
    */
-  Answer send(Attempt attempt) throws IOException {
+  Response send(Attempt attempt) throws IOException {
     IOException failure = null;
     for (int path : order()) {
       try {
-        Answer answer = attempt.by(interfaces.get(path));
+        Response answer = attempt.by(interfaces.get(path));
         worked(path);
         return answer;
       } catch (IOException e) {

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class StoreHttp {
    * @param body empty: none is sent
    * @throws IOException if no complete answer came
    */
-  public Answer send(String method, URI url, Map<String, List<String>> headers, String body)
+  public Response send(String method, URI url, Map<String, List<String>> headers, String body)
       throws IOException {
     Duration timeout = paths != null && paths.count() > 1 ? FAILOVER_TIMEOUT : TIMEOUT;
     return send(method, url, headers, body, timeout);
@@ -47,7 +47,7 @@ public final class StoreHttp {
    *
    * @param timeout connect and read timeout per interface
    */
-  public Answer send(
+  public Response send(
       String method, URI url, Map<String, List<String>> headers, String body, Duration timeout)
       throws IOException {
     if (paths == null) {

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.IOException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -27,7 +27,7 @@ final class X25519FirstSocketFactory extends PreparedSockets {
 
   /** A call that uses these sockets, directly or wrapped. */
   interface Call {
-    Answer send() throws IOException;
+    Response send() throws IOException;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class X25519FirstSocketFactory extends PreparedSockets {
    * @param call must be idempotent
    * @throws IOException if no complete response arrived
    */
-  Answer send(Call call) throws IOException {
+  Response send(Call call) throws IOException {
     if (all) {
       return call.send();
     }

@@ -49,7 +49,7 @@ class CheckCommandTest {
         GROUP  NAME  CHECK              OUTCOME  DETAIL
         front  web   command /bin/true  ok
         """,
-        said(out));
+        output(out));
   }
 
   @Test
@@ -57,7 +57,7 @@ class CheckCommandTest {
     keep(Plans.of("1", service("web", "/bin/false"), service("db", "/no/such")));
 
     assertEquals(1, check());
-    List<String> lines = said(out).lines().toList();
+    List<String> lines = output(out).lines().toList();
     assertTrue(lines.get(1).endsWith("failed   exited with 1"), lines::toString);
     assertTrue(lines.get(2).contains("unknown  cannot be run: "), lines::toString);
   }
@@ -69,7 +69,7 @@ class CheckCommandTest {
 
     assertEquals(1, CheckCommand.run(strict, new PrintStream(out), new PrintStream(err)));
     assertTrue(
-        said(out).contains("web   start  refused  the beacon.yaml of this machine"), said(out));
+        output(out).contains("web   start  refused  the beacon.yaml of this machine"), output(out));
   }
 
   @Test
@@ -81,7 +81,7 @@ class CheckCommandTest {
     keep(plan(List.of(probe)));
 
     assertEquals(0, check());
-    assertTrue(said(out).contains("-      load  command echo 7  ok       7\n"), said(out));
+    assertTrue(output(out).contains("-      load  command echo 7  ok       7\n"), output(out));
   }
 
   @Test
@@ -95,7 +95,7 @@ class CheckCommandTest {
     keep(Plans.of("1", Plans.service("web", new Kind.External(), slow)));
 
     assertEquals(1, check());
-    assertTrue(said(out).contains("failed   no answer in time"), said(out));
+    assertTrue(output(out).contains("failed   no answer in time"), output(out));
   }
 
   @Test
@@ -105,7 +105,7 @@ class CheckCommandTest {
       Map<String, Long> before = files();
 
       assertEquals(1, check());
-      assertTrue(said(out).contains("supervised  failed   not running"), said(out));
+      assertTrue(output(out).contains("supervised  failed   not running"), output(out));
       assertEquals(before, files());
     }
   }
@@ -115,7 +115,7 @@ class CheckCommandTest {
     Path missing = folder.resolve("none");
 
     assertEquals(2, CheckCommand.run(config(missing), new PrintStream(out), new PrintStream(err)));
-    assertTrue(said(err).contains("holds no plan yet: start the beacon"), said(err));
+    assertTrue(output(err).contains("holds no plan yet: start the beacon"), output(err));
     assertFalse(Files.exists(missing));
   }
 
@@ -152,7 +152,7 @@ class CheckCommandTest {
     return files;
   }
 
-  private static String said(ByteArrayOutputStream stream) {
+  private static String output(ByteArrayOutputStream stream) {
     return stream.toString(StandardCharsets.UTF_8);
   }
 

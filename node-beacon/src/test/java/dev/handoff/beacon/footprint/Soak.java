@@ -59,8 +59,8 @@ public final class Soak {
       samples.add(sample(pid));
     }
     int third = SAMPLES / 3;
-    Sample middle = most(samples.subList(third, 2 * third));
-    Sample end = most(samples.subList(2 * third, SAMPLES));
+    Sample middle = max(samples.subList(third, 2 * third));
+    Sample end = max(samples.subList(2 * third, SAMPLES));
     boolean grew =
         end.resident > middle.resident + KILOBYTES
             || end.threads > middle.threads + FEW
@@ -80,7 +80,7 @@ public final class Soak {
     return grew;
   }
 
-  private static Sample most(List<Sample> samples) {
+  private static Sample max(List<Sample> samples) {
     return new Sample(
         samples.stream().mapToLong(Sample::resident).max().orElseThrow(),
         samples.stream().mapToLong(Sample::threads).max().orElseThrow(),

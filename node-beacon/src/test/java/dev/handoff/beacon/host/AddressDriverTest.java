@@ -128,9 +128,9 @@ class AddressDriverTest {
     assertEquals(List.of(), Nic.of(List.of(gone)));
   }
 
-  private static void ip(String... words) throws InterruptedException {
+  private static void ip(String... args) throws InterruptedException {
     List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(List.of(words));
+    command.addAll(List.of(args));
     CommandRun.run(command, new Task(0));
   }
 

@@ -45,7 +45,7 @@ class AddressLifetimesTest {
 
   @Test
   void kernelRemovesAddressWhenLeaseExpires() throws Exception {
-    lifetimes.set(lend(Duration.ofMillis(1900)));
+    lifetimes.set(lease(Duration.ofMillis(1900)));
     assertTrue(ipOutput().contains("valid_lft 1sec"), this::ipOutput);
 
     while (driver.inspect(VIP, new Task(2)) instanceof InspectionResult.Runs) {
@@ -57,16 +57,16 @@ class AddressLifetimesTest {
 
   @Test
   void leaseCanBeRenewed() throws Exception {
-    lifetimes.set(lend(Duration.ofSeconds(2)));
+    lifetimes.set(lease(Duration.ofSeconds(2)));
 
-    lifetimes.set(lend(Duration.ofMinutes(10)));
+    lifetimes.set(lease(Duration.ofMinutes(10)));
 
     assertTrue(ipOutput().contains("valid_lft 600sec preferred_lft 600sec"), this::ipOutput);
   }
 
   @Test
   void addressCanBecomePermanentAgain() throws Exception {
-    lifetimes.set(lend(Duration.ofMinutes(10)));
+    lifetimes.set(lease(Duration.ofMinutes(10)));
 
     lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
@@ -77,7 +77,7 @@ class AddressLifetimesTest {
   void doesNotAddMissingAddress() throws Exception {
     driver.stop(VIP, new Task(2));
 
-    lifetimes.set(lend(Duration.ofMinutes(10)));
+    lifetimes.set(lease(Duration.ofMinutes(10)));
     lifetimes.set(new Action.RenewLease(VIP, FOR_GOOD));
 
     assertEquals("", ipOutput());
@@ -85,15 +85,15 @@ class AddressLifetimesTest {
 
   @Test
   void skipsAlmostExpiredLease() throws Exception {
-    lifetimes.set(lend(Duration.ofMinutes(10)));
+    lifetimes.set(lease(Duration.ofMinutes(10)));
 
-    lifetimes.set(lend(Duration.ofMillis(900)));
-    lifetimes.set(lend(Duration.ofHours(-1)));
+    lifetimes.set(lease(Duration.ofMillis(900)));
+    lifetimes.set(lease(Duration.ofHours(-1)));
 
     assertTrue(ipOutput().contains("valid_lft 600sec"), this::ipOutput);
   }
 
-  private static Action.RenewLease lend(Duration left) {
+  private static Action.RenewLease lease(Duration left) {
     return new Action.RenewLease(VIP, NOW + left.toNanos());
   }
 

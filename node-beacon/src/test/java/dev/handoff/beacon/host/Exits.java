@@ -10,15 +10,15 @@ final class Exits implements SupervisedDriver.Exits {
   /** One process that has ended by itself. */
   record Exit(long task, String detail) {}
 
-  private final BlockingQueue<Exit> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Exit> reported = new LinkedBlockingQueue<>();
 
   @Override
   public void exited(long task, String detail) {
-    told.add(new Exit(task, detail));
+    reported.add(new Exit(task, detail));
   }
 
   Exit await() throws InterruptedException {
-    Exit exit = told.poll(20, TimeUnit.SECONDS);
+    Exit exit = reported.poll(20, TimeUnit.SECONDS);
     if (exit == null) {
       throw new AssertionError("no process has ended");
     }

@@ -207,8 +207,8 @@ class OcfDriverTest {
   @Test
   void reportsAgentExitReason() throws Exception {
     exits("monitor", 7);
-    String words = "INFO: looking\nocf-exit-reason:No process state file found\n";
-    Files.writeString(folder.resolve("words-monitor"), words);
+    String text = "INFO: looking\nocf-exit-reason:No process state file found\n";
+    Files.writeString(folder.resolve("words-monitor"), text);
 
     assertEquals(
         new TaskResult.Failed(

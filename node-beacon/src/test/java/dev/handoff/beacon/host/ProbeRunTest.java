@@ -82,22 +82,22 @@ class ProbeRunTest {
 
   @Test
   void attemptsShareTheTimeout() throws Exception {
-    List<Integer> patience = new ArrayList<>();
+    List<Integer> timeout = new ArrayList<>();
 
-    answering(4, patience);
+    answering(4, timeout);
 
-    assertEquals(List.of(166, 166, 166), patience);
+    assertEquals(List.of(166, 166, 166), timeout);
   }
 
   /** A host that answers the packet of that number, and those after it. */
-  private static Measurement answering(int packet, List<Integer> patience)
+  private static Measurement answering(int packet, List<Integer> timeout)
       throws InterruptedException {
     ProbeRun probes =
         new ProbeRun(
             true,
             (host, millis) -> {
-              patience.add(millis);
-              return patience.size() >= packet;
+              timeout.add(millis);
+              return timeout.size() >= packet;
             });
     return probes.run(ping("127.0.0.1"), new Task(1));
   }
@@ -160,8 +160,8 @@ class ProbeRunTest {
     return new Probe.Ping("ping", List.of(hosts), 1000, TIMING);
   }
 
-  private static Probe command(String... words) {
-    return new Probe.Command("load", List.of(words), TIMING);
+  private static Probe command(String... args) {
+    return new Probe.Command("load", List.of(args), TIMING);
   }
 
   private static Probe tcp(int... ports) {

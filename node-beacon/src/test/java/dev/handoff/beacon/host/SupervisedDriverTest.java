@@ -106,13 +106,13 @@ class SupervisedDriverTest {
 
   @Test
   void stopsProcessGracefully() throws Exception {
-    Path farewell = folder.resolve("farewell");
-    start(sh("trap 'echo bye > " + farewell + "; exit 0' TERM; while :; do sleep 0.05; done"));
+    Path lastBeat = folder.resolve("farewell");
+    start(sh("trap 'echo bye > " + lastBeat + "; exit 0' TERM; while :; do sleep 0.05; done"));
     waitUntil("the trap is set", () -> hasStarted(1));
 
     assertEquals(TaskResult.OK, driver.stop(sh(""), new Task(2)));
 
-    assertTrue(Files.exists(farewell));
+    assertTrue(Files.exists(lastBeat));
     assertTrue(state.running("web").isEmpty());
     assertEquals(new InspectionResult.IsStopped(), driver.inspect(sh(""), new Task(3)));
   }

@@ -92,8 +92,8 @@ class SystemdDriverTest {
   @ValueSource(booleans = {true, false})
   void reportsWatchedUnitGoingDown(boolean started) throws Exception {
     Process main = new ProcessBuilder("sleep", "1000").start();
-    LinkedBlockingQueue<Long> told = new LinkedBlockingQueue<>();
-    SystemdDriver driver = unitOf(main, told::add);
+    LinkedBlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+    SystemdDriver driver = unitOf(main, reported::add);
 
     if (started) {
       driver.start(HTTPD, new Task(7));
@@ -102,21 +102,21 @@ class SystemdDriverTest {
     }
     main.destroyForcibly();
 
-    assertEquals(7, told.take());
+    assertEquals(7, reported.take());
   }
 
   @Test
   void doesNotReportItsOwnStop() throws Exception {
     Process main = new ProcessBuilder("sleep", "1000").start();
-    LinkedBlockingQueue<Long> told = new LinkedBlockingQueue<>();
-    SystemdDriver driver = unitOf(main, told::add);
+    LinkedBlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+    SystemdDriver driver = unitOf(main, reported::add);
     driver.start(HTTPD, new Task(7));
 
     driver.stop(HTTPD, new Task(8));
     main.destroyForcibly().waitFor();
     Thread.sleep(UnitWatch.POLL.multipliedBy(4));
 
-    assertTrue(told.isEmpty(), told::toString);
+    assertTrue(reported.isEmpty(), reported::toString);
   }
 
   /** Active as long as its main process lives. */

@@ -26,14 +26,14 @@ class UnitWatchTest {
   private final List<Process> started = new ArrayList<>();
   private final AtomicReference<UnitProperties> unit = new AtomicReference<>();
   private final AtomicInteger asked = new AtomicInteger();
-  private final LinkedBlockingQueue<String> told = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<String> reported = new LinkedBlockingQueue<>();
   private final UnitWatch watch =
       new UnitWatch(
           () -> {
             asked.incrementAndGet();
             return unit.get();
           },
-          () -> told.add("down"));
+          () -> reported.add("down"));
 
   @BeforeEach
   void needsLinux() {
@@ -53,19 +53,19 @@ class UnitWatchTest {
     Process main = sleeper();
     unit.set(state("active", main.pid()));
     Thread.startVirtualThread(watch);
-    awaitQuestions(1);
+    awaitRequests(1);
 
     unit.set(state("failed", 0));
     main.destroyForcibly();
 
-    assertEquals("down", told.take());
+    assertEquals("down", reported.take());
   }
 
   @Test
   void doesNotQuerySystemdWhileProcessLives() throws Exception {
     unit.set(state("active", sleeper().pid()));
     Thread.startVirtualThread(watch);
-    awaitQuestions(1);
+    awaitRequests(1);
 
     Thread.sleep(UnitWatch.POLL.multipliedBy(4));
 
@@ -78,16 +78,16 @@ class UnitWatchTest {
     Process second = sleeper();
     unit.set(state("active", first.pid()));
     Thread.startVirtualThread(watch);
-    awaitQuestions(1);
+    awaitRequests(1);
 
     unit.set(state("active", second.pid()));
     first.destroyForcibly();
-    awaitQuestions(2);
-    assertTrue(told.isEmpty(), told::toString);
+    awaitRequests(2);
+    assertTrue(reported.isEmpty(), reported::toString);
     unit.set(state("inactive", 0));
     second.destroyForcibly();
 
-    assertEquals("down", told.take());
+    assertEquals("down", reported.take());
   }
 
   @Test
@@ -95,15 +95,15 @@ class UnitWatchTest {
     Process first = sleeper();
     unit.set(state("active", first.pid()));
     Thread.startVirtualThread(watch);
-    awaitQuestions(1);
+    awaitRequests(1);
 
     unit.set(state("activating", 0));
     first.destroyForcibly();
-    awaitQuestions(4);
-    assertTrue(told.isEmpty(), told::toString);
+    awaitRequests(4);
+    assertTrue(reported.isEmpty(), reported::toString);
     unit.set(state("failed", 0));
 
-    assertEquals("down", told.take());
+    assertEquals("down", reported.take());
   }
 
   @Test
@@ -116,7 +116,7 @@ class UnitWatchTest {
     });
 
     assertTrue(returned.await(60, TimeUnit.SECONDS));
-    assertTrue(told.isEmpty(), told::toString);
+    assertTrue(reported.isEmpty(), reported::toString);
   }
 
   @Test
@@ -124,14 +124,14 @@ class UnitWatchTest {
     Process main = sleeper();
     unit.set(state("active", main.pid()));
     Thread thread = Thread.startVirtualThread(watch);
-    awaitQuestions(1);
+    awaitRequests(1);
 
     watch.end();
     unit.set(state("inactive", 0));
     main.destroyForcibly();
 
     thread.join();
-    assertTrue(told.isEmpty(), told::toString);
+    assertTrue(reported.isEmpty(), reported::toString);
   }
 
   @Test
@@ -157,7 +157,7 @@ class UnitWatchTest {
     return new UnitProperties(Map.of("ActiveState", active, "MainPID", Long.toString(pid)));
   }
 
-  private void awaitQuestions(int count) throws InterruptedException {
+  private void awaitRequests(int count) throws InterruptedException {
     while (asked.get() < count) {
       Thread.sleep(5);
     }

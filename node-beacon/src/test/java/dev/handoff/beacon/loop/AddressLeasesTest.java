@@ -29,19 +29,19 @@ class AddressLeasesTest {
 
   @Test
   void renewsLeaseEveryOneOrTwoAcknowledgedBeats() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.done.clear();
 
     world.run(Duration.ofSeconds(10));
 
-    List<World.Done> loans = loans(world);
-    assertTrue(loans.size() >= 9, "only " + loans.size());
-    loans.forEach(loan -> assertTrue(LEASE.toNanos() - left(loan) < BEAT.interval().toNanos()));
+    List<LoopHarness.Done> leases = leases(world);
+    assertTrue(leases.size() >= 9, "only " + leases.size());
+    leases.forEach(loan -> assertTrue(LEASE.toNanos() - left(loan) < BEAT.interval().toNanos()));
   }
 
   @Test
   void leaseExpiresBeforeControllerTimeout() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofSeconds(10));
     world.storeAway = true;
@@ -49,35 +49,35 @@ class AddressLeasesTest {
 
     world.run(Duration.ofSeconds(10));
 
-    assertEquals(LEASE, Duration.ofNanos(until(loans(world).getLast()) - last));
+    assertEquals(LEASE, Duration.ofNanos(until(leases(world).getLast()) - last));
   }
 
   @Test
   void leasesNewAddressImmediately() {
-    World world = World.standby(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.standby(plan(Isolation.Action.STOP));
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(1));
 
-    World.Done start = done(world, Action.Start.class).getFirst();
-    assertTrue(loans(world).getFirst().at() - start.at() <= Duration.ofMillis(100).toNanos());
+    LoopHarness.Done start = done(world, Action.Start.class).getFirst();
+    assertTrue(leases(world).getFirst().at() - start.at() <= Duration.ofMillis(100).toNanos());
   }
 
   @Test
   void newBeaconRenewsNothingBeforeFirstAcknowledgement() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.storeAway = true;
     world.done.clear();
 
     world.restartBeacon();
     world.run(Duration.ofSeconds(1));
 
-    assertEquals(List.of(), loans(world));
+    assertEquals(List.of(), leases(world));
   }
 
   @Test
   void renewsNothingAfterIsolation() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.service("web").ignoresStop = true; // So that the address is still there after contact.
     world.storeAway = true;
     world.run(Duration.ofMillis(2600));
@@ -86,17 +86,17 @@ class AddressLeasesTest {
 
     world.run(Duration.ofSeconds(1));
 
-    assertEquals(List.of(), loans(world));
+    assertEquals(List.of(), leases(world));
   }
 
   @Test
   void addressIsPermanentWithoutIsolation() {
-    World world = World.active(plan(Isolation.Action.IGNORE));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
 
     world.run(Duration.ofMinutes(1));
 
-    assertEquals(1, loans(world).size());
-    assertTrue(lend(loans(world).getFirst()).isPermanent());
+    assertEquals(1, leases(world).size());
+    assertTrue(lease(leases(world).getFirst()).isPermanent());
   }
 
   @Test
@@ -113,21 +113,21 @@ class AddressLeasesTest {
 
   @Test
   void aClusterThatIsForgottenLeavesTheAddressWhereItIs() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.orders = null;
 
     world.run(Duration.ofSeconds(5));
 
-    assertTrue(lend(loans(world).getLast()).isPermanent());
+    assertTrue(lease(leases(world).getLast()).isPermanent());
   }
 
   @Test
   void addressIsPermanentIfTimeoutIsTooShortForLease() {
     BeatSpec quick = new BeatSpec(Duration.ofMillis(500), Duration.ofSeconds(3));
 
-    World world = World.active(plan("1", Isolation.Action.STOP, quick, group()));
+    LoopHarness world = LoopHarness.active(plan("1", Isolation.Action.STOP, quick, group()));
 
-    assertTrue(lend(loans(world).getLast()).isPermanent());
+    assertTrue(lease(leases(world).getLast()).isPermanent());
   }
 
   @Test
@@ -135,9 +135,9 @@ class AddressLeasesTest {
     GroupSpec loopback =
         Plans.group("front", 3, new Address.Route("vip", "10.9.9.9/32", List.of("rtb-1"), true));
 
-    World world = World.active(plan("1", Isolation.Action.STOP, BEAT, loopback));
+    LoopHarness world = LoopHarness.active(plan("1", Isolation.Action.STOP, BEAT, loopback));
 
-    assertEquals(List.of(), loans(world));
+    assertEquals(List.of(), leases(world));
   }
 
   /** The kernel takes an address away at a full second of its own, and up to a second later. */
@@ -155,7 +155,7 @@ class AddressLeasesTest {
     Duration timeout = Duration.ofMillis((after + 2_000) * 11L / 10 + 1 + more);
     BeatSpec beat = new BeatSpec(Duration.ofMillis(interval), timeout);
     Isolation isolation = new Isolation(Duration.ofMillis(after), Isolation.Action.STOP);
-    World world = World.standby(Plans.of("1", beat, isolation, List.of(group())));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", beat, isolation, List.of(group())));
     world.storeDelay = Duration.ofMillis(delay);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5).plusMillis(interval));
@@ -164,23 +164,23 @@ class AddressLeasesTest {
     long last = lastAcknowledged(world);
 
     world.run(Duration.ofMillis(delay));
-    World.Done loan = loans(world).getLast();
+    LoopHarness.Done loan = leases(world).getLast();
     long earliest = loan.at() + left(loan) / 1_000_000_000 * 1_000_000_000;
     long latest = earliest + 1_000_000_000;
 
-    assertFalse(lend(loan).isPermanent());
+    assertFalse(lease(loan).isPermanent());
     assertTrue(earliest >= last + isolation.after().toNanos(), "before isolation strikes");
     assertTrue(latest <= last + timeout.toNanos(), "after the timeout");
   }
 
   /** Returns the last renewal of a leased address after its group changes to this one. */
   private static Action.RenewLease afterwards(GroupSpec changed) {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.done.clear();
     world.plan = plan("2", Isolation.Action.STOP, BEAT, changed);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(10));
-    return lend(loans(world).getLast());
+    return lease(leases(world).getLast());
   }
 
   private static Plan plan(Isolation.Action action) {
@@ -197,30 +197,30 @@ class AddressLeasesTest {
     return Plans.group("front", 3, new Address.PrivateIp("vip", "10.0.0.9", 24), web);
   }
 
-  private static List<World.Done> loans(World world) {
+  private static List<LoopHarness.Done> leases(LoopHarness world) {
     return done(world, Action.RenewLease.class);
   }
 
-  private static List<World.Done> done(World world, Class<? extends Action> kind) {
+  private static List<LoopHarness.Done> done(LoopHarness world, Class<? extends Action> kind) {
     return world.done.stream().filter(d -> kind.isInstance(d.action())).toList();
   }
 
-  private static Action.RenewLease lend(World.Done done) {
+  private static Action.RenewLease lease(LoopHarness.Done done) {
     return (Action.RenewLease) done.action();
   }
 
-  private static long until(World.Done done) {
-    return lend(done).until();
+  private static long until(LoopHarness.Done done) {
+    return lease(done).until();
   }
 
-  private static long left(World.Done done) {
+  private static long left(LoopHarness.Done done) {
     return until(done) - done.at();
   }
 
   /** Returns when the last acknowledged beat was sent. */
-  private static long lastAcknowledged(World world) {
+  private static long lastAcknowledged(LoopHarness world) {
     return done(world, Action.Publish.class).stream()
-        .mapToLong(World.Done::at)
+        .mapToLong(LoopHarness.Done::at)
         .filter(at -> at + world.storeDelay.toNanos() / 2 <= world.now())
         .max()
         .orElseThrow();

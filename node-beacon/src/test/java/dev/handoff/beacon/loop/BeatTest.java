@@ -28,7 +28,7 @@ class BeatTest {
 
   @Test
   void beatsOnceAnInterval() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(10));
     world.done.clear();
 
@@ -40,7 +40,7 @@ class BeatTest {
 
   @Test
   void beatsAtOnceAndUrgentlyAfterTheStart() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
 
     world.run(Duration.ofMillis(1));
 
@@ -51,7 +51,7 @@ class BeatTest {
 
   @Test
   void inspectsServicesOfKnownPlanBeforeFirstBeat() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
     world.feed(new Event.PlanArrived(PLAN));
 
@@ -62,7 +62,7 @@ class BeatTest {
 
   @Test
   void limitsWaitForFirstInspection() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.feed(new Event.PlanArrived(PLAN));
 
     while (world.beats().isEmpty()) {
@@ -75,19 +75,19 @@ class BeatTest {
 
   @Test
   void countsUpTheSequenceFromTheUptimeInMilliseconds() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.run(Duration.ofSeconds(5));
 
     List<Long> sequences = world.beats().stream().map(Beat::sequence).toList();
 
     long first = sequences.getFirst();
-    assertTrue(first > Duration.ofNanos(World.START).toMillis());
+    assertTrue(first > Duration.ofNanos(LoopHarness.START).toMillis());
     assertEquals(IntStream.range(0, sequences.size()).mapToObj(i -> first + i).toList(), sequences);
   }
 
   @Test
   void keepsTheSequenceGrowingAcrossARestartOfTheBeacon() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     for (int i = 0; i < 20; i++) {
       world.crash("web");
       world.run(Duration.ofMillis(30));
@@ -102,16 +102,16 @@ class BeatTest {
 
   @Test
   void reportsUptime() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
 
     world.run(Duration.ofMillis(1));
 
-    assertEquals(Duration.ofNanos(World.START), world.lastBeat().uptime());
+    assertEquals(Duration.ofNanos(LoopHarness.START), world.lastBeat().uptime());
   }
 
   @Test
   void isUrgentWhenGroupSettles() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(4));
 
@@ -122,7 +122,7 @@ class BeatTest {
 
   @Test
   void acknowledgesANewEpochOfAnActiveGroup() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
     world.order(2, Role.ACTIVE);
@@ -136,7 +136,7 @@ class BeatTest {
 
   @Test
   void isUrgentWhenAServiceThatRunsEverywhereHasComeUp() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = Plans.of("1", Plans.everywhere(process("web", List.of("web"))));
     world.service("web").startDelay = Duration.ofSeconds(2);
     world.order(0, Role.STANDBY);
@@ -153,7 +153,7 @@ class BeatTest {
 
   @Test
   void isUrgentWhenAnAttributeChanges() {
-    World world = World.standby(Plans.probing(ENDLESS, "ping"));
+    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "ping"));
     world.run(Duration.ofMillis(2300));
     world.done.clear();
 
@@ -171,7 +171,7 @@ class BeatTest {
 
   @Test
   void sendsOneBeatAtATimeAndDefersChanges() {
-    World world = World.standby(Plans.probing(ENDLESS, "a", "b", "c"));
+    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "a", "b", "c"));
     world.storeDelay = Duration.ofMillis(300);
     world.run(Duration.ofMillis(900));
     world.done.clear();
@@ -189,7 +189,7 @@ class BeatTest {
 
   @Test
   void retriesFailedBeatQuicklyThenOncePerInterval() {
-    World world = World.standby(Plans.probing(ENDLESS, "a"));
+    LoopHarness world = LoopHarness.standby(Plans.probing(ENDLESS, "a"));
     world.run(Duration.ofMillis(2300));
     world.done.clear();
     world.storeAway = true;
@@ -211,7 +211,7 @@ class BeatTest {
 
   @Test
   void givesUpABeatThatHasNoAnswerForAnInterval() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
     world.storeDelay = Duration.ofSeconds(20);
@@ -223,7 +223,7 @@ class BeatTest {
 
   @Test
   void beatsFastAfterFailureUntilNewOrders() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
     world.crash("web");
@@ -241,7 +241,7 @@ class BeatTest {
 
   @Test
   void beatsFastForFiveSecondsOnly() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.run(Duration.ofSeconds(2));
     world.crash("web");
     world.run(Duration.ofSeconds(6));
@@ -254,7 +254,7 @@ class BeatTest {
 
   @Test
   void doesNotBeatFastWithoutFailure() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
     world.done.clear();
@@ -266,7 +266,7 @@ class BeatTest {
 
   @Test
   void neverAsksToBeWokenLaterThanTheNextBeat() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
 
     assertTrue(world.nextWake() - world.now() <= Plans.BEAT.interval().toNanos());
   }

@@ -25,7 +25,7 @@ class EnduranceTest {
     Service web = Plans.process("web", List.of("/bin/web"), Plans.monitor(new Check.Own()));
     Service port =
         Plans.process("port", List.of("/bin/port"), Plans.monitor(new Check.Tcp("127.0.0.1", 80)));
-    World world = World.active(Plans.of("1", 1_000_000, web, port));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1_000_000, web, port));
     long before = 0;
     for (int hour = 1; hour <= HOURS; hour++) {
       world.run(Duration.ofMinutes(20));
@@ -46,12 +46,12 @@ class EnduranceTest {
   }
 
   private static long used() {
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     for (int i = 0; i < 5; i++) {
       System.gc();
       Runtime runtime = Runtime.getRuntime();
-      least = Math.min(least, runtime.totalMemory() - runtime.freeMemory());
+      min = Math.min(min, runtime.totalMemory() - runtime.freeMemory());
     }
-    return least;
+    return min;
   }
 }

@@ -14,10 +14,10 @@ final class Fake {
   TaskResult down = new TaskResult.Failed("connection refused");
 
   @Nullable InspectionResult finding;
-  Duration startDelay = World.STEP;
-  Duration inspectionDelay = World.STEP;
-  Duration stopDelay = World.STEP;
-  Duration monitorDelay = World.STEP;
+  Duration startDelay = LoopHarness.STEP;
+  Duration inspectionDelay = LoopHarness.STEP;
+  Duration stopDelay = LoopHarness.STEP;
+  Duration monitorDelay = LoopHarness.STEP;
   boolean ignoresStop;
   boolean immortal;
 

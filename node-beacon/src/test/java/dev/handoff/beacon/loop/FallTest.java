@@ -20,8 +20,8 @@ class FallTest {
           null,
           new Monitor.Retry(3, Duration.ofSeconds(1)));
 
-  private final World world =
-      World.active(Plans.of("1", Plans.service("web", new Kind.Systemd("web"), MONITOR)));
+  private final LoopHarness world =
+      LoopHarness.active(Plans.of("1", Plans.service("web", new Kind.Systemd("web"), MONITOR)));
 
   @Test
   void shortFailuresNeverCount() {

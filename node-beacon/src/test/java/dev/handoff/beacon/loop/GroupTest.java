@@ -30,7 +30,7 @@ class GroupTest {
 
   @Test
   void startsNothingWithoutAnOrder() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = THREE;
 
     world.run(Duration.ofSeconds(20));
@@ -40,7 +40,7 @@ class GroupTest {
 
   @Test
   void startsTheMembersInOrder() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
 
     assertEquals("start db, start app, start web", world.steps());
     assertEquals("ACTIVE 1", world.progress());
@@ -48,7 +48,7 @@ class GroupTest {
 
   @Test
   void startsALaterMemberOnlyOnceTheMonitorsOfTheEarlierOneAgree() {
-    World world = World.standby(THREE);
+    LoopHarness world = LoopHarness.standby(THREE);
     world.service("db").health = new TaskResult.Failed("warming up");
     world.order(1, Role.ACTIVE);
 
@@ -64,7 +64,7 @@ class GroupTest {
 
   @Test
   void stopsTheMembersInReverse() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.order(2, Role.STANDBY);
 
@@ -76,7 +76,7 @@ class GroupTest {
 
   @Test
   void reportsStandbyOnlyAfterLastMemberStops() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.service("web").stopDelay = Duration.ofMillis(2900);
     world.order(2, Role.STANDBY);
 
@@ -89,7 +89,7 @@ class GroupTest {
 
   @Test
   void reversesDuringStart() {
-    World world = World.standby(THREE);
+    LoopHarness world = LoopHarness.standby(THREE);
     world.service("app").startDelay = Duration.ofSeconds(5);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
@@ -105,7 +105,7 @@ class GroupTest {
 
   @Test
   void reversesDuringStop() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.service("web").stopDelay = Duration.ofMillis(2900);
     world.order(2, Role.STANDBY);
@@ -121,7 +121,7 @@ class GroupTest {
 
   @Test
   void killsWhatDoesNotStopInTime() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.service("web").ignoresStop = true;
     world.order(2, Role.STANDBY);
@@ -134,7 +134,7 @@ class GroupTest {
 
   @Test
   void reportsWhatDoesNotStopEvenWhenKilled() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.service("web").immortal = true;
     world.order(2, Role.STANDBY);
 
@@ -148,7 +148,7 @@ class GroupTest {
 
   @Test
   void retriesFailedStop() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.service("web").immortal = true;
     world.order(2, Role.STANDBY);
     world.run(Duration.ofSeconds(7));
@@ -161,7 +161,7 @@ class GroupTest {
 
   @Test
   void keepsWhatRunsEverywhereRunningOnStandby() {
-    World world = World.standby(Plans.of("1", everywhere(WEB)));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(WEB)));
     world.run(Duration.ofSeconds(2));
 
     assertTrue(world.service("web").runs);
@@ -171,7 +171,7 @@ class GroupTest {
 
   @Test
   void startsWhatRunsEverywhereWithoutAnyOrder() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.feed(new Event.PlanArrived(Plans.of("1", everywhere(WEB))));
 
     world.run(Duration.ofSeconds(3));
@@ -181,7 +181,7 @@ class GroupTest {
 
   @Test
   void doesNotTouchWhatRunsEverywhereInAHandover() {
-    World world = World.active(Plans.of("1", everywhere(DB), WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", everywhere(DB), WEB));
     world.order(2, Role.STANDBY);
     world.run(Duration.ofSeconds(3));
 
@@ -194,14 +194,14 @@ class GroupTest {
   void isActiveAtOnceWhenThereIsNothingToStart() {
     Plan addressOnly = Plans.of("1", new Address.ElasticIp("eip", "eipalloc-1", null));
 
-    World world = World.active(addressOnly);
+    LoopHarness world = LoopHarness.active(addressOnly);
 
     assertEquals("ACTIVE 1", world.progress());
   }
 
   @Test
   void isNotActiveWhileAnEverywhereServiceOfItIsDown() {
-    World world = World.standby(Plans.of("1", everywhere(WEB)));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(WEB)));
     world.service("web").health = new TaskResult.Failed("status 500");
     world.run(Duration.ofSeconds(6));
     world.order(1, Role.ACTIVE);
@@ -217,7 +217,7 @@ class GroupTest {
     GroupSpec unmanaged =
         new GroupSpec(
             group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
     world.plan = Plans.of("1", Plans.BEAT, Isolation.IGNORE, List.of(unmanaged));
     world.order(1, Role.STANDBY);
@@ -233,7 +233,7 @@ class GroupTest {
 
   @Test
   void stopsWhatItFindsRunningAndIsNotOrderedToRun() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = THREE;
     world.service("db").runs = true;
     world.order(4, Role.STANDBY);
@@ -245,7 +245,7 @@ class GroupTest {
 
   @Test
   void leavesAloneWhatItFindsRunningUntilItKnowsItsOrders() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = THREE;
     world.service("db").runs = true;
     world.feed(new Event.PlanArrived(THREE));
@@ -257,7 +257,7 @@ class GroupTest {
 
   @Test
   void restartsInOrderWhenAnEarlierMemberIsFoundDead() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.service("db").runs = false;
     world.restartBeacon();
     world.done.clear();
@@ -270,7 +270,7 @@ class GroupTest {
 
   @Test
   void repeatsInconclusiveInspection() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = THREE;
     world.service("db").finding = new InspectionResult.Unclear("no such command");
     world.order(1, Role.ACTIVE);
@@ -287,7 +287,7 @@ class GroupTest {
 
   @Test
   void stopsServiceInUnknownStateOnStandby() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = Plans.of("1", DB);
     world.service("db").finding = new InspectionResult.Unclear("no such command");
     world.order(1, Role.STANDBY);
@@ -300,7 +300,7 @@ class GroupTest {
 
   @Test
   void stopsAServiceThatTheNewPlanNoLongerNames() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.plan = Plans.of("2", DB);
     world.order(1, Role.ACTIVE);
@@ -314,7 +314,7 @@ class GroupTest {
 
   @Test
   void keepsAServiceThatComesBackBeforeItWasStopped() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.service("web").stopDelay = Duration.ofSeconds(3);
     world.plan = Plans.of("2", DB);
@@ -332,7 +332,7 @@ class GroupTest {
 
   @Test
   void restartsAServiceWhoseCommandHasChanged() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
     world.plan = Plans.of("2", DB, APP, process("web", List.of("web", "-v"), Plans.http()));
     world.order(1, Role.ACTIVE);
@@ -348,7 +348,7 @@ class GroupTest {
 
   @Test
   void keepsAServiceRunningWhenOnlyItsMonitorsHaveChanged() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.plan = Plans.of("2", process("web", List.of("web"), Plans.http(OnFail.IGNORE)));
     world.done.clear();
     world.order(1, Role.ACTIVE);
@@ -362,7 +362,7 @@ class GroupTest {
 
   @Test
   void ignoresAPlanForAnotherNode() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     Plan other =
         new Plan("2", "web", "b", Plans.BEAT, Isolation.IGNORE, List.of(), List.of(), List.of());
 

@@ -25,8 +25,8 @@ class InspectionTest {
     return Plans.service("db", new Kind.Systemd("db"), own);
   }
 
-  private static World booting(Plan plan, Role role) {
-    World world = new World();
+  private static LoopHarness booting(Plan plan, Role role) {
+    LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.order(1, role);
     return world;
@@ -34,7 +34,7 @@ class InspectionTest {
 
   @Test
   void stopsAndReportsForeignStartOnStandby() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     world.service("db").runs = true;
     world.run(Recheck.INTERVAL);
@@ -46,7 +46,7 @@ class InspectionTest {
 
   @Test
   void forgetsAForeignStartAfterADay() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     world.service("db").runs = true;
     world.run(Recheck.REPORTED_FOR.plusMinutes(1));
@@ -56,7 +56,7 @@ class InspectionTest {
 
   @Test
   void onlyReportsForeignStartOfUnmanagedService() {
-    World world = World.standby(Plans.of("1", "db", Plans::watched, DB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", "db", Plans::watched, DB));
 
     world.service("db").runs = true;
     world.run(Recheck.INTERVAL);
@@ -67,7 +67,7 @@ class InspectionTest {
 
   @Test
   void aRecheckWithoutAResultChangesNothing() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     world.service("db").finding = new InspectionResult.Unclear("no bus");
     world.run(ofSeconds(60));
@@ -78,7 +78,7 @@ class InspectionTest {
 
   @Test
   void theLateAnswerOfARecheckDoesNotUndoAStart() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.service("db").inspectionDelay = ofSeconds(20);
     world.run(Recheck.INTERVAL);
 
@@ -91,7 +91,7 @@ class InspectionTest {
 
   @Test
   void aStandbyStopsAUnitThatIsStillStarting() {
-    World world = booting(PLAN, Role.STANDBY);
+    LoopHarness world = booting(PLAN, Role.STANDBY);
     world.service("db").finding = new InspectionResult.InTransition();
 
     world.run(ofSeconds(3));
@@ -101,7 +101,7 @@ class InspectionTest {
 
   @Test
   void anOwnerCompletesAStartThatIsUnderWay() {
-    World world = booting(PLAN, Role.ACTIVE);
+    LoopHarness world = booting(PLAN, Role.ACTIVE);
     world.service("db").finding = new InspectionResult.InTransition();
 
     world.run(ofSeconds(3));
@@ -111,7 +111,7 @@ class InspectionTest {
 
   @Test
   void anInspectionGetsTheTimeoutOfTheMonitor() {
-    World world = booting(PLAN, Role.ACTIVE);
+    LoopHarness world = booting(PLAN, Role.ACTIVE);
     world.service("db").inspectionDelay = ofSeconds(12);
 
     world.run(ofSeconds(15));
@@ -121,7 +121,7 @@ class InspectionTest {
 
   @Test
   void aSlowInspectionDelaysAStopByTenSecondsOnly() {
-    World world = booting(PLAN, Role.STANDBY);
+    LoopHarness world = booting(PLAN, Role.STANDBY);
     world.service("db").inspectionDelay = ofSeconds(30);
 
     world.run(ofSeconds(12));
@@ -131,7 +131,7 @@ class InspectionTest {
 
   @Test
   void aServiceThatNeverAnswersFails() {
-    World world = booting(PLAN, Role.ACTIVE);
+    LoopHarness world = booting(PLAN, Role.ACTIVE);
     world.service("db").inspectionDelay = ofSeconds(999);
     world.service("db").monitorDelay = ofSeconds(999);
 
@@ -142,7 +142,7 @@ class InspectionTest {
 
   @Test
   void onFailBlockLeavesAServiceAloneThatNeverAnswers() {
-    World world = booting(Plans.of("1", unit(OnFail.BLOCK)), Role.ACTIVE);
+    LoopHarness world = booting(Plans.of("1", unit(OnFail.BLOCK)), Role.ACTIVE);
     world.service("db").inspectionDelay = ofSeconds(999);
 
     world.run(ofSeconds(60));
@@ -152,7 +152,7 @@ class InspectionTest {
 
   @Test
   void reportsTheReasonOfAFailedStop() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.service("db").immortal = true;
     world.order(2, Role.STANDBY);
     world.run(ofSeconds(2));
@@ -166,7 +166,7 @@ class InspectionTest {
 
   @Test
   void reportsTheWarningOfAGoodCheck() {
-    World world = booting(PLAN, Role.ACTIVE);
+    LoopHarness world = booting(PLAN, Role.ACTIVE);
     world.service("db").health = new TaskResult.Ok("has no process");
 
     world.run(ofSeconds(3));
@@ -177,7 +177,7 @@ class InspectionTest {
 
   @Test
   void reportsAnObstacleUntilARecheckFindsNone() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     world.service("db").finding = new InspectionResult.IsStopped("unit db is masked");
     world.run(Recheck.INTERVAL);

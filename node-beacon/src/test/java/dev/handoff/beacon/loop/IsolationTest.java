@@ -23,7 +23,7 @@ class IsolationTest {
 
   @Test
   void keepsServicesRunningWhenIsolationIsIgnored() {
-    World world = World.active(plan(Isolation.Action.IGNORE));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
     world.storeAway = true;
 
     world.run(Duration.ofMinutes(10));
@@ -34,7 +34,7 @@ class IsolationTest {
   @Test
   void neitherStopsNorRebootsOnceItsClusterIsForgotten() {
     for (Isolation.Action action : Isolation.Action.values()) {
-      World world = World.active(plan(action));
+      LoopHarness world = LoopHarness.active(plan(action));
       world.orders = null;
       world.run(Duration.ofSeconds(5));
 
@@ -48,7 +48,7 @@ class IsolationTest {
 
   @Test
   void stopsTheActiveGroupsInReverse() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.done.clear();
     world.storeAway = true;
 
@@ -60,7 +60,7 @@ class IsolationTest {
 
   @Test
   void measuresFromTheSendTimeOfTheLastAcknowledgedBeat() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.storeDelay = Duration.ofMillis(600);
     world.run(Duration.ofSeconds(10));
     long lastSent = lastAcknowledged(world);
@@ -69,7 +69,7 @@ class IsolationTest {
 
     world.run(Duration.ofSeconds(5));
 
-    World.Done stop =
+    LoopHarness.Done stop =
         world.done.stream()
             .filter(d -> d.action() instanceof Action.Stop)
             .findFirst()
@@ -79,7 +79,7 @@ class IsolationTest {
 
   @Test
   void doesNothingWhileBeatsAreAcknowledgedInTime() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
 
     for (int i = 0; i < 20; i++) {
       world.storeAway = true;
@@ -99,7 +99,7 @@ class IsolationTest {
             Plans.BEAT,
             new Isolation(Duration.ofSeconds(2), Isolation.Action.STOP),
             List.of(Plans.group("front", 3, everywhere(WEB))));
-    World world = World.active(plan);
+    LoopHarness world = LoopHarness.active(plan);
     world.storeAway = true;
 
     world.run(Duration.ofMinutes(1));
@@ -110,14 +110,14 @@ class IsolationTest {
 
   @Test
   void startsAgainWhenTheSameOrderStillStandsATimeoutAfterContact() {
-    World world = cutOff();
+    LoopHarness world = cutOff();
     world.storeAway = false;
     long contact = world.now();
 
     world.run(Duration.ofSeconds(10));
 
     assertEquals("start db, start web", world.steps());
-    World.Done start =
+    LoopHarness.Done start =
         world.done.stream()
             .filter(d -> d.action() instanceof Action.Start)
             .findFirst()
@@ -129,7 +129,7 @@ class IsolationTest {
 
   @Test
   void startsImmediatelyOnNewOrder() {
-    World world = cutOff();
+    LoopHarness world = cutOff();
     world.storeAway = false;
     world.order(2, Role.ACTIVE);
 
@@ -141,7 +141,7 @@ class IsolationTest {
 
   @Test
   void staysDownWhenTheGroupWasGivenToAnother() {
-    World world = cutOff();
+    LoopHarness world = cutOff();
     world.order(2, Role.STANDBY);
     world.storeAway = false;
 
@@ -153,7 +153,7 @@ class IsolationTest {
 
   @Test
   void staysDownWhenContactIsLostAgainBeforeTheProof() {
-    World world = cutOff();
+    LoopHarness world = cutOff();
 
     for (int i = 0; i < 10; i++) {
       world.storeAway = false;
@@ -167,7 +167,7 @@ class IsolationTest {
 
   @Test
   void orderFromBeforeIsolationConfirmsNothing() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.done.clear();
     // Replies arrive, but only to beats sent before isolation.
     world.storeDelay = Duration.ofSeconds(3);
@@ -181,7 +181,7 @@ class IsolationTest {
 
   @Test
   void rebootsOnceAndStopsWhatItCan() {
-    World world = World.active(plan(Isolation.Action.REBOOT));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.REBOOT));
     world.storeAway = true;
 
     world.run(Duration.ofMinutes(1));
@@ -193,7 +193,7 @@ class IsolationTest {
   @Test
   void alsoStopsBlockedGroup() {
     Service blocked = process("web", List.of(), Plans.http(OnFail.BLOCK));
-    World world = World.active(plan(Isolation.Action.STOP, DB, blocked));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP, DB, blocked));
     world.service("web").health = new TaskResult.Failed("status 500");
     world.run(Duration.ofSeconds(10));
     world.done.clear();
@@ -206,7 +206,7 @@ class IsolationTest {
 
   @Test
   void stopsTheRestWhenOneServiceDoesNotStop() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.service("web").immortal = true;
     world.storeAway = true;
 
@@ -218,7 +218,7 @@ class IsolationTest {
 
   @Test
   void stopsWhatItFindsWhenItIsRestartedWhileCutOff() {
-    World world = World.active(plan(Isolation.Action.STOP));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.restartBeacon();
     world.storeAway = true;
     world.done.clear();
@@ -231,7 +231,7 @@ class IsolationTest {
 
   @Test
   void isolatesWhenNewPlanEnablesIt() {
-    World world = World.active(plan(Isolation.Action.IGNORE));
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.IGNORE));
     world.storeAway = true;
     world.run(Duration.ofSeconds(20));
     world.done.clear();
@@ -244,19 +244,19 @@ class IsolationTest {
   }
 
   /** Returns a node that was active in epoch 1 and stopped its group on isolation. */
-  private static World cutOff() {
-    World world = World.active(plan(Isolation.Action.STOP));
+  private static LoopHarness cutOff() {
+    LoopHarness world = LoopHarness.active(plan(Isolation.Action.STOP));
     world.storeAway = true;
     world.run(Duration.ofSeconds(20));
     world.done.clear();
     return world;
   }
 
-  private static long lastAcknowledged(World world) {
+  private static long lastAcknowledged(LoopHarness world) {
     long roundTrip = Duration.ofMillis(600).toNanos();
     return world.done.stream()
         .filter(d -> d.action() instanceof Action.Publish && d.at() + roundTrip <= world.now())
-        .mapToLong(World.Done::at)
+        .mapToLong(LoopHarness.Done::at)
         .max()
         .orElseThrow();
   }

@@ -70,7 +70,7 @@ class LevelBucketsTest {
 
   @Test
   void aLevelThatHoversAroundABoundMakesNoBeatUrgent() {
-    World world = world(new Probe.Disk("var", "/var", UNDAMPENED), 42.1);
+    LoopHarness world = world(new Probe.Disk("var", "/var", UNDAMPENED), 42.1);
 
     for (int round = 0; round < 60; round++) {
       world.measurements.put("var", new Measurement.Level(round % 2 == 0 ? 41.8 : 42.3));
@@ -87,7 +87,7 @@ class LevelBucketsTest {
 
   @Test
   void publishesSteadilyFallingLevel() {
-    World world = world(DISK, 50);
+    LoopHarness world = world(DISK, 50);
 
     for (int round = 1; round <= 20; round++) {
       world.measurements.put("var", new Measurement.Level(50 - round));
@@ -118,11 +118,11 @@ class LevelBucketsTest {
     }
   }
 
-  private static World world(Probe probe, double percent) {
+  private static LoopHarness world(Probe probe, double percent) {
     Plan plan =
         new Plan(
             "1", "web", "a", Plans.BEAT, Isolation.IGNORE, List.of(), List.of(probe), List.of());
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.measurements.put(probe.name(), new Measurement.Level(percent));
     world.feed(new Event.PlanArrived(plan));

@@ -47,7 +47,7 @@ class LoopPropertyTest {
     private final Random random;
     private final Plan plan;
     private final List<String> names;
-    private final World world;
+    private final LoopHarness world;
     private final Watcher watcher;
     private long epoch = 1;
     private Role role = Role.ACTIVE;
@@ -56,7 +56,7 @@ class LoopPropertyTest {
       this.random = random;
       this.plan = randomPlan(random);
       this.names = plan.groups().getFirst().services().stream().map(Service::name).toList();
-      this.world = new World();
+      this.world = new LoopHarness();
       this.watcher = new Watcher(world, plan);
       world.plan = plan;
       world.order(epoch, role);
@@ -123,8 +123,8 @@ class LoopPropertyTest {
         Fake fake = world.service(name);
         fake.health = TaskResult.OK;
         fake.start = TaskResult.OK;
-        fake.startDelay = World.STEP;
-        fake.stopDelay = World.STEP;
+        fake.startDelay = LoopHarness.STEP;
+        fake.stopDelay = LoopHarness.STEP;
         fake.ignoresStop = false;
         fake.immortal = false;
       }

@@ -26,7 +26,7 @@ class MeterTest {
 
   @Test
   void aBeatIsSentAndThenAcknowledged() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     Exposed before = world.metrics();
 
     world.run(SECOND.multipliedBy(10));
@@ -40,7 +40,7 @@ class MeterTest {
 
   @Test
   void beatsFailAndAgeWhileStoreIsUnreachable() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     double before = world.metrics().value("handoff_beats_acknowledged_total");
     world.storeAway = true;
 
@@ -54,7 +54,7 @@ class MeterTest {
 
   @Test
   void servesMetricsBeforeFirstIteration() {
-    Exposed metrics = new World().metrics();
+    Exposed metrics = new LoopHarness().metrics();
 
     assertEquals(0, sent(metrics));
     assertEquals(0, metrics.value("handoff_acknowledged_beat_age_seconds"));
@@ -65,7 +65,7 @@ class MeterTest {
 
   @Test
   void planEpochAndRoleAreThoseOfTheNewestOrders() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     assertEquals(1, world.metrics().value("handoff_plan_info{version=\"7\"}"));
     assertEquals(1, world.metrics().value("handoff_group_epoch{group=\"front\"}"));
     assertEquals(1, world.metrics().value("handoff_group_active{group=\"front\"}"));
@@ -81,7 +81,7 @@ class MeterTest {
 
   @Test
   void aCrashIsAFailureAndARestart() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     assertEquals(1, state(world, "running"));
     assertEquals(1, world.metrics().value("handoff_service_starts_total" + HTTPD));
     assertEquals(0, world.metrics().value("handoff_service_restarts_total" + HTTPD));
@@ -99,7 +99,7 @@ class MeterTest {
   /** Failures are counted per boot, starts per beacon process. */
   @Test
   void aStartByANewBeaconIsNoRestart() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.crash("httpd");
     world.run(SECOND.multipliedBy(3));
     world.order(2, Role.STANDBY);
@@ -117,7 +117,7 @@ class MeterTest {
 
   @Test
   void aFailedStartIsNotAMillionFailures() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.service("httpd").start = new TaskResult.Failed("no");
 
     world.order(1, Role.ACTIVE);
@@ -130,7 +130,7 @@ class MeterTest {
 
   @Test
   void countsMonitorRunsByResult() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     double ok = runs(world, "ok");
     assertTrue(ok >= 1);
     assertEquals(0.01, duration(world), 1e-9);
@@ -145,7 +145,7 @@ class MeterTest {
 
   @Test
   void aMonitorThatDoesNotAnswerHasFailedAfterItsTimeout() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     double ok = runs(world, "ok");
     world.service("httpd").monitorDelay = Duration.ofHours(1);
 
@@ -162,7 +162,7 @@ class MeterTest {
     Plan watching =
         new Plan(
             "7", "web", "a", Plans.BEAT, PLAN.isolation(), PLAN.groups(), List.of(), List.of(peer));
-    World world = World.standby(watching);
+    LoopHarness world = LoopHarness.standby(watching);
     assertFalse(world.metrics().samples().contains("handoff_peer_beat_age_seconds{peer=\"b\"}"));
 
     world.peers.add(new PeerBeat("web/b", "boot-b", 1));
@@ -184,23 +184,23 @@ class MeterTest {
     return metrics.value("handoff_beats_sent_total");
   }
 
-  private static double age(World world) {
+  private static double age(LoopHarness world) {
     return world.metrics().value("handoff_peer_beat_age_seconds{peer=\"b\"}");
   }
 
-  private static double state(World world, String state) {
+  private static double state(LoopHarness world, String state) {
     String labels = "{group=\"front\",service=\"httpd\",state=\"%s\"}".formatted(state);
     return world.metrics().value("handoff_service_state" + labels);
   }
 
-  private static double runs(World world, String result) {
+  private static double runs(LoopHarness world, String result) {
     String labels =
         "{group=\"front\",service=\"httpd\",monitor=\"1\",check=\"tcp\",result=\"%s\"}"
             .formatted(result);
     return world.metrics().value("handoff_monitor_runs_total" + labels);
   }
 
-  private static double duration(World world) {
+  private static double duration(LoopHarness world) {
     return world
         .metrics()
         .value(

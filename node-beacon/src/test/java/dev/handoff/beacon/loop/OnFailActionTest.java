@@ -31,7 +31,7 @@ class OnFailActionTest {
       value = OnFail.class,
       names = {"STOP", "BLOCK", "STANDBY"})
   void reportsOnFailActionUntilCleanup(OnFail onFail) {
-    World world = World.active(plan(onFail));
+    LoopHarness world = LoopHarness.active(plan(onFail));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));
     assertEquals(new OnFailAction(onFail, 1), world.report("web").aftermath());
@@ -48,7 +48,7 @@ class OnFailActionTest {
       value = OnFail.class,
       names = {"RESTART", "IGNORE"})
   void doesNotReportImmediateActions(OnFail onFail) {
-    World world = World.active(plan(onFail));
+    LoopHarness world = LoopHarness.active(plan(onFail));
     world.service("web").health = BAD;
 
     world.run(Duration.ofSeconds(5));
@@ -58,7 +58,7 @@ class OnFailActionTest {
 
   @Test
   void reportsOnFailActionAfterBeaconRestart() {
-    World world = World.active(plan(OnFail.STANDBY));
+    LoopHarness world = LoopHarness.active(plan(OnFail.STANDBY));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(5));
 

@@ -25,7 +25,7 @@ class OnFailTest {
 
   @Test
   void ignoresAFailureThatIsToBeIgnored() {
-    World world = World.active(withOnFail(OnFail.IGNORE));
+    LoopHarness world = LoopHarness.active(withOnFail(OnFail.IGNORE));
     world.service("web").health = BAD;
 
     world.run(Duration.ofSeconds(12));
@@ -39,7 +39,8 @@ class OnFailTest {
 
   @Test
   void keepsAServiceStoppedThatIsToStayStopped() {
-    World world = World.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STOP))));
+    LoopHarness world =
+        LoopHarness.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STOP))));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(60));
     world.service("web").health = TaskResult.OK;
@@ -55,7 +56,7 @@ class OnFailTest {
 
   @Test
   void keepsAServiceStoppedAcrossARestartOfTheBeacon() {
-    World world = World.active(withOnFail(OnFail.STOP));
+    LoopHarness world = LoopHarness.active(withOnFail(OnFail.STOP));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(10));
     world.service("web").health = TaskResult.OK;
@@ -69,7 +70,8 @@ class OnFailTest {
 
   @Test
   void touchesNothingOfABlockedGroup() {
-    World world = World.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.BLOCK))));
+    LoopHarness world =
+        LoopHarness.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.BLOCK))));
     world.service("web").health = BAD;
     world.run(Duration.ofSeconds(10));
     world.done.clear();
@@ -86,7 +88,7 @@ class OnFailTest {
   @Test
   void recoversABlockedServiceAfterACleanup() {
     Service web = process("web", List.of(), own(OnFail.BLOCK));
-    World world = World.active(Plans.of("1", web));
+    LoopHarness world = LoopHarness.active(Plans.of("1", web));
     world.crash("web");
     world.run(Duration.ofSeconds(3));
     assertEquals("start web", world.steps());
@@ -101,8 +103,8 @@ class OnFailTest {
 
   @Test
   void givesTheGroupUpWhenTheNodeShouldBeOnStandbyAfterAFailure() {
-    World world =
-        World.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STANDBY))));
+    LoopHarness world =
+        LoopHarness.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STANDBY))));
     world.service("web").health = BAD;
 
     world.run(Duration.ofSeconds(10));

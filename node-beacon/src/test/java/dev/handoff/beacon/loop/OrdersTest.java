@@ -24,12 +24,12 @@ class OrdersTest {
 
   private static final Plan PLAN = Plans.of("1", process("web", List.of("web")));
 
-  private final AcceptedOrders standing = new AcceptedOrders(World.BOOT);
+  private final AcceptedOrders standing = new AcceptedOrders(LoopHarness.BOOT);
   private final Outbox out = new Outbox();
 
   @Test
   void takesOrdersOfItsOwnBoot() {
-    assertTrue(standing.accept(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out));
 
     assertTrue(standing.isKnown());
     assertEquals(order(1, Role.ACTIVE), standing.of("front"));
@@ -45,7 +45,7 @@ class OrdersTest {
 
   @Test
   void keepsItsOrdersWhenVoidOnesFollow() {
-    standing.accept(orders(World.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE)), "1", 1, out);
 
     assertTrue(!standing.accept(orders("boot-0", 9, order(7, Role.STANDBY)), "1", 1, out));
 
@@ -54,52 +54,52 @@ class OrdersTest {
 
   @Test
   void ignoresOlderRevisionInReplyToEarlierBeat() {
-    standing.accept(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
 
-    assertTrue(standing.isStaleReply(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 99));
+    assertTrue(standing.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 99));
     assertTrue(standing.isStaleReply(null, 99));
-    assertFalse(standing.isStaleReply(orders(World.BOOT, 2, order(2, Role.STANDBY)), 99));
-    assertFalse(standing.isStaleReply(orders(World.BOOT, 3, order(3, Role.ACTIVE)), 99));
+    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), 99));
+    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 3, order(3, Role.ACTIVE)), 99));
   }
 
   @Test
   void acceptsAnyRevisionInReplyToLaterBeat() {
-    standing.accept(orders(World.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
+    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.STANDBY)), "1", 100, out);
 
-    assertFalse(standing.isStaleReply(orders(World.BOOT, 1, order(3, Role.ACTIVE)), 100));
+    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 1, order(3, Role.ACTIVE)), 100));
     assertFalse(standing.isStaleReply(null, 100));
   }
 
   @Test
   void doesNotReturnToAClusterWhoseOrdersWereOfAHigherRevision() {
-    Orders former = orders(World.BOOT, 9, order(1, Role.ACTIVE));
+    Orders former = orders(LoopHarness.BOOT, 9, order(1, Role.ACTIVE));
     standing.accept(former, "1", 100, out);
-    standing.accept(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 200, out);
+    standing.accept(orders(LoopHarness.BOOT, 5, order(2, Role.STANDBY)), "1", 200, out);
 
     assertTrue(standing.isStaleReply(former, 199));
-    assertFalse(standing.isStaleReply(orders(World.BOOT, 6, order(2, Role.ACTIVE)), 200));
+    assertFalse(standing.isStaleReply(orders(LoopHarness.BOOT, 6, order(2, Role.ACTIVE)), 200));
   }
 
   @Test
   void doesNotReturnToAClusterThatHasForgottenIt() {
-    Orders former = orders(World.BOOT, 9, order(1, Role.ACTIVE));
+    Orders former = orders(LoopHarness.BOOT, 9, order(1, Role.ACTIVE));
     standing.accept(former, "1", 100, out);
     standing.forgotten(200, out);
 
     assertTrue(standing.isStaleReply(former, 199));
-    standing.accept(orders(World.BOOT, 5, order(2, Role.STANDBY)), "1", 300, out);
+    standing.accept(orders(LoopHarness.BOOT, 5, order(2, Role.STANDBY)), "1", 300, out);
     assertTrue(standing.isStaleReply(former, 299));
   }
 
   @Test
   void followsClusterRecreatedWithEarlierClock() {
-    World world = World.active(PLAN);
-    world.orders = new Orders(World.BOOT, 99, "1", List.of(order(5, Role.ACTIVE)));
+    LoopHarness world = LoopHarness.active(PLAN);
+    world.orders = new Orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.ACTIVE)));
     world.run(Duration.ofSeconds(5));
     assertEquals("ACTIVE 5", world.progress());
     world.storeAway = true;
     world.run(Duration.ofMinutes(1));
-    world.orders = new Orders(World.BOOT, 50, "1", List.of(order(6, Role.STANDBY)));
+    world.orders = new Orders(LoopHarness.BOOT, 50, "1", List.of(order(6, Role.STANDBY)));
 
     world.storeAway = false;
     world.run(Duration.ofSeconds(5));
@@ -109,7 +109,7 @@ class OrdersTest {
 
   @Test
   void ignoresAnAnswerThatWasOvertaken() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     List<Long> sent = new ArrayList<>();
     world.onAction =
         action -> {
@@ -120,8 +120,8 @@ class OrdersTest {
     world.storeDelay = Duration.ofMinutes(5); // only the test sends replies
     world.run(Duration.ofSeconds(5));
     assertTrue(sent.size() > 1, sent::toString);
-    Orders newest = new Orders(World.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
-    Orders older = new Orders(World.BOOT, 98, "1", List.of(order(6, Role.STANDBY)));
+    Orders newest = new Orders(LoopHarness.BOOT, 99, "1", List.of(order(5, Role.STANDBY)));
+    Orders older = new Orders(LoopHarness.BOOT, 98, "1", List.of(order(6, Role.STANDBY)));
 
     world.feed(new Event.BeatAcknowledged(sent.get(1), newest));
     world.feed(new Event.BeatAcknowledged(sent.get(0), older));
@@ -133,7 +133,7 @@ class OrdersTest {
 
   @Test
   void staysAsItIsWhenItsClusterIsForgotten() {
-    standing.accept(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
 
     assertTrue(standing.forgotten(2, out));
 
@@ -143,22 +143,22 @@ class OrdersTest {
 
   @Test
   void followsRecreatedClusterFromEpochOne() {
-    standing.accept(orders(World.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 9, order(7, Role.ACTIVE)), "1", 1, out);
     standing.forgotten(2, out);
 
-    assertTrue(standing.accept(orders(World.BOOT, 1, order(1, Role.STANDBY)), "1", 1, out));
+    assertTrue(standing.accept(orders(LoopHarness.BOOT, 1, order(1, Role.STANDBY)), "1", 1, out));
 
     assertEquals(order(1, Role.STANDBY), standing.of("front"));
-    assertTrue(standing.accept(orders(World.BOOT, 2, order(0, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(LoopHarness.BOOT, 2, order(0, Role.ACTIVE)), "1", 1, out));
     assertEquals(order(1, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void takesTheSameRevisionAgain() {
-    standing.accept(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out);
     out.take();
 
-    assertTrue(standing.accept(orders(World.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
+    assertTrue(standing.accept(orders(LoopHarness.BOOT, 2, order(2, Role.ACTIVE)), "1", 1, out));
 
     assertEquals(order(2, Role.ACTIVE), standing.of("front"));
     assertEquals(List.of(), out.take());
@@ -166,9 +166,9 @@ class OrdersTest {
 
   @Test
   void refusesAnOlderEpoch() {
-    standing.accept(orders(World.BOOT, 1, order(5, Role.STANDBY)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.STANDBY)), "1", 1, out);
 
-    standing.accept(orders(World.BOOT, 2, order(4, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 2, order(4, Role.ACTIVE)), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
     assertEquals(
@@ -178,27 +178,27 @@ class OrdersTest {
 
   @Test
   void takesAnotherRoleOfTheSameEpoch() {
-    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
 
-    standing.accept(orders(World.BOOT, 2, order(5, Role.STANDBY)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 2, order(5, Role.STANDBY)), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void isOnStandbyForAGroupThatIsNoLongerNamed() {
-    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "1", 1, out);
 
-    standing.accept(orders(World.BOOT, 2), "1", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 2), "1", 1, out);
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
   }
 
   @Test
   void keepsTheRoleOfAGroupThatIsNoLongerNamedUntilThePlanHasCome() {
-    standing.accept(orders(World.BOOT, 1, order(5, Role.ACTIVE)), "0", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 1, order(5, Role.ACTIVE)), "0", 1, out);
 
-    standing.accept(orders(World.BOOT, 2), "0", 1, out);
+    standing.accept(orders(LoopHarness.BOOT, 2), "0", 1, out);
     assertEquals(order(5, Role.ACTIVE), standing.of("front"));
     standing.holds("1");
 
@@ -207,13 +207,13 @@ class OrdersTest {
 
   @Test
   void doesNotTouchAGroupThatBecomesUnmanaged() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     GroupSpec group = PLAN.groups().getFirst();
     GroupSpec unmanaged =
         new GroupSpec(
             group.name(), group.resources(), group.meta(), group.targetRole(), false, false);
     world.plan = Plans.of("2", Plans.BEAT, Isolation.IGNORE, List.of(unmanaged));
-    world.orders = new Orders(World.BOOT, 99, "2", List.of());
+    world.orders = new Orders(LoopHarness.BOOT, 99, "2", List.of());
     world.done.clear();
 
     world.run(Duration.ofSeconds(10));
@@ -226,7 +226,7 @@ class OrdersTest {
 
   @Test
   void fetchesThePlanThatTheOrdersNameEvenVoidOnes() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = PLAN;
     world.orders = orders("boot-0", 3, order(3, Role.ACTIVE));
 
@@ -239,7 +239,7 @@ class OrdersTest {
 
   @Test
   void stopsWhatRunsAfterARebootAlthoughAnotherBootWasActive() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = PLAN;
     world.service("web").runs = true;
     world.orders = orders("boot-0", 3, order(3, Role.ACTIVE));
@@ -251,8 +251,8 @@ class OrdersTest {
 
   @Test
   void fetchesAPlanAgainThatCouldNotBeFetched() {
-    World world = new World();
-    world.orders = orders(World.BOOT, 1, order(1, Role.ACTIVE));
+    LoopHarness world = new LoopHarness();
+    world.orders = orders(LoopHarness.BOOT, 1, order(1, Role.ACTIVE));
     world.run(Duration.ofSeconds(5));
     assertEquals("", world.lastBeat().planVersion());
     world.plan = PLAN;

@@ -22,7 +22,7 @@ class PartialGroupTest {
 
   @Test
   void startsOnlyWhatTheOrderLeavesIn() {
-    World world = World.standby(THREE);
+    LoopHarness world = LoopHarness.standby(THREE);
 
     world.order(1, Role.ACTIVE, Map.of(), List.of("app", "web"));
     world.run(Duration.ofSeconds(3));
@@ -33,7 +33,7 @@ class PartialGroupTest {
 
   @Test
   void stopsWhatANewerOrderOfTheSameEpochLeavesOut() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.done.clear();
 
     world.order(1, Role.ACTIVE, Map.of(), List.of("app", "web"));
@@ -45,7 +45,7 @@ class PartialGroupTest {
 
   @Test
   void startsAgainWhatTheOrderNoLongerLeavesOut() {
-    World world = World.standby(THREE);
+    LoopHarness world = LoopHarness.standby(THREE);
     world.order(1, Role.ACTIVE, Map.of(), List.of("app", "web"));
     world.run(Duration.ofSeconds(3));
 
@@ -58,7 +58,7 @@ class PartialGroupTest {
 
   @Test
   void runsRestOfFailedGroupOnceFailedServiceIsLeftOut() {
-    World world = World.active(THREE);
+    LoopHarness world = LoopHarness.active(THREE);
     world.crash("web");
     world.run(Duration.ofSeconds(10));
     world.crash("web");

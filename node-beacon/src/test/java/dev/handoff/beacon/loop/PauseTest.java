@@ -27,7 +27,7 @@ class PauseTest {
 
   @Test
   void pauseExtendsStartTimeout() {
-    World world = starting(BARE, Duration.ofMillis(9900 + 20_000));
+    LoopHarness world = starting(BARE, Duration.ofMillis(9900 + 20_000));
 
     world.freeze(Duration.ofSeconds(20));
     world.feed(new Event.Tick());
@@ -38,7 +38,7 @@ class PauseTest {
 
   @Test
   void oneSecondPauseExtendsStartTimeout() {
-    World world = starting(BARE, Duration.ofMillis(9900 + 1500));
+    LoopHarness world = starting(BARE, Duration.ofMillis(9900 + 1500));
     world.run(Duration.ofMillis(2500));
 
     world.freeze(Duration.ofMillis(1500));
@@ -49,7 +49,7 @@ class PauseTest {
 
   @Test
   void pauseExtendsProvingTimeout() {
-    World world = starting(slowlyWatched(), Duration.ofSeconds(1));
+    LoopHarness world = starting(slowlyWatched(), Duration.ofSeconds(1));
     world.service("web").monitorDelay = Duration.ofMillis(8500 + 20_000);
     world.run(Duration.ofSeconds(3));
 
@@ -62,7 +62,8 @@ class PauseTest {
 
   @Test
   void provingRestartsWhenChecksAreReset() {
-    World world = World.standby(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
+    LoopHarness world =
+        LoopHarness.standby(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     world.service("web").startDelay = Duration.ofSeconds(9);
     world.service("web").monitorDelay = Duration.ofMillis(900);
     world.order(1, Role.ACTIVE);
@@ -78,7 +79,7 @@ class PauseTest {
 
   @Test
   void busyMachineDoesNotExtendStartTimeout() {
-    World world = starting(BARE, Duration.ofDays(1));
+    LoopHarness world = starting(BARE, Duration.ofDays(1));
     world.run(Duration.ofSeconds(4));
 
     world.freeze(Duration.ofNanos(world.nextWake() - world.now()).plusMillis(150));
@@ -90,7 +91,7 @@ class PauseTest {
 
   @Test
   void aStartThatEndedMeanwhileIsCheckedBeforeAnythingIsConcluded() {
-    World world = starting(slowlyWatched(), Duration.ofSeconds(3));
+    LoopHarness world = starting(slowlyWatched(), Duration.ofSeconds(3));
     world.run(Duration.ofSeconds(1));
 
     world.freeze(Duration.ofSeconds(20));
@@ -102,7 +103,7 @@ class PauseTest {
 
   @Test
   void pauseAtDeadlineDoesNotFailStart() {
-    World world = starting(BARE, Duration.ofMillis(9900 + 20_000));
+    LoopHarness world = starting(BARE, Duration.ofMillis(9900 + 20_000));
     while (world.nextWake() < startedAt(world) + Duration.ofMillis(9500).toNanos()) {
       world.wake();
     }
@@ -116,7 +117,7 @@ class PauseTest {
 
   @Test
   void hungStartFailsAfterEnoughRunningTime() {
-    World world = starting(BARE, Duration.ofDays(1));
+    LoopHarness world = starting(BARE, Duration.ofDays(1));
     world.run(Duration.ofSeconds(4));
 
     world.freeze(Duration.ofSeconds(20));
@@ -129,7 +130,7 @@ class PauseTest {
 
   @Test
   void aStartThatHangsFailsEvenOnAMachineThatIsLateEveryTime() {
-    World world = starting(BARE, Duration.ofDays(1));
+    LoopHarness world = starting(BARE, Duration.ofDays(1));
 
     for (int i = 0; i < 20; i++) {
       world.freeze(Duration.ofMillis(1500));
@@ -141,7 +142,7 @@ class PauseTest {
 
   @Test
   void retriesStartOnceAfterExternalTimeoutDuringPause() {
-    World world = starting(BARE, Duration.ofSeconds(5));
+    LoopHarness world = starting(BARE, Duration.ofSeconds(5));
     world.service("web").start = new TaskResult.Failed("Job for web.service timed out");
     world.run(Duration.ofSeconds(1));
 
@@ -156,7 +157,7 @@ class PauseTest {
 
   @Test
   void secondStartFailureDuringPauseCounts() {
-    World world = starting(BARE, Duration.ofSeconds(5));
+    LoopHarness world = starting(BARE, Duration.ofSeconds(5));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.run(Duration.ofSeconds(1));
     world.freeze(Duration.ofSeconds(20));
@@ -172,7 +173,7 @@ class PauseTest {
 
   @Test
   void aStartThatFailsByItselfCountsThoughTheMachineWasBusy() {
-    World world = starting(BARE, Duration.ofSeconds(2));
+    LoopHarness world = starting(BARE, Duration.ofSeconds(2));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.run(Duration.ofSeconds(1));
 
@@ -184,7 +185,7 @@ class PauseTest {
 
   @Test
   void pauseDoesNotGetStoppingServiceKilled() {
-    World world = serving();
+    LoopHarness world = serving();
     world.service("web").stopDelay = Duration.ofMillis(1500);
     world.done.clear();
     world.order(2, Role.STANDBY);
@@ -200,7 +201,7 @@ class PauseTest {
 
   @Test
   void pauseDoesNotMarkKilledServiceAsStuck() {
-    World world = serving();
+    LoopHarness world = serving();
     world.service("web").ignoresStop = true;
     world.done.clear();
     world.order(2, Role.STANDBY);
@@ -220,7 +221,7 @@ class PauseTest {
 
   @Test
   void aServiceThatDoesNotStopIsKilledEvenOnAMachineThatIsLateEveryTime() {
-    World world = serving();
+    LoopHarness world = serving();
     world.service("web").ignoresStop = true;
     world.order(2, Role.STANDBY);
     untilA(world, Action.Stop.class);
@@ -235,7 +236,7 @@ class PauseTest {
 
   @Test
   void extendsStopTimeoutOnlyByCertainDelay() {
-    World world = serving();
+    LoopHarness world = serving();
     world.service("web").ignoresStop = true;
     world.order(2, Role.STANDBY);
     untilA(world, Action.Stop.class);
@@ -250,7 +251,7 @@ class PauseTest {
 
   @Test
   void pauseDoesNotTimeOutInspection() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.feed(new Event.PlanArrived(patient(BARE)));
     assertEquals(1, world.actions(Action.Inspect.class).size());
 
@@ -262,7 +263,7 @@ class PauseTest {
 
   @Test
   void queuedResultDoesNotTimeOut() {
-    World world = starting(BARE, Duration.ofDays(1));
+    LoopHarness world = starting(BARE, Duration.ofDays(1));
     long task = world.actions(Action.Start.class).getFirst().task();
     while (world.nextWake() < startedAt(world) + Duration.ofSeconds(10).toNanos()) {
       world.wake();
@@ -276,8 +277,8 @@ class PauseTest {
   }
 
   /** Returns a node that has just begun a start of this duration. */
-  private static World starting(Service service, Duration delay) {
-    World world = World.standby(patient(service));
+  private static LoopHarness starting(Service service, Duration delay) {
+    LoopHarness world = LoopHarness.standby(patient(service));
     world.service("web").startDelay = delay;
     world.order(1, Role.ACTIVE);
     untilA(world, Action.Start.class);
@@ -285,27 +286,27 @@ class PauseTest {
   }
 
   /** Returns a node whose service has run for a while. */
-  private static World serving() {
-    World world = starting(BARE, World.STEP);
+  private static LoopHarness serving() {
+    LoopHarness world = starting(BARE, LoopHarness.STEP);
     world.run(Duration.ofMinutes(1));
     return world;
   }
 
   /** Clears the recorded actions and runs until one of this type is requested. */
-  static void untilA(World world, Class<? extends Action> kind) {
+  static void untilA(LoopHarness world, Class<? extends Action> kind) {
     world.done.clear();
-    long patience = world.now() + Duration.ofMinutes(1).toNanos();
+    long timeout = world.now() + Duration.ofMinutes(1).toNanos();
     while (world.actions(kind).isEmpty()) {
-      assertTrue(world.now() < patience, () -> "no " + kind.getSimpleName());
-      world.run(World.STEP.dividedBy(2));
+      assertTrue(world.now() < timeout, () -> "no " + kind.getSimpleName());
+      world.run(LoopHarness.STEP.dividedBy(2));
     }
   }
 
-  private static long startedAt(World world) {
-    return World.START + world.times(Action.Start.class).getFirst().toNanos();
+  private static long startedAt(LoopHarness world) {
+    return LoopHarness.START + world.times(Action.Start.class).getFirst().toNanos();
   }
 
-  static void assertServes(World world) {
+  static void assertServes(LoopHarness world) {
     assertEquals(0, world.remembered("web").failures());
     world.run(Duration.ofMinutes(1));
     assertEquals("ACTIVE 1", world.progress());

@@ -21,7 +21,7 @@ class PausedBeaconTest {
 
   @Test
   void reportsNoPeerAfterPause() {
-    World world = World.standby(watching(WEB));
+    LoopHarness world = LoopHarness.standby(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofMillis(3500));
 
@@ -35,7 +35,7 @@ class PausedBeaconTest {
 
   @Test
   void withdrawsPeerReportUntilNextRead() {
-    World world = World.standby(watching(WEB));
+    LoopHarness world = LoopHarness.standby(watching(WEB));
     world.peers.add(new PeerBeat("key-b", "boot-b", 1));
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
@@ -50,7 +50,7 @@ class PausedBeaconTest {
 
   @Test
   void ignoresMonitorTimeoutCausedByPause() {
-    World world = World.active(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
     world.service("web").monitorDelay = Duration.ofSeconds(1);
     world.run(Duration.ofSeconds(5));
     while (!(world.done.getLast().action() instanceof Action.RunMonitor)) {
@@ -66,7 +66,7 @@ class PausedBeaconTest {
 
   @Test
   void runsAllMonitorsAfterPause() {
-    World world = World.active(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
     world.run(Duration.ofSeconds(2));
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
@@ -78,7 +78,7 @@ class PausedBeaconTest {
 
   @Test
   void excludesPauseFromStartTimeout() {
-    World world = World.standby(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", 1, WEB));
     world.service("web").startDelay = Duration.ofSeconds(8);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
@@ -92,7 +92,7 @@ class PausedBeaconTest {
 
   @Test
   void beatsImmediatelyAfterPause() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
@@ -104,7 +104,7 @@ class PausedBeaconTest {
 
   @Test
   void restartsNothingExclusiveBeforeOrdersAreConfirmed() {
-    World world = World.active(Plans.of("1", process("web", List.of("web"))));
+    LoopHarness world = LoopHarness.active(Plans.of("1", process("web", List.of("web"))));
     world.run(Duration.ofMillis(2300));
     world.order(2, Role.STANDBY);
     world.freeze(Duration.ofSeconds(30));
@@ -119,7 +119,7 @@ class PausedBeaconTest {
 
   @Test
   void restartsOnceOrdersAreConfirmed() {
-    World world = World.active(Plans.of("1", process("web", List.of("web"))));
+    LoopHarness world = LoopHarness.active(Plans.of("1", process("web", List.of("web"))));
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
@@ -133,7 +133,7 @@ class PausedBeaconTest {
 
   @Test
   void triesBeatBeforeIsolating() {
-    World world = World.active(isolated());
+    LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.done.clear();
@@ -145,7 +145,7 @@ class PausedBeaconTest {
 
   @Test
   void isolatesWhenFirstBeatAfterPauseFails() {
-    World world = World.active(isolated());
+    LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.storeAway = true;
@@ -158,7 +158,7 @@ class PausedBeaconTest {
 
   @Test
   void isolatesWhenFirstBeatAfterPauseTimesOut() {
-    World world = World.active(isolated());
+    LoopHarness world = LoopHarness.active(isolated());
     world.run(Duration.ofMillis(2300));
     world.freeze(Duration.ofSeconds(30));
     world.storeDelay = Duration.ofMinutes(5);
@@ -171,7 +171,7 @@ class PausedBeaconTest {
 
   @Test
   void busyMachineDoesNotCountAsPaused() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
 
     world.freeze(Duration.ofMillis(900));
     world.run(Duration.ofSeconds(1));

@@ -17,7 +17,7 @@ class PausedChecksTest {
 
   @Test
   void retriesCheckThatFailsAfterPause() {
-    World world = checking();
+    LoopHarness world = checking();
 
     world.freeze(Duration.ofMillis(900));
     answer(world, new TaskResult.Failed("no answer within 2000ms"));
@@ -30,7 +30,7 @@ class PausedChecksTest {
 
   @Test
   void aCheckThatFailsOnceMoreCounts() {
-    World world = checking();
+    LoopHarness world = checking();
 
     world.freeze(Duration.ofMillis(900));
     answer(world, new TaskResult.Failed("no answer within 2000ms"));
@@ -42,7 +42,7 @@ class PausedChecksTest {
 
   @Test
   void aLaterCheckThatFailsByItselfCountsAtOnce() {
-    World world = checking();
+    LoopHarness world = checking();
     world.freeze(Duration.ofMillis(900));
     answer(world, TaskResult.OK);
     PauseTest.untilA(world, Action.RunMonitor.class);
@@ -54,7 +54,7 @@ class PausedChecksTest {
 
   @Test
   void passedCheckCountsDespitePause() {
-    World world = checking();
+    LoopHarness world = checking();
 
     world.freeze(Duration.ofMillis(900));
     answer(world, TaskResult.OK);
@@ -64,7 +64,7 @@ class PausedChecksTest {
 
   @Test
   void pauseDoesNotTimeOutCheck() {
-    World world = checking();
+    LoopHarness world = checking();
     world.service("web").monitorDelay = Duration.ofMillis(1900 + 900);
     world.run(Duration.ofMillis(20));
     PauseTest.untilA(world, Action.RunMonitor.class);
@@ -78,14 +78,15 @@ class PausedChecksTest {
   }
 
   /** Returns a node that has just begun to check its running service. */
-  private static World checking() {
-    World world = World.active(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
+  private static LoopHarness checking() {
+    LoopHarness world =
+        LoopHarness.active(Plans.of("1", 3, process("web", List.of("web"), Plans.http())));
     PauseTest.untilA(world, Action.RunMonitor.class);
     return world;
   }
 
   /** The newest check ends. */
-  private static void answer(World world, TaskResult outcome) {
+  private static void answer(LoopHarness world, TaskResult outcome) {
     long task = world.actions(Action.RunMonitor.class).getLast().task();
     world.done.clear();
     world.feed(new Event.Monitored(task, outcome));

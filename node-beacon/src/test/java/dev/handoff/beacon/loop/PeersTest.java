@@ -20,12 +20,12 @@ class PeersTest {
 
   @Test
   void readsThePeersOnceAnInterval() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.done.clear();
 
     for (int i = 0; i < 20; i++) {
-      hear(world, 2 + i);
+      storeBeat(world, 2 + i);
       world.run(Duration.ofSeconds(1));
     }
 
@@ -35,15 +35,15 @@ class PeersTest {
   /** So that a store can be asked for both in one call. */
   @Test
   void readsThePeersWithTheBeatsAgainAfterAnUrgentOne() {
-    World world = World.active(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.active(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofMillis(1300));
     world.crash("httpd");
     world.run(Duration.ofSeconds(10));
     world.done.clear();
 
     for (int i = 0; i < 5; i++) {
-      hear(world, 2 + i);
+      storeBeat(world, 2 + i);
       world.run(Duration.ofSeconds(1));
     }
 
@@ -51,19 +51,19 @@ class PeersTest {
     assertEquals(moments(world, Action.Publish.class), moments(world, Action.ReadPeers.class));
   }
 
-  private static List<Long> moments(World world, Class<? extends Action> type) {
+  private static List<Long> moments(LoopHarness world, Class<? extends Action> type) {
     return world.done.stream()
         .filter(done -> type.isInstance(done.action()))
-        .map(World.Done::at)
+        .map(LoopHarness.Done::at)
         .toList();
   }
 
   @Test
   void doesNotReportHealthyPeer() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     for (int i = 0; i < 20; i++) {
-      hear(world, i);
+      storeBeat(world, i);
       world.run(Duration.ofMillis(3900));
     }
 
@@ -72,10 +72,10 @@ class PeersTest {
 
   @Test
   void reportsUnreachablePeerUrgentlyAfterTimeout() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(2));
-    hear(world, 2);
+    storeBeat(world, 2);
     world.run(Duration.ofSeconds(1));
     world.done.clear();
     long heard = world.now();
@@ -95,8 +95,8 @@ class PeersTest {
 
   @Test
   void newBootCountsAsAlive() {
-    World world = World.standby(PLAN);
-    hear(world, 7);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 7);
     world.run(Duration.ofMillis(3500));
     world.peers.set(0, new PeerBeat("key-b", "boot-c", 7));
 
@@ -107,8 +107,8 @@ class PeersTest {
 
   @Test
   void repeatsTheReportInEachBeatAndUrgentlyOnceATimeout() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(60));
     world.done.clear();
 
@@ -121,12 +121,12 @@ class PeersTest {
 
   @Test
   void takesTheReportBackWhenThePeerIsHeardAgain() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
 
-    hear(world, 2);
+    storeBeat(world, 2);
     world.run(Duration.ofSeconds(3));
 
     assertTrue(world.lastBeat().missed().isEmpty());
@@ -134,7 +134,7 @@ class PeersTest {
 
   @Test
   void doesNotReportPeerWithoutBeats() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
 
     world.run(Duration.ofSeconds(60));
 
@@ -143,8 +143,8 @@ class PeersTest {
 
   @Test
   void reportsNothingWhilePeersAreUnreadable() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(3));
     world.peersAway = true;
 
@@ -155,11 +155,11 @@ class PeersTest {
 
   @Test
   void measuresFromFirstReplyToLastRequest() {
-    World world = World.standby(PLAN);
+    LoopHarness world = LoopHarness.standby(PLAN);
     world.storeDelay = Duration.ofMillis(900);
-    hear(world, 1);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(2));
-    hear(world, 2);
+    storeBeat(world, 2);
 
     world.run(Duration.ofSeconds(8));
 
@@ -175,10 +175,10 @@ class PeersTest {
     watch.advance(5, out);
     assertEquals(1, out.take().size());
 
-    long patience = 5 + Plans.BEAT.interval().toNanos();
-    watch.advance(patience - 1, out);
+    long timeout = 5 + Plans.BEAT.interval().toNanos();
+    watch.advance(timeout - 1, out);
     assertEquals(List.of(), out.take());
-    watch.advance(patience, out);
+    watch.advance(timeout, out);
 
     assertEquals(List.of(new Action.ReadPeers(2, PLAN.watch())), out.take());
   }
@@ -195,8 +195,8 @@ class PeersTest {
 
   @Test
   void forgetsAPeerThatItNoLongerWatches() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(6));
     assertEquals(1, world.lastBeat().missed().size());
     world.plan = watching("2");
@@ -212,8 +212,8 @@ class PeersTest {
 
   @Test
   void beatsFastAfterReportingPeer() {
-    World world = World.standby(PLAN);
-    hear(world, 1);
+    LoopHarness world = LoopHarness.standby(PLAN);
+    storeBeat(world, 1);
     world.run(Duration.ofSeconds(5));
     world.done.clear();
 
@@ -222,11 +222,11 @@ class PeersTest {
     assertEquals(10, world.beats().size());
   }
 
-  private static Beat firstAccusation(World world) {
+  private static Beat firstAccusation(LoopHarness world) {
     return world.beats().stream().filter(b -> !b.missed().isEmpty()).findFirst().orElseThrow();
   }
 
-  private static void hear(World world, long sequence) {
+  private static void storeBeat(LoopHarness world, long sequence) {
     world.peers.clear();
     world.peers.add(new PeerBeat("key-b", "boot-b", sequence));
   }

@@ -19,7 +19,7 @@ class PlanRefusalTest {
 
   private static final String WHY = "the name of a resource cannot be '../x'";
 
-  private final World world = World.active(plan("1"));
+  private final LoopHarness world = LoopHarness.active(plan("1"));
 
   private static Plan plan(String version) {
     return Plans.of(
@@ -63,7 +63,7 @@ class PlanRefusalTest {
     world.onAction =
         action ->
             world.storeDelay =
-                action instanceof Action.FetchPlan ? Duration.ofSeconds(3) : World.STEP;
+                action instanceof Action.FetchPlan ? Duration.ofSeconds(3) : LoopHarness.STEP;
     world.refusal = WHY;
     world.plan = plan("2");
     world.order(1, Role.ACTIVE);
@@ -79,8 +79,8 @@ class PlanRefusalTest {
 
   @Test
   void logsUnreachableStoreOnce() {
-    World fresh = new World();
-    fresh.orders = new Orders(World.BOOT, 1, "1", List.of());
+    LoopHarness fresh = new LoopHarness();
+    fresh.orders = new Orders(LoopHarness.BOOT, 1, "1", List.of());
 
     fresh.run(Duration.ofSeconds(20));
 

@@ -21,7 +21,7 @@ class ProbesTest {
 
   @Test
   void runsOnceAnInterval() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
 
     world.run(Duration.ofSeconds(3));
 
@@ -33,7 +33,7 @@ class ProbesTest {
 
   @Test
   void publishesTheFirstValueAtOnce() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = PLAN;
     world.measurements.put("ping", new Measurement.Value("1000"));
 
@@ -45,7 +45,7 @@ class ProbesTest {
 
   @Test
   void waitsForTheFirstRoundBeforeTheFirstBeat() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = PLAN;
 
     world.feed(new Event.PlanArrived(PLAN));
@@ -59,15 +59,15 @@ class ProbesTest {
 
   @Test
   void publishesANewValueUrgentlyOnceItHasLasted() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));
     long began = world.now();
 
     world.run(Duration.ofSeconds(6));
 
-    Beat told = firstWith(world, "0");
-    assertTrue(told.urgent());
-    Duration after = told.uptime().minus(Duration.ofNanos(began));
+    Beat reported = firstWith(world, "0");
+    assertTrue(reported.urgent());
+    Duration after = reported.uptime().minus(Duration.ofNanos(began));
     assertTrue(
         after.compareTo(Duration.ofSeconds(3)) >= 0 && after.compareTo(Duration.ofSeconds(5)) < 0,
         () -> "dampened for 3 s, told after " + after);
@@ -75,7 +75,7 @@ class ProbesTest {
 
   @Test
   void forgetsAValueThatDidNotLast() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));
     world.run(Duration.ofSeconds(2));
     world.measurements.put("ping", new Measurement.Value("1000"));
@@ -87,7 +87,7 @@ class ProbesTest {
 
   @Test
   void restartsDampeningOnEachNewValue() {
-    World world = world("2000");
+    LoopHarness world = world("2000");
     world.measurements.put("ping", new Measurement.Value("1000"));
     world.run(Duration.ofSeconds(2));
     world.measurements.put("ping", new Measurement.Value("0"));
@@ -100,7 +100,7 @@ class ProbesTest {
 
   @Test
   void holdsTheLastValueWhileTheProbeCannotBeMade() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
     world.run(ProbeSet.MIN_HOLD.minusSeconds(3));
@@ -110,7 +110,7 @@ class ProbesTest {
 
   @Test
   void withdrawsStaleValue() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.put("ping", UNKNOWN);
 
     world.run(ProbeSet.MIN_HOLD.plusSeconds(3));
@@ -120,7 +120,7 @@ class ProbesTest {
 
   @Test
   void timeoutCountsAsUnknown() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.clear();
 
     world.run(Duration.ofSeconds(30));
@@ -131,7 +131,7 @@ class ProbesTest {
 
   @Test
   void pauseDoesNotCountAsTimeout() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     world.measurements.put("ping", new Measurement.Value("0"));
     world.run(Duration.ofSeconds(1));
     world.freeze(Duration.ofSeconds(20));
@@ -144,7 +144,7 @@ class ProbesTest {
 
   @Test
   void redefinedProbeKeepsValueUntilNextResult() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     Plan next = plan(Duration.ofSeconds(9));
     world.measurements.clear();
     world.feed(new Event.PlanArrived(renamed(next, "2")));
@@ -158,7 +158,7 @@ class ProbesTest {
 
   @Test
   void withdrawsTheValueOfAProbeThatThePlanNoLongerNames() {
-    World world = world("1000");
+    LoopHarness world = world("1000");
     Plan without = Plans.probing(timing(Duration.ZERO));
 
     world.feed(new Event.PlanArrived(renamed(without, "2")));
@@ -166,8 +166,8 @@ class ProbesTest {
     assertEquals(Map.of(), world.lastBeat().attributes());
   }
 
-  private static World world(String value) {
-    World world = new World();
+  private static LoopHarness world(String value) {
+    LoopHarness world = new LoopHarness();
     world.plan = PLAN;
     world.measurements.put("ping", new Measurement.Value(value));
     world.feed(new Event.PlanArrived(PLAN));
@@ -200,7 +200,7 @@ class ProbesTest {
     return beat.attributes().getOrDefault("ping", "");
   }
 
-  private static Beat firstWith(World world, String value) {
+  private static Beat firstWith(LoopHarness world, String value) {
     return world.beats().stream()
         .filter(beat -> published(beat).equals(value))
         .findFirst()

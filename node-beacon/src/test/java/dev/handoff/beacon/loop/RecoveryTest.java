@@ -28,7 +28,7 @@ class RecoveryTest {
 
   @Test
   void restartsACrashedServiceAtOnce() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     world.done.clear();
 
     world.crash("web");
@@ -41,7 +41,7 @@ class RecoveryTest {
 
   @Test
   void reportsCrashBeforeRecovery() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     world.done.clear();
 
     world.crash("web");
@@ -53,7 +53,7 @@ class RecoveryTest {
 
   @Test
   void restartsTheLaterMembersWithIt() {
-    World world = World.active(Plans.of("1", DB, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", DB, WEB));
     world.done.clear();
 
     world.crash("db");
@@ -66,7 +66,7 @@ class RecoveryTest {
 
   @Test
   void restartsAServiceWhoseMonitorFails() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.done.clear();
     world.service("web").health = BAD;
 
@@ -79,7 +79,7 @@ class RecoveryTest {
 
   @Test
   void monitorTimeoutCountsAsFailure() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.service("web").monitorDelay = Duration.ofSeconds(60);
 
     world.run(Duration.ofSeconds(8));
@@ -90,7 +90,7 @@ class RecoveryTest {
 
   @Test
   void countsAStartThatTakesTooLongAsFailed() {
-    World world = World.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
     world.service("web").startDelay = Duration.ofSeconds(60);
     world.order(1, Role.ACTIVE);
 
@@ -105,7 +105,7 @@ class RecoveryTest {
 
   @Test
   void countsAServiceThatNeverComesUpAsAFailedStart() {
-    World world = World.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 
@@ -119,7 +119,7 @@ class RecoveryTest {
 
   @Test
   void countsACrashDuringTheStartAsAFailedStart() {
-    World world = World.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(2));
@@ -133,7 +133,7 @@ class RecoveryTest {
 
   @Test
   void countsAServiceAsUpWhoseChecksCannotBeMade() {
-    World world = World.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
     world.service("web").health = new TaskResult.Unknown("no such command");
     world.order(1, Role.ACTIVE);
 
@@ -146,7 +146,7 @@ class RecoveryTest {
 
   @Test
   void neverCountsAnUnknownOutcome() {
-    World world = World.active(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
     world.service("web").health = new TaskResult.Unknown("too many open files");
 
     world.run(Duration.ofMinutes(10));
@@ -160,7 +160,7 @@ class RecoveryTest {
 
   @Test
   void restartsImmediatelyThenBacksOff() {
-    World world = World.active(Plans.of("1", INFINITY, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", INFINITY, BARE));
     world.service("web").startDelay = Duration.ZERO;
     world.service("web").stopDelay = Duration.ZERO;
     long[] waits = new long[8];
@@ -170,7 +170,7 @@ class RecoveryTest {
       long crashed = world.now();
       world.crash("web");
       world.run(Duration.ofSeconds(31));
-      World.Done start =
+      LoopHarness.Done start =
           world.done.stream().filter(d -> d.action() instanceof Action.Start).findFirst().get();
       waits[i] = Duration.ofNanos(start.at() - crashed).toSeconds();
     }
@@ -180,7 +180,7 @@ class RecoveryTest {
 
   @Test
   void restartsAtOnceAgainAfterAMinuteOfHealth() {
-    World world = World.active(Plans.of("1", INFINITY, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", INFINITY, BARE));
     for (int i = 0; i < 5; i++) {
       world.crash("web");
       world.run(Duration.ofSeconds(31));
@@ -196,7 +196,7 @@ class RecoveryTest {
 
   @Test
   void countsAndRestartsWhatRunsEverywhereOnStandbyToo() {
-    World world = World.standby(Plans.of("1", everywhere(BARE)));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", everywhere(BARE)));
 
     world.crash("web");
     world.run(Duration.ofSeconds(2));
@@ -209,7 +209,7 @@ class RecoveryTest {
   @Test
   void countsEachFailingCheckOfAnExternalService() {
     Service external = service("web", new Kind.External(), Plans.http());
-    World world = World.active(Plans.of("1", 3, external));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 3, external));
     world.service("web").health = BAD;
 
     world.run(Duration.ofSeconds(6));
@@ -223,7 +223,7 @@ class RecoveryTest {
   @Test
   void givesAnExternalServiceTimeToComeUp() {
     Service external = service("web", new Kind.External(), Plans.http());
-    World world = World.standby(Plans.of("1", 2, external));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", 2, external));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(9));
@@ -239,7 +239,7 @@ class RecoveryTest {
 
   @Test
   void ignoresTheExitOfAnEarlierProcess() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     long first = world.service("web").instance;
     world.crash("web");
     world.run(Duration.ofSeconds(2));
@@ -254,7 +254,7 @@ class RecoveryTest {
 
   @Test
   void reinspectsServiceThatExitsDuringInspection() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     world.restartBeacon();
     world.feed(new Event.PlanArrived(Plans.of("1", BARE)));
     long inspection = world.actions(Action.Inspect.class).getLast().task();
@@ -269,7 +269,7 @@ class RecoveryTest {
 
   @Test
   void truncatesLongDetail() {
-    World world = World.active(Plans.of("1", 1, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
     world.service("web").health = new TaskResult.Failed("x".repeat(500));
 
     world.run(Duration.ofSeconds(8));

@@ -36,23 +36,23 @@ class RemovedAddressTest {
         Plans.process("web", List.of("web")));
   }
 
-  private static World active() {
-    World world = World.active(plan(group()));
+  private static LoopHarness active() {
+    LoopHarness world = LoopHarness.active(plan(group()));
     world.done.clear();
     return world;
   }
 
-  private static long at(World world, Class<? extends Action> kind) {
+  private static long at(LoopHarness world, Class<? extends Action> kind) {
     return world.done.stream()
         .filter(done -> kind.isInstance(done.action()))
-        .mapToLong(World.Done::at)
+        .mapToLong(LoopHarness.Done::at)
         .findFirst()
         .orElseThrow();
   }
 
   @Test
   void restoresAddressWhileDependentsKeepRunning() {
-    World world = active();
+    LoopHarness world = active();
     long removed = world.now();
 
     world.remove("vip");
@@ -64,7 +64,7 @@ class RemovedAddressTest {
 
   @Test
   void itCountsAsNoFailureAndTheGroupStays() {
-    World world = active();
+    LoopHarness world = active();
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));
@@ -75,7 +75,7 @@ class RemovedAddressTest {
 
   @Test
   void itIsLeasedAgainOnceItIsBack() {
-    World world = active();
+    LoopHarness world = active();
 
     world.remove("vip");
     world.run(Duration.ofMillis(100));
@@ -85,7 +85,7 @@ class RemovedAddressTest {
 
   @Test
   void aProgramThatRemovesItAgainAndAgainIsAFailure() {
-    World world = active();
+    LoopHarness world = active();
 
     for (int i = 0; i <= FailureTracker.MAX_REMOVALS; i++) {
       assertEquals(0, world.remembered("vip").failures());
@@ -99,7 +99,7 @@ class RemovedAddressTest {
 
   @Test
   void failedRestoreCountsAsOneFailure() {
-    World world = active();
+    LoopHarness world = active();
     world.service("vip").start = new TaskResult.Failed("the cloud does not lead it here");
 
     world.remove("vip");
@@ -111,7 +111,7 @@ class RemovedAddressTest {
 
   @Test
   void aRemovalADayIsNeverAFailure() {
-    World world = active();
+    LoopHarness world = active();
 
     for (int i = 0; i < 3 * FailureTracker.MAX_REMOVALS; i++) {
       world.remove("vip");
@@ -124,7 +124,7 @@ class RemovedAddressTest {
   /** The kernel removes it when the lease ends. By then another node may have it. */
   @Test
   void anAddressWhoseLeaseEndedIsNotPutBackBeforeTheControllerIsHeard() {
-    World world = active();
+    LoopHarness world = active();
     world.storeDelay = Duration.ofMillis(300);
     world.freeze(Duration.ofSeconds(10));
 
@@ -138,7 +138,7 @@ class RemovedAddressTest {
 
   @Test
   void anAddressWhoseLeaseEndedStaysAwayWhileTheNodeIsCutOff() {
-    World world = active();
+    LoopHarness world = active();
     world.storeAway = true;
     world.freeze(Duration.ofSeconds(10));
 
@@ -150,7 +150,7 @@ class RemovedAddressTest {
 
   @Test
   void anAddressWhoseLeaseEndedIsGivenUpWhenTheGroupHasMoved() {
-    World world = active();
+    LoopHarness world = active();
     world.freeze(Duration.ofSeconds(10));
     world.order(2, Role.STANDBY);
 
@@ -162,7 +162,7 @@ class RemovedAddressTest {
 
   @Test
   void itIsLeftAloneWhereItsGroupIsNotManaged() {
-    World world = World.active(plan(group().unmanaged()));
+    LoopHarness world = LoopHarness.active(plan(group().unmanaged()));
     world.service("vip").runs = true;
     world.restartBeacon();
     world.run(Duration.ofSeconds(3));

@@ -18,7 +18,7 @@ class ResourceOptionsTest {
 
   @Test
   void givesUpAtTheServicesOwnThreshold() {
-    World world = World.active(Plans.of("1", "web", Plans.threshold(1), DB, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", "web", Plans.threshold(1), DB, WEB));
 
     world.crash("web");
     world.run(Duration.ofSeconds(2));
@@ -28,7 +28,7 @@ class ResourceOptionsTest {
 
   @Test
   void goesOnBelowTheServicesOwnThreshold() {
-    World world = World.active(Plans.of("1", "web", Plans.threshold(9), DB, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", "web", Plans.threshold(9), DB, WEB));
 
     for (int failure = 0; failure < 4; failure++) {
       world.crash("web");
@@ -40,7 +40,7 @@ class ResourceOptionsTest {
 
   @Test
   void neitherStartsNorStopsUnmanagedService() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.service("web").runs = true;
     world.plan = Plans.of("1", "web", Plans::watched, DB, WEB);
     world.order(1, Role.STANDBY);
@@ -55,7 +55,7 @@ class ResourceOptionsTest {
 
   @Test
   void keepsDependenciesOfUnmanagedServiceRunning() {
-    World world = World.active(Plans.of("1", DB, WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", DB, WEB));
     world.done.clear();
     world.plan = Plans.of("2", "web", Plans::watched, DB, WEB);
     world.order(1, Role.ACTIVE);

@@ -24,7 +24,7 @@ class ShutdownSequenceTest {
 
   @Test
   void stopsGroupThenReportsThenExits() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.done.clear();
 
     world.feed(new Event.ShutdownAsked(false));
@@ -41,7 +41,7 @@ class ShutdownSequenceTest {
 
   @Test
   void stopsWhatRunsEverywhereAfterTheLastBeat() {
-    World world = World.active(Plans.of("1", everywhere(DB), WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", everywhere(DB), WEB));
     world.done.clear();
 
     world.feed(new Event.ShutdownAsked(false));
@@ -49,7 +49,7 @@ class ShutdownSequenceTest {
 
     List<String> order =
         world.done.stream()
-            .map(World.Done::action)
+            .map(LoopHarness.Done::action)
             .map(action ->
                 switch (action) {
                   case Action.Stop a -> "stop " + a.service().name();
@@ -64,7 +64,7 @@ class ShutdownSequenceTest {
 
   @Test
   void leavesEverythingRunningWhenOnlyTheBeaconIsReplaced() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.done.clear();
 
     world.feed(new Event.ShutdownAsked(true));
@@ -75,7 +75,7 @@ class ShutdownSequenceTest {
 
   @Test
   void triesTheLastBeatThreeTimes() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.storeAway = true;
     world.done.clear();
 
@@ -88,7 +88,7 @@ class ShutdownSequenceTest {
 
   @Test
   void endsAlthoughTheStoreNeverAnswers() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.storeDelay = Duration.ofMinutes(5);
 
     world.feed(new Event.ShutdownAsked(false));
@@ -99,7 +99,7 @@ class ShutdownSequenceTest {
 
   @Test
   void earlierReplyDoesNotAcknowledgeLastBeat() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.storeDelay = Duration.ofMillis(1500);
     world.run(Duration.ofSeconds(3));
     world.feed(new Event.ShutdownAsked(false));
@@ -114,7 +114,7 @@ class ShutdownSequenceTest {
 
   @Test
   void endsAlthoughAServiceDoesNotStop() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.service("web").immortal = true;
 
     world.feed(new Event.ShutdownAsked(false));
@@ -126,7 +126,7 @@ class ShutdownSequenceTest {
 
   @Test
   void startsNothingAnyMore() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.service("web").stopDelay = Duration.ofSeconds(2);
     world.done.clear();
     world.feed(new Event.ShutdownAsked(false));
@@ -139,7 +139,7 @@ class ShutdownSequenceTest {
 
   @Test
   void beatsOrdinarilyWhileItsServicesStop() {
-    World world = World.active(PLAN);
+    LoopHarness world = LoopHarness.active(PLAN);
     world.service("web").stopDelay = Duration.ofMillis(2900);
     world.run(Duration.ofSeconds(1));
     world.done.clear();

@@ -30,7 +30,7 @@ class StartDelayTest {
 
   @Test
   void theFirstCheckWaitsAfterTheStart() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     long started = startEnded(world);
 
     world.run(Duration.ofSeconds(15));
@@ -41,7 +41,7 @@ class StartDelayTest {
 
   @Test
   void theServiceCountsAsUpMeanwhile() {
-    World world = World.standby(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 
@@ -53,7 +53,7 @@ class StartDelayTest {
 
   @Test
   void firstCheckFailureCountsAsMonitorFailure() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.service("web").health = BAD;
     world.done.clear();
 
@@ -65,7 +65,8 @@ class StartDelayTest {
 
   @Test
   void otherMonitorsDoNotWait() {
-    World world = World.active(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
+    LoopHarness world =
+        LoopHarness.active(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
     long started = startEnded(world);
 
     world.run(Duration.ofSeconds(8));
@@ -76,7 +77,8 @@ class StartDelayTest {
 
   @Test
   void monitorActsNormallyIfDelayEndsBeforeServiceIsUp() {
-    World world = World.standby(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
+    LoopHarness world =
+        LoopHarness.standby(Plans.of("1", process("web", List.of("web"), DELAYED, PROMPT)));
     world.service("web").health = BAD;
     world.order(1, Role.ACTIVE);
 
@@ -91,7 +93,7 @@ class StartDelayTest {
 
   @Test
   void waitsAgainAfterARestart() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.run(Duration.ofSeconds(10));
     world.done.clear();
 
@@ -103,7 +105,7 @@ class StartDelayTest {
 
   @Test
   void waitsAfterAServiceWasFoundRunning() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     world.run(Duration.ofSeconds(10));
     world.done.clear();
     world.restartBeacon();
@@ -113,15 +115,15 @@ class StartDelayTest {
     long found =
         world.done.stream()
             .filter(d -> d.action() instanceof Action.Inspect)
-            .mapToLong(World.Done::at)
+            .mapToLong(LoopHarness.Done::at)
             .findFirst()
             .orElseThrow();
-    assertEquals(List.of(7000L), runsAfter(world, found + World.STEP.toNanos(), DELAYED));
+    assertEquals(List.of(7000L), runsAfter(world, found + LoopHarness.STEP.toNanos(), DELAYED));
   }
 
   @Test
   void pauseDoesNotShortenDelay() {
-    World world = World.active(Plans.of("1", WEB));
+    LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
     long started = startEnded(world);
 
     world.freeze(Duration.ofSeconds(2));
@@ -131,16 +133,16 @@ class StartDelayTest {
   }
 
   /** A simulated start takes one step. */
-  private static long startEnded(World world) {
+  private static long startEnded(LoopHarness world) {
     return world.done.stream()
             .filter(d -> d.action() instanceof Action.Start)
-            .mapToLong(World.Done::at)
+            .mapToLong(LoopHarness.Done::at)
             .findFirst()
             .orElseThrow()
-        + World.STEP.toNanos();
+        + LoopHarness.STEP.toNanos();
   }
 
-  private static List<Long> runsAfter(World world, long from, Monitor monitor) {
+  private static List<Long> runsAfter(LoopHarness world, long from, Monitor monitor) {
     return world.done.stream()
         .filter(d -> d.action() instanceof Action.RunMonitor run && run.monitor().equals(monitor))
         .map(d -> Duration.ofNanos(d.at() - from).toMillis())

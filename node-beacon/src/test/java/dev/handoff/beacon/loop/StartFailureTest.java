@@ -18,7 +18,7 @@ class StartFailureTest {
 
   @Test
   void triesAFailedStartAgainUntilTheThresholdWhereThatIsNotFatal() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
@@ -32,7 +32,7 @@ class StartFailureTest {
 
   @Test
   void servesWhenASecondStartSucceedsWhereTheFirstFailureIsNotFatal() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
@@ -51,7 +51,7 @@ class StartFailureTest {
 
   @Test
   void metricsCountFailedStartsThatAreNotFatal() {
-    World world = new World();
+    LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);

@@ -25,7 +25,7 @@ class ThresholdTest {
 
   @Test
   void givesUpWhenTheThresholdIsReached() {
-    World world = World.active(Plans.of("1", 2, DB, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 2, DB, BARE));
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     assertEquals("ACTIVE 1", world.progress());
@@ -42,7 +42,7 @@ class ThresholdTest {
 
   @Test
   void startsAgainWhenTheFailuresAreForgiven() {
-    World world = World.active(Plans.of("1", 1, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, BARE));
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     world.done.clear();
@@ -57,7 +57,7 @@ class ThresholdTest {
 
   @Test
   void staysGivenUpWhenTooLittleIsForgiven() {
-    World world = World.active(Plans.of("1", 2, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 2, BARE));
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     world.crash("web");
@@ -74,7 +74,7 @@ class ThresholdTest {
 
   @Test
   void neverLeavesWithThresholdZero() {
-    World world = World.active(Plans.of("1", 0, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 0, BARE));
 
     for (int i = 0; i < 20; i++) {
       world.crash("web");
@@ -87,7 +87,7 @@ class ThresholdTest {
 
   @Test
   void neverLeavesForCrashesWithThresholdInfinity() {
-    World world = World.active(Plans.of("1", INFINITY, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", INFINITY, BARE));
 
     for (int i = 0; i < 20; i++) {
       world.crash("web");
@@ -99,7 +99,7 @@ class ThresholdTest {
 
   @Test
   void leavesForAFailedStartWithThresholdInfinity() {
-    World world = World.standby(Plans.of("1", INFINITY, DB, WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", INFINITY, DB, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
 
@@ -114,7 +114,7 @@ class ThresholdTest {
 
   @Test
   void triesAFailedStartAgainAndAgainWithThresholdZero() {
-    World world = World.standby(Plans.of("1", 0, WEB));
+    LoopHarness world = LoopHarness.standby(Plans.of("1", 0, WEB));
     world.service("web").start = new TaskResult.Failed("no such file");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(20));
@@ -127,7 +127,7 @@ class ThresholdTest {
 
   @Test
   void reportsAnActiveGroupAsFailedWhoseEverywhereServiceReachesTheThreshold() {
-    World world = World.active(Plans.of("1", 1, everywhere(BARE)));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 1, everywhere(BARE)));
 
     world.crash("web");
     world.run(Duration.ofSeconds(1));
@@ -138,14 +138,14 @@ class ThresholdTest {
 
   @Test
   void savesFailuresBeforeReportingThem() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     world.done.clear();
 
     world.crash("web");
 
     List<String> kinds =
         world.done.stream()
-            .map(World.Done::action)
+            .map(LoopHarness.Done::action)
             .filter(a -> a instanceof Action.Remember || a instanceof Action.Publish)
             .map(a -> a.getClass().getSimpleName())
             .toList();
@@ -155,7 +155,7 @@ class ThresholdTest {
 
   @Test
   void goesOnCountingAfterARestartOfTheBeacon() {
-    World world = World.active(Plans.of("1", 2, BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", 2, BARE));
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     world.restartBeacon();
@@ -170,7 +170,7 @@ class ThresholdTest {
 
   @Test
   void forgetsNoFailureOfAServiceThatLeavesThePlan() {
-    World world = World.active(Plans.of("1", BARE));
+    LoopHarness world = LoopHarness.active(Plans.of("1", BARE));
     world.crash("web");
     world.run(Duration.ofSeconds(1));
     world.plan = Plans.of("2", DB);

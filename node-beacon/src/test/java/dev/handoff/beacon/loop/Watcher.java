@@ -16,11 +16,11 @@ import java.util.Set;
 /** Checks a node's invariants on every event and action. */
 final class Watcher {
 
-  private final World world;
+  private final LoopHarness world;
   private final Isolation isolation;
   private final List<Service> services;
   private final List<String> names;
-  private final Map<String, Long> told = new HashMap<>();
+  private final Map<String, Long> reported = new HashMap<>();
   private final Map<Long, Long> sent = new HashMap<>();
 
   /** Starts and stops that have neither ended nor been killed, by service. */
@@ -33,7 +33,7 @@ final class Watcher {
   private long sequence;
   private long heard = Long.MIN_VALUE / 2;
 
-  Watcher(World world, Plan plan) {
+  Watcher(LoopHarness world, Plan plan) {
     this.world = world;
     this.isolation = plan.isolation();
     this.services = plan.groups().getFirst().services();
@@ -106,9 +106,9 @@ final class Watcher {
     sequence = beat.sequence();
     sent.put(sequence, world.now());
     for (ResourceReport report : beat.resources()) {
-      long before = told.getOrDefault(report.resource(), 0L);
+      long before = reported.getOrDefault(report.resource(), 0L);
       check(report.failures() >= before, report + " after " + before);
-      told.put(report.resource(), report.failures());
+      reported.put(report.resource(), report.failures());
       long kept = disk.getOrDefault(report.resource(), FailureRecord.NONE).failures();
       check(report.failures() <= kept, report + " is told before it is remembered");
     }

@@ -28,15 +28,15 @@ class WentDownTest {
         new Monitor(new Check.Own(), interval, timeout, onFail, delay));
   }
 
-  private static World active(Service service) {
-    World world = World.active(Plans.of("1", service));
+  private static LoopHarness active(Service service) {
+    LoopHarness world = LoopHarness.active(Plans.of("1", service));
     world.done.clear();
     return world;
   }
 
   @Test
   void runsMonitorImmediately() {
-    World world = active(UNIT);
+    LoopHarness world = active(UNIT);
 
     down(world);
     world.run(Duration.ofMillis(100));
@@ -47,7 +47,7 @@ class WentDownTest {
 
   @Test
   void passingMonitorOverridesReport() {
-    World world = active(UNIT);
+    LoopHarness world = active(UNIT);
 
     world.feed(new Event.WentDown(world.service("web").instance));
     world.run(Duration.ofSeconds(1));
@@ -59,7 +59,7 @@ class WentDownTest {
 
   @Test
   void itsMonitorDecidesWhatFollows() {
-    World world = active(unit(OnFail.IGNORE, null));
+    LoopHarness world = active(unit(OnFail.IGNORE, null));
 
     down(world);
     world.run(Duration.ofSeconds(1));
@@ -69,12 +69,12 @@ class WentDownTest {
 
   @Test
   void repeatsCheckInFlight() {
-    World world = active(UNIT);
+    LoopHarness world = active(UNIT);
     world.service("web").monitorDelay = Duration.ofMillis(500);
     world.run(Duration.ofSeconds(28));
     assertEquals(1, world.actions(Action.RunMonitor.class).size());
     assertEquals("", world.steps());
-    world.service("web").monitorDelay = World.STEP;
+    world.service("web").monitorDelay = LoopHarness.STEP;
     long asked = world.actions(Action.RunMonitor.class).getLast().task();
 
     world.feed(new Event.WentDown(world.service("web").instance));
@@ -87,7 +87,7 @@ class WentDownTest {
 
   @Test
   void ignoresEarlierInstance() {
-    World world = active(UNIT);
+    LoopHarness world = active(UNIT);
     long former = world.service("web").instance;
     down(world);
     world.run(Duration.ofSeconds(1));
@@ -101,7 +101,7 @@ class WentDownTest {
 
   @Test
   void aMonitorThatStillWaitsGoesOnWaiting() {
-    World world = active(unit(OnFail.RESTART, Duration.ofSeconds(10)));
+    LoopHarness world = active(unit(OnFail.RESTART, Duration.ofSeconds(10)));
 
     down(world);
     world.run(Duration.ofSeconds(1));
@@ -109,7 +109,7 @@ class WentDownTest {
     assertEquals(0, world.actions(Action.RunMonitor.class).size());
   }
 
-  private static void down(World world) {
+  private static void down(LoopHarness world) {
     world.service("web").runs = false;
     world.feed(new Event.WentDown(world.service("web").instance));
   }

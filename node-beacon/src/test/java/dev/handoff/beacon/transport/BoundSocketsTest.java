@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.SelfSigned;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Address;
 import java.net.InetAddress;
@@ -91,7 +91,7 @@ class BoundSocketsTest {
       URI url = URI.create("https://localhost:" + server.getAddress().getPort() + "/");
       BoundSockets bound = new BoundSockets("lo", context.getSocketFactory());
 
-      Answer answer = HttpCall.send("GET", url, Map.of(), "", Duration.ofSeconds(20), bound);
+      Response answer = HttpCall.send("GET", url, Map.of(), "", Duration.ofSeconds(20), bound);
 
       assertEquals(200, answer.status());
       assertEquals("well", answer.body());

@@ -109,11 +109,11 @@ class HttpTransportTest {
 
   @Test
   void failsWithAWrongToken() {
-    HttpTransport stranger = new HttpTransport(URI.create(cloud.url()), "wrong", "web/a");
+    HttpTransport foreign = new HttpTransport(URI.create(cloud.url()), "wrong", "web/a");
 
     assertEquals(
         new Reply.Failed(cloud.url() + "/beats answered 403: no token of a node"),
-        stranger.publish(Beats.beat(1, false)));
+        foreign.publish(Beats.beat(1, false)));
   }
 
   @Test

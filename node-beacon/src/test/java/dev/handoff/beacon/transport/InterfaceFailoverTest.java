@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class InterfaceFailoverTest {
 
-  private static final Answer ANSWER = new Answer(200, "{}");
+  private static final Response ANSWER = new Response(200, "{}");
 
   private final Set<String> broken = new HashSet<>();
   private final List<String> tried = new ArrayList<>();
@@ -75,7 +75,7 @@ class InterfaceFailoverTest {
     assertEquals(2, failure.getSuppressed().length);
   }
 
-  private Answer send() throws IOException {
+  private Response send() throws IOException {
     return paths.send(path -> {
       tried.add(path);
       if (broken.contains(path)) {

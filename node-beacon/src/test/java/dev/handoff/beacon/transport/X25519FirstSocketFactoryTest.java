@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.handoff.beacon.SelfSigned;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -136,11 +136,11 @@ class X25519FirstSocketFactoryTest {
     server.start();
   }
 
-  private Answer call() throws IOException {
+  private Response call() throws IOException {
     return sockets.send(() -> call(sockets));
   }
 
-  private Answer call(SSLSocketFactory by) throws IOException {
+  private Response call(SSLSocketFactory by) throws IOException {
     URI url = URI.create("https://localhost:" + server.getAddress().getPort() + "/");
     return HttpCall.send(
         "GET", url, Map.of("Connection", List.of("close")), "", Duration.ofSeconds(20), by);

@@ -2,7 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -74,8 +74,8 @@ public final class DryRuns {
         .map(association ->
             dryRun(new Trial(DryRunCall.DISASSOCIATE_ADDRESS, eip.displayName(), association)))
         .map(tried ->
-            tried.ruling() == Ruling.REFUSED
-                ? new Permission(tried.call(), tried.on(), Ruling.RELEASE_REFUSED, tried.detail())
+            tried.ruling() == Decision.REFUSED
+                ? new Permission(tried.call(), tried.on(), Decision.RELEASE_REFUSED, tried.detail())
                 : tried)
         .findFirst();
   }
@@ -86,7 +86,7 @@ public final class DryRuns {
     return Stream.of("Assign" + kind, "Unassign" + kind)
         .map(call ->
             new Permission(
-                call, ip.displayName(), Ruling.NOT_TRIED, "EC2 has no dry run for this call"));
+                call, ip.displayName(), Decision.NOT_TRIED, "EC2 has no dry run for this call"));
   }
 
   private static void add(List<Trial> trials, ClusterSpec spec, Address address) {
@@ -163,20 +163,20 @@ public final class DryRuns {
     Reply reply = query.call(action, with(trial.parameters, "DryRun", "true"));
     return switch (reply) {
       case Reply.Failure failure when failure.code().equals("DryRunOperation") ->
-          new Permission(action, trial.on, Ruling.PERMITTED, "");
+          new Permission(action, trial.on, Decision.PERMITTED, "");
       case Reply.Failure failure ->
           new Permission(
               action,
               trial.on,
-              failure.code().equals("UnauthorizedOperation") ? Ruling.REFUSED : Ruling.UNCLEAR,
+              failure.code().equals("UnauthorizedOperation") ? Decision.REFUSED : Decision.UNCLEAR,
               failure.describe(action));
       case Reply.Silence silence ->
-          new Permission(action, trial.on, Ruling.UNCLEAR, silence.detail());
+          new Permission(action, trial.on, Decision.UNCLEAR, silence.detail());
       case Reply.Success _ ->
           new Permission(
               action,
               trial.on,
-              Ruling.UNCLEAR,
+              Decision.UNCLEAR,
               action + ": this server ignores DryRun, and may have carried out the call");
     };
   }

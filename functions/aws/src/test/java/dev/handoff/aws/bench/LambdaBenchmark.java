@@ -90,10 +90,10 @@ class LambdaBenchmark {
       }
     };
 
-    private final String words;
+    private final String text;
 
-    StartMode(String words) {
-      this.words = words;
+    StartMode(String text) {
+      this.text = text;
     }
 
     abstract LocalFunction start() throws IOException;
@@ -114,7 +114,7 @@ class LambdaBenchmark {
         resident = resident(function.pid());
       }
     }
-    System.out.println(birth.words);
+    System.out.println(birth.text);
     print("  to the first answer, one 2-node cluster", cold);
     print("  processor time of the same, which depends less on a busy machine", processor);
     System.out.printf("  resident memory: %s%n", resident);

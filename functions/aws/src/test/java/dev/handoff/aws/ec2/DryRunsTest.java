@@ -10,7 +10,7 @@ import dev.handoff.aws.local.FaultyFront.Call;
 import dev.handoff.aws.local.FaultyFront.Fault;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -103,7 +103,7 @@ class DryRunsTest {
     assertEquals(
         Set.copyOf(CALLS),
         permissions.stream()
-            .filter(p -> p.ruling() == Ruling.PERMITTED)
+            .filter(p -> p.ruling() == Decision.PERMITTED)
             .map(Permission::call)
             .collect(Collectors.toSet()));
     for (String call : CALLS) {
@@ -130,7 +130,7 @@ class DryRunsTest {
     assertEquals(
         Set.copyOf(WITHOUT_DRY_RUN),
         permissions.stream()
-            .filter(p -> p.ruling() == Ruling.NOT_TRIED)
+            .filter(p -> p.ruling() == Decision.NOT_TRIED)
             .map(Permission::call)
             .collect(Collectors.toSet()));
     for (DryRunCall call : DryRunCall.values()) {
@@ -152,7 +152,7 @@ class DryRunsTest {
     front.always("ReplaceRoute", Fault.FORBID);
 
     List<Permission> refused =
-        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Ruling.REFUSED).toList();
+        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Decision.REFUSED).toList();
 
     assertEquals(
         List.of("192.168.1.1/32 in rtb-1", "192.168.1.1/32 in rtb-2"),
@@ -165,7 +165,7 @@ class DryRunsTest {
     front.always("AssociateAddress", Fault.THROTTLE);
 
     List<Permission> unclear =
-        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Ruling.UNCLEAR).toList();
+        dryRuns.of(everything()).stream().filter(p -> p.ruling() == Decision.UNCLEAR).toList();
 
     assertEquals(2, unclear.size());
     assertTrue(unclear.getFirst().detail().contains("RequestLimitExceeded"));

@@ -77,7 +77,7 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   }
 
   @Override
-  protected void leadElsewhere(Address address) {
-    world().leadElsewhere(address);
+  protected void pointElsewhere(Address address) {
+    world().pointElsewhere(address);
   }
 }

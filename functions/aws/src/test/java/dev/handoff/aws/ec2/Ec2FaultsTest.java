@@ -110,7 +110,7 @@ class Ec2FaultsTest {
     Moved.Unknown unknown = assertInstanceOf(Moved.Unknown.class, move(world.eip()));
 
     assertTrue(unknown.detail().contains("no answer within"), unknown.detail());
-    assertEquals(world.stranger, world.interfaceOfElasticIp());
+    assertEquals(world.foreign, world.interfaceOfElasticIp());
   }
 
   @Test
@@ -333,7 +333,7 @@ class Ec2FaultsTest {
   }
 
   private void elsewhere() {
-    world.leadElsewhere(world.eip());
+    world.pointElsewhere(world.eip());
   }
 
   private Moved move(Address address) {

@@ -23,7 +23,7 @@ public final class Ec2Fixture implements AutoCloseable {
 
   public final String allocation;
   public final List<String> tables;
-  public final String stranger;
+  public final String foreign;
   public final ClusterSpec spec;
 
   private final Ec2Query ec2;
@@ -41,7 +41,7 @@ public final class Ec2Fixture implements AutoCloseable {
             .text("subnet", "subnetId");
     allocation = call("AllocateAddress", Map.of("Domain", "vpc")).text("allocationId");
     tables = List.of(table(vpc), table(vpc));
-    stranger = networkInterface();
+    foreign = networkInterface();
     spec =
         Samples.spec("web", List.of(node("n1"), node("n2")), List.of(eip(), route(), privateIp()));
   }
@@ -112,7 +112,7 @@ public final class Ec2Fixture implements AutoCloseable {
   }
 
   /** Points an address to the foreign interface, or to one created with it. */
-  void leadElsewhere(Address address) {
+  void pointElsewhere(Address address) {
     switch (address) {
       case Address.ElasticIp eip ->
           call(
@@ -121,7 +121,7 @@ public final class Ec2Fixture implements AutoCloseable {
                   "AllocationId",
                   eip.allocation(),
                   "NetworkInterfaceId",
-                  stranger,
+                  foreign,
                   "AllowReassociation",
                   "true"));
       case Address.Route route ->
@@ -133,7 +133,7 @@ public final class Ec2Fixture implements AutoCloseable {
                       Map.of(
                           "RouteTableId", table,
                           "DestinationCidrBlock", route.destination(),
-                          "NetworkInterfaceId", stranger)));
+                          "NetworkInterfaceId", foreign)));
       case Address.PrivateIp ip -> tag(strangerWith(ip));
       case Address.PublicIp other -> throw new IllegalArgumentException("not on AWS: " + other);
     }

@@ -8,7 +8,7 @@ import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import java.net.URI;
@@ -50,7 +50,7 @@ class ReleaseDryRunTest {
   void dryRunDoesNotReleaseAddress() {
     atNode();
 
-    assertEquals(List.of(Ruling.PERMITTED), rulings());
+    assertEquals(List.of(Decision.PERMITTED), results());
 
     String body = front.calls("DisassociateAddress").getFirst().body();
     assertTrue(body.contains("DryRun=true"), body);
@@ -63,14 +63,14 @@ class ReleaseDryRunTest {
     atNode();
     front.always("DisassociateAddress", FaultyFront.Fault.FORBID);
 
-    assertEquals(List.of(Ruling.RELEASE_REFUSED), rulings());
+    assertEquals(List.of(Decision.RELEASE_REFUSED), results());
   }
 
   @Test
   void anAddressOutsideOfTheClusterIsNotTried() {
-    world.leadElsewhere(world.eip());
+    world.pointElsewhere(world.eip());
 
-    assertEquals(List.of(), rulings());
+    assertEquals(List.of(), results());
     assertEquals(List.of(), front.calls("DisassociateAddress"));
   }
 
@@ -79,7 +79,7 @@ class ReleaseDryRunTest {
         .move(world.spec, List.of(world.eip()), Samples.node(world.spec, "n1"), () -> true);
   }
 
-  private List<Ruling> rulings() {
+  private List<Decision> results() {
     ClusterSpec spec = Samples.spec("web", world.spec.nodes(), List.of(world.eip()));
     return new DryRuns(query)
         .of(spec).stream()

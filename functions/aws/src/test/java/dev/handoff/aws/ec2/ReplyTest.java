@@ -62,7 +62,7 @@ class ReplyTest {
 
   @Test
   void theEncodedPartOfARefusalIsLeftOut() {
-    String words =
+    String text =
         failure(
                 403,
                 "UnauthorizedOperation",
@@ -70,8 +70,8 @@ class ReplyTest {
                     + "x".repeat(2_000))
             .describe("ReplaceRoute");
 
-    assertTrue(words.contains("You are not authorized."), words);
-    assertFalse(words.contains("xxx"), words);
+    assertTrue(text.contains("You are not authorized."), text);
+    assertFalse(text.contains("xxx"), text);
   }
 
   private static Reply.Failure failure(int status, String code, String message) {

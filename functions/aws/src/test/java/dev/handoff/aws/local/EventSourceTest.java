@@ -92,7 +92,7 @@ class EventSourceTest {
     assertEquals(List.of(), List.copyOf(answers));
   }
 
-  private EventSource source(RetryPolicy patience, boolean open) {
+  private EventSource source(RetryPolicy timeout, boolean open) {
     return new EventSource(
         event -> {
           handedOver.add(numbers(event));
@@ -101,7 +101,7 @@ class EventSourceTest {
           }
           return answers.removeFirst();
         },
-        patience,
+        timeout,
         message -> open && queue.add(message));
   }
 

@@ -8,7 +8,7 @@ import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
-import dev.handoff.simulation.chaos.Scenes;
+import dev.handoff.simulation.chaos.ScenarioGenerator;
 import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
@@ -108,8 +108,8 @@ public final class ChaosCommand extends BaseCommand {
 
   private LongStream selectedSeeds() {
     return LongStream.range(first, first + seeds)
-        .filter(seed -> !calm || !Scenes.isDense(seed))
-        .filter(seed -> !dense || Scenes.isDense(seed));
+        .filter(seed -> !calm || !ScenarioGenerator.isDense(seed))
+        .filter(seed -> !dense || ScenarioGenerator.isDense(seed));
   }
 
   private boolean onResult(Result result, ProgressReporter progress) {

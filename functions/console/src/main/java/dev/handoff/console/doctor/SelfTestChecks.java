@@ -4,7 +4,7 @@ import dev.handoff.console.installation.InvocationResult;
 import dev.handoff.controller.Operator.Reply;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import java.util.ArrayList;
@@ -131,17 +131,17 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
           Check.ok(
               PERMISSIONS,
               "%s: %s permits the function all %d calls that could be tried"
-                  .formatted(cluster, cloud, with(Ruling.PERMITTED, permissions).size())));
+                  .formatted(cluster, cloud, with(Decision.PERMITTED, permissions).size())));
     }
-    List<Permission> notTried = with(Ruling.NOT_TRIED, permissions);
+    List<Permission> notTried = with(Decision.NOT_TRIED, permissions);
     if (!notTried.isEmpty()) {
       checks.add(notTried(cluster, notTried));
     }
     return checks;
   }
 
-  private static List<Permission> with(Ruling ruling, List<Permission> permissions) {
-    return permissions.stream().filter(permission -> permission.ruling() == ruling).toList();
+  private static List<Permission> with(Decision result, List<Permission> permissions) {
+    return permissions.stream().filter(permission -> permission.ruling() == result).toList();
   }
 
   /** Returns one line for all calls that only a real move can test. */

@@ -4,12 +4,12 @@ import com.google.gson.JsonObject;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.text.Kebab;
-import dev.handoff.simulation.replay.Balance;
 import dev.handoff.simulation.replay.Comparison;
 import dev.handoff.simulation.replay.Comparison.Row;
 import dev.handoff.simulation.replay.Comparison.Side;
 import dev.handoff.simulation.replay.Occurrence;
-import dev.handoff.simulation.replay.Past;
+import dev.handoff.simulation.replay.RecordedHistory;
+import dev.handoff.simulation.replay.ReplayTotals;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +23,8 @@ public final class ComparisonLines {
    *
    * @param onlyChanged whether to omit rows where both specs behave the same
    */
-  public static List<JsonObject> of(Past past, Comparison comparison, boolean onlyChanged) {
+  public static List<JsonObject> of(
+      RecordedHistory past, Comparison comparison, boolean onlyChanged) {
     List<JsonObject> lines = new ArrayList<>();
     comparison.rows().stream()
         .filter(row -> !onlyChanged || row.differs() || !row.isReproduced())
@@ -58,12 +59,12 @@ public final class ComparisonLines {
     return JsonBuilder.of("outcomes", outcomes).withOptional("refused", side.refusal());
   }
 
-  private static JsonObject result(Past past, Comparison comparison) {
+  private static JsonObject result(RecordedHistory past, Comparison comparison) {
     JsonBuilder line = JsonLine.of("result", past.to()).with("ok", true);
     line.with("rows", comparison.rows().size());
     line.with("differ", comparison.rows().stream().filter(Row::differs).count());
     line.with("recorded", balance(comparison.recorded()));
-    Balance control = comparison.control();
+    ReplayTotals control = comparison.control();
     if (control != null) {
       line.with("reproduced", comparison.rows().stream().filter(Row::isReproduced).count());
       line.with("control", balance(control));
@@ -71,7 +72,7 @@ public final class ComparisonLines {
     return line.with("replayed", balance(comparison.changed())).build();
   }
 
-  private static JsonBuilder balance(Balance balance) {
+  private static JsonBuilder balance(ReplayTotals balance) {
     JsonBuilder groups = new JsonBuilder();
     balance.unserved().forEach((group, time) -> groups.with(group, time.toMillis()));
     return JsonBuilder.of("moves", balance.moves())

@@ -5,10 +5,10 @@ import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.LineWrapper;
 import dev.handoff.cli.text.RelativeTime;
 import dev.handoff.cli.text.Table;
-import dev.handoff.simulation.replay.Balance;
 import dev.handoff.simulation.replay.Comparison;
 import dev.handoff.simulation.replay.Comparison.Row;
-import dev.handoff.simulation.replay.Past;
+import dev.handoff.simulation.replay.RecordedHistory;
+import dev.handoff.simulation.replay.ReplayTotals;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param onlyChanged whether to omit rows where both specs behave the same
  */
 public record ComparisonText(
-    Past past, Comparison comparison, String then, String now, boolean onlyChanged) {
+    RecordedHistory past, Comparison comparison, String then, String now, boolean onlyChanged) {
 
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
@@ -96,7 +96,7 @@ public record ComparisonText(
   }
 
   private List<String> sums(int columns, AnsiColors colors) {
-    Balance control = comparison.control();
+    ReplayTotals control = comparison.control();
     boolean checked = control != null;
     Table table =
         checked
@@ -108,7 +108,7 @@ public record ComparisonText(
     return table.lines(columns, colors);
   }
 
-  private void sum(Table table, String name, Function<Balance, String> figure) {
+  private void sum(Table table, String name, Function<ReplayTotals, String> figure) {
     List<String> cells = new ArrayList<>(List.of(name));
     Stream.of(comparison.recorded(), comparison.control(), comparison.changed())
         .flatMap(Stream::ofNullable)
@@ -117,7 +117,7 @@ public record ComparisonText(
     table.row(SAME, cells.toArray(String[]::new));
   }
 
-  private static String unserved(Balance balance) {
+  private static String unserved(ReplayTotals balance) {
     return balance.down().isEmpty()
         ? DurationFormat.describe(balance.allUnserved())
         : "%s (%s at the end)"

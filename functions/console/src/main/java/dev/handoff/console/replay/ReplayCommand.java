@@ -8,7 +8,7 @@ import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.Variables;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.replay.Comparison;
-import dev.handoff.simulation.replay.Past;
+import dev.handoff.simulation.replay.RecordedHistory;
 import dev.handoff.simulation.replay.Silence;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -89,7 +89,7 @@ public final class ReplayCommand extends BaseCommand {
     Specs specs = new Specs(JournalFile.read(journal), new Variables(variables));
     ClusterSpec changed = specs.read(spec);
     ClusterSpec recorded = recordedSpec == null ? null : specs.read(recordedSpec);
-    Past past = Past.of(specs.journal().entries(), silence);
+    RecordedHistory past = RecordedHistory.of(specs.journal().entries(), silence);
     ProgressReporter progress = new ProgressReporter(err(), System::nanoTime);
     Comparison comparison =
         Comparison.of(

@@ -37,7 +37,7 @@ public final class Browser implements AutoCloseable {
   private static final List<String> NAMES =
       List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
   private static final Pattern LISTENING = Pattern.compile("DevTools listening on (ws://\\S+)");
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
   private final Process process;
   private final Path profile;
@@ -97,7 +97,7 @@ public final class Browser implements AutoCloseable {
   private static String url(Process process) throws IOException {
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-    StringBuilder said = new StringBuilder();
+    StringBuilder output = new StringBuilder();
     String line = lines.readLine();
     while (line != null) {
       Matcher found = LISTENING.matcher(line);
@@ -105,10 +105,10 @@ public final class Browser implements AutoCloseable {
         Thread.ofVirtual().start(() -> drain(lines)); // A full pipe would block the browser.
         return found.group(1);
       }
-      said.append(line).append('\n');
+      output.append(line).append('\n');
       line = lines.readLine();
     }
-    throw new IOException("the browser did not start:\n" + said);
+    throw new IOException("the browser did not start:\n" + output);
   }
 
   private static void drain(BufferedReader lines) {
@@ -157,7 +157,7 @@ public final class Browser implements AutoCloseable {
       socket.sendText(message.toString(), true).join();
     }
     try {
-      JsonObject reply = answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      JsonObject reply = answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (reply.has("error")) {
         throw new AssertionError(method + ": " + reply.get("error"));
       }
@@ -196,7 +196,7 @@ public final class Browser implements AutoCloseable {
     process.destroy();
     children.forEach(ProcessHandle::destroy);
     try {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly().waitFor();
       }
     } catch (InterruptedException e) {

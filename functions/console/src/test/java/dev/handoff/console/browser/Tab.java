@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A browser tab that records its errors and requests. */
 public final class Tab {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private static final Map<String, Integer> KEYS =
       Map.of("Tab", 9, "Enter", 13, "Escape", 27, "ArrowRight", 39, "ArrowLeft", 37);
@@ -42,17 +42,17 @@ public final class Tab {
     if (!message.has("sessionId") || !message.get("sessionId").getAsString().equals(session)) {
       return;
     }
-    JsonObject said = message.getAsJsonObject("params");
+    JsonObject output = message.getAsJsonObject("params");
     switch (message.get("method").getAsString()) {
-      case "Runtime.exceptionThrown" -> errors.add(said.toString());
+      case "Runtime.exceptionThrown" -> errors.add(output.toString());
       case "Runtime.consoleAPICalled" -> {
-        if (List.of("error", "warning").contains(said.get("type").getAsString())) {
-          errors.add(said.toString());
+        if (List.of("error", "warning").contains(output.get("type").getAsString())) {
+          errors.add(output.toString());
         }
       }
-      case "Log.entryAdded" -> errors.add(said.getAsJsonObject("entry").toString());
+      case "Log.entryAdded" -> errors.add(output.getAsJsonObject("entry").toString());
       case "Network.requestWillBeSent" ->
-          requestedUrls.add(URI.create(said.getAsJsonObject("request").get("url").getAsString()));
+          requestedUrls.add(URI.create(output.getAsJsonObject("request").get("url").getAsString()));
       default -> {}
     }
   }
@@ -115,7 +115,7 @@ public final class Tab {
 
   /** Waits until a script returns true. */
   public void await(String script) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!evaluate("Boolean(" + script + ")").getAsBoolean()) {
       assertTrue(
           System.nanoTime() < end,

@@ -73,9 +73,9 @@ final class BeatChecksTest {
         .orElseThrow(() -> new AssertionError("nothing of " + area + " in " + checks));
   }
 
-  private static void says(Outcome outcome, String words, Check check) {
+  private static void prints(Outcome outcome, String text, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
-    assertTrue(check.found().contains(words), check::toString);
+    assertTrue(check.found().contains(text), check::toString);
     assertEquals(outcome == Outcome.OK, check.fix() == null, "what is not well can be mended");
   }
 
@@ -83,9 +83,9 @@ final class BeatChecksTest {
   void advancingSequencePasses() {
     List<Check> checks = healthy();
 
-    says(Outcome.OK, "web: n1 beats", of("beats", checks));
-    says(Outcome.OK, "has the current plan", of("plans", checks));
-    says(Outcome.OK, "last wrote", of("schedule", checks));
+    prints(Outcome.OK, "web: n1 beats", of("beats", checks));
+    prints(Outcome.OK, "has the current plan", of("plans", checks));
+    prints(Outcome.OK, "last wrote", of("schedule", checks));
     assertTrue(checks.stream().noneMatch(check -> check.area().equals("clocks")));
   }
 
@@ -96,7 +96,7 @@ final class BeatChecksTest {
     NodeReading same = new NodeReading.Heard(heard.beat().sentBy("2.0"), ORDERS);
     NodeReading before = heard(1, "plan-1", ORDERS);
 
-    says(
+    prints(
         Outcome.WARN,
         "web: n1: its beacon is version 1.9, and this command line 2.0",
         of("versions", checks(before, old)));
@@ -107,61 +107,61 @@ final class BeatChecksTest {
   void unchangedSequenceFails() {
     NodeReading same = heard(7, "plan-1", ORDERS);
 
-    says(Outcome.FAIL, "not sent a beat in 3 s", of("beats", checks(same, same)));
+    prints(Outcome.FAIL, "not sent a beat in 3 s", of("beats", checks(same, same)));
   }
 
   @Test
   void firstBeatBetweenReadingsPasses() {
     List<Check> checks = checks(new NodeReading.NotHeard(), heard(1, "plan-1", ORDERS));
 
-    says(Outcome.OK, "web: n1 beats", of("beats", checks));
+    prints(Outcome.OK, "web: n1 beats", of("beats", checks));
   }
 
   @Test
   void nodeWithoutBeatsNeedsABeacon() {
     NodeReading none = new NodeReading.NotHeard();
 
-    says(Outcome.FAIL, "never sent a beat", of("beats", checks(none, none)));
+    prints(Outcome.FAIL, "never sent a beat", of("beats", checks(none, none)));
   }
 
   @Test
   void cleanShutdownIsNotAFailure() {
     NodeReading left = heard(7, "plan-1", ORDERS, true);
 
-    says(Outcome.WARN, "has shut down", of("beats", checks(left, left)));
+    prints(Outcome.WARN, "has shut down", of("beats", checks(left, left)));
   }
 
   @Test
   void reportsMalformedBeat() {
-    NodeReading nonsense = new NodeReading.Malformed("{}", "it speaks for n7", null);
+    NodeReading malformed = new NodeReading.Malformed("{}", "it speaks for n7", null);
 
-    says(Outcome.FAIL, "it speaks for n7", of("beats", checks(nonsense, nonsense)));
+    prints(Outcome.FAIL, "it speaks for n7", of("beats", checks(malformed, malformed)));
   }
 
   @Test
   void reportsClockAhead() {
     server = SENT.minusSeconds(12);
 
-    says(Outcome.WARN, "its clock is about 12 s ahead", of("clocks", healthy()));
+    prints(Outcome.WARN, "its clock is about 12 s ahead", of("clocks", healthy()));
   }
 
   @Test
   void reportsClockBehind() {
     server = SENT.plusSeconds(60);
 
-    says(Outcome.WARN, "its clock is about 60 s behind", of("clocks", healthy()));
+    prints(Outcome.WARN, "its clock is about 60 s behind", of("clocks", healthy()));
   }
 
   @Test
   void stalePlanReportsBothVersions() {
     List<Check> checks = checks(heard(1, "plan-0", ORDERS), heard(2, "plan-0", ORDERS));
 
-    says(Outcome.WARN, "holds the plan 'plan-0', and should hold 'plan-1'", of("plans", checks));
+    prints(Outcome.WARN, "holds the plan 'plan-0', and should hold 'plan-1'", of("plans", checks));
   }
 
   @Test
   void aNodeWithoutOrdersWaitsForTheFunction() {
-    says(
+    prints(
         Outcome.WARN, "no orders yet", of("plans", checks(heard(1, "", null), heard(2, "", null))));
   }
 
@@ -169,7 +169,7 @@ final class BeatChecksTest {
   void unrecordedBeatsMeanBrokenSchedule() {
     committed = SENT.minusSeconds(600);
 
-    says(Outcome.FAIL, "although beats arrive", of("schedule", healthy()));
+    prints(Outcome.FAIL, "although beats arrive", of("schedule", healthy()));
   }
 
   @Test
@@ -177,7 +177,7 @@ final class BeatChecksTest {
     committed = SENT.minusSeconds(600);
     NodeReading same = heard(7, "plan-1", ORDERS);
 
-    says(Outcome.WARN, "no beats arrive", of("schedule", checks(same, same)));
+    prints(Outcome.WARN, "no beats arrive", of("schedule", checks(same, same)));
   }
 
   @Test
@@ -187,20 +187,20 @@ final class BeatChecksTest {
     List<Check> checks = linked(LinkSpec.DEFAULT, State.UP, true);
 
     assertTrue(checks.stream().allMatch(check -> check.outcome() == Outcome.OK), checks::toString);
-    says(Outcome.OK, "between n1 and n2 is up", of("link", checks));
+    prints(Outcome.OK, "between n1 and n2 is up", of("link", checks));
   }
 
   @Test
   void closedPortIsNamed() {
     Check check = of("link", linked(LinkSpec.DEFAULT, State.DOWN, true));
 
-    says(Outcome.WARN, "is down", check);
+    prints(Outcome.WARN, "is down", check);
     assertTrue(String.valueOf(check.fix()).contains("UDP port 7447"), check::toString);
   }
 
   @Test
   void beaconThatDoesNotListenIsNotBlamedOnAFirewall() {
-    says(
+    prints(
         Outcome.WARN,
         "n1 does not listen",
         of("link", linked(LinkSpec.DEFAULT, State.DOWN, false)));
@@ -208,7 +208,7 @@ final class BeatChecksTest {
 
   @Test
   void nodeWithoutTheStoreIsReportedByItsPeer() {
-    says(
+    prints(
         Outcome.FAIL,
         "n2 is alive, but",
         of("link", linked(LinkSpec.DEFAULT, State.FAILSAFE, true).reversed()));
@@ -216,7 +216,7 @@ final class BeatChecksTest {
 
   @Test
   void linkThatIsOffIsSuggestedWithoutAWarning() {
-    says(Outcome.OK, "the peer link is off", of("link", linked(null, State.DOWN, false)));
+    prints(Outcome.OK, "the peer link is off", of("link", linked(null, State.DOWN, false)));
   }
 
   private List<Check> linked(@Nullable LinkSpec link, State state, boolean listens) {

@@ -30,9 +30,9 @@ final class InstallationChecksTest {
   private static final TableDescription.Builder TABLE =
       TableDescription.builder().tableName("prod-nodes").tableStatus(TableStatus.ACTIVE);
 
-  private static void says(Outcome outcome, String words, Check check) {
+  private static void prints(Outcome outcome, String text, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
-    assertTrue((check.found() + " " + check.fix()).contains(words), check::toString);
+    assertTrue((check.found() + " " + check.fix()).contains(text), check::toString);
   }
 
   private static GetFunctionConfigurationResponse function(
@@ -56,8 +56,8 @@ final class InstallationChecksTest {
 
   @Test
   void theNodesTableNeedsAStreamOfNewImages() {
-    says(Outcome.FAIL, "has no stream", TableChecks.nodes(TABLE.copy().build()));
-    says(
+    prints(Outcome.FAIL, "has no stream", TableChecks.nodes(TABLE.copy().build()));
+    prints(
         Outcome.FAIL,
         "shows KEYS_ONLY",
         TableChecks.nodes(
@@ -66,7 +66,7 @@ final class InstallationChecksTest {
                 .streamSpecification(
                     s -> s.streamEnabled(true).streamViewType(StreamViewType.KEYS_ONLY))
                 .build()));
-    says(
+    prints(
         Outcome.OK,
         "stream is on",
         TableChecks.nodes(
@@ -82,8 +82,8 @@ final class InstallationChecksTest {
     GlobalSecondaryIndexDescription index =
         GlobalSecondaryIndexDescription.builder().indexName("clusters").build();
 
-    says(Outcome.FAIL, "no index 'clusters'", TableChecks.clusters(TABLE.copy().build()));
-    says(
+    prints(Outcome.FAIL, "no index 'clusters'", TableChecks.clusters(TABLE.copy().build()));
+    prints(
         Outcome.OK,
         "exists",
         TableChecks.clusters(TABLE.copy().globalSecondaryIndexes(List.of(index)).build()));
@@ -93,26 +93,26 @@ final class InstallationChecksTest {
   void tableBeingCreatedFails() {
     TableDescription creating = TABLE.copy().tableStatus(TableStatus.CREATING).build();
 
-    says(Outcome.FAIL, "is CREATING", TableChecks.nodes(creating));
-    says(Outcome.FAIL, "is CREATING", TableChecks.clusters(creating));
+    prints(Outcome.FAIL, "is CREATING", TableChecks.nodes(creating));
+    prints(Outcome.FAIL, "is CREATING", TableChecks.clusters(creating));
   }
 
   @Test
   void theFunctionWorksOnTheSameTables() {
 
-    says(
+    prints(
         Outcome.OK,
         "is there",
         FunctionChecks.configuration(PROD, function(150, "prod", "123456789012")));
-    says(
+    prints(
         Outcome.FAIL,
         "on the tables of test, not of prod",
         FunctionChecks.configuration(PROD, function(150, "test", "123456789012")));
-    says(
+    prints(
         Outcome.FAIL,
         "nodes in account 999999999999",
         FunctionChecks.configuration(PROD, function(150, "prod", "999999999999")));
-    says(
+    prints(
         Outcome.WARN,
         "timeout is 3 s",
         FunctionChecks.configuration(PROD, function(3, "prod", "123456789012")));
@@ -120,7 +120,7 @@ final class InstallationChecksTest {
 
   @Test
   void reportsWhyFunctionIsInactive() {
-    says(
+    prints(
         Outcome.FAIL,
         "it is Failed: no such key",
         FunctionChecks.configuration(
@@ -133,16 +133,16 @@ final class InstallationChecksTest {
 
   @Test
   void urgentBeatsNeedAnEventSource() {
-    says(
+    prints(
         Outcome.OK,
         "reach the function",
         FunctionChecks.sources(PROD, source("prod-nodes", "Enabled")));
-    says(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, List.of()));
-    says(
+    prints(Outcome.FAIL, "trigger nothing", FunctionChecks.sources(PROD, List.of()));
+    prints(
         Outcome.FAIL,
         "trigger nothing",
         FunctionChecks.sources(PROD, source("test-nodes", "Enabled")));
-    says(
+    prints(
         Outcome.FAIL,
         "update-event-source-mapping --enabled --uuid u-1",
         FunctionChecks.sources(PROD, source("prod-nodes", "Disabled")));
@@ -150,17 +150,17 @@ final class InstallationChecksTest {
 
   @Test
   void topicNeedsConfirmedSubscription() {
-    says(
+    prints(
         Outcome.OK,
         "2 confirmed",
         TopicChecks.subscriptions(
             "topic", Map.of("SubscriptionsConfirmed", "2", "SubscriptionsPending", "1")));
-    says(
+    prints(
         Outcome.FAIL,
         "nobody has confirmed",
         TopicChecks.subscriptions(
             "topic", Map.of("SubscriptionsConfirmed", "0", "SubscriptionsPending", "1")));
-    says(
+    prints(
         Outcome.FAIL,
         "no subscription",
         TopicChecks.subscriptions(
@@ -169,9 +169,9 @@ final class InstallationChecksTest {
 
   @Test
   void thisMachinesClockIsComparedWithTheServers() {
-    says(Outcome.OK, "agrees", ServerClock.check(Duration.ofMillis(-900)));
-    says(Outcome.WARN, "61 s ahead", ServerClock.check(Duration.ofSeconds(61)));
-    says(Outcome.WARN, "61 s behind", ServerClock.check(Duration.ofSeconds(-61)));
-    says(Outcome.WARN, "no date", ServerClock.check(null));
+    prints(Outcome.OK, "agrees", ServerClock.check(Duration.ofMillis(-900)));
+    prints(Outcome.WARN, "61 s ahead", ServerClock.check(Duration.ofSeconds(61)));
+    prints(Outcome.WARN, "61 s behind", ServerClock.check(Duration.ofSeconds(-61)));
+    prints(Outcome.WARN, "no date", ServerClock.check(null));
   }
 }

@@ -11,7 +11,7 @@ import dev.handoff.controller.Operator.Reply;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
@@ -53,7 +53,7 @@ final class OciDoctorTest {
   private final String n1 = vcn.vnic(subnet, "10.0.0.11");
   private final String n2 = vcn.vnic(subnet, "10.0.0.12");
   private final List<Check> checks = new ArrayList<>();
-  private String answer = permitted(Ruling.PERMITTED);
+  private String answer = permitted(Decision.PERMITTED);
   private String function;
 
   @BeforeEach
@@ -74,8 +74,8 @@ final class OciDoctorTest {
     oci.close();
   }
 
-  private static String permitted(Ruling ruling) {
-    Permission permission = new Permission("UpdatePrivateIp", ADDRESS + " and n1", ruling, "why");
+  private static String permitted(Decision result) {
+    Permission permission = new Permission("UpdatePrivateIp", ADDRESS + " and n1", result, "why");
     return Json.write(new DoctorReport("", Map.of("web", List.of(permission)), Map.of()));
   }
 
@@ -83,18 +83,18 @@ final class OciDoctorTest {
   void reportsPassingChecks() throws Exception {
     examine(spec("alerts: {topic: " + TOPIC + "}"), TOPIC);
 
-    says(Outcome.OK, "credentials", "you are " + ann.ocid());
-    says(Outcome.OK, "permissions", "Oracle Cloud permits the function all 1 calls");
-    says(Outcome.OK, "network", "web: its addresses can be moved to every node");
-    says(Outcome.OK, "topic", "web: its alerts go to " + TOPIC);
+    prints(Outcome.OK, "credentials", "you are " + ann.ocid());
+    prints(Outcome.OK, "permissions", "Oracle Cloud permits the function all 1 calls");
+    prints(Outcome.OK, "network", "web: its addresses can be moved to every node");
+    prints(Outcome.OK, "topic", "web: its alerts go to " + TOPIC);
   }
 
   @Test
   void nodesThatHaveSentNothingFail() throws Exception {
     examine(spec(""), TOPIC);
 
-    says(Outcome.FAIL, "beats", "web: n1 ");
-    says(Outcome.FAIL, "beats", "web: n2 ");
+    prints(Outcome.FAIL, "beats", "web: n1 ");
+    prints(Outcome.FAIL, "beats", "web: n2 ");
   }
 
   @Test
@@ -105,48 +105,48 @@ final class OciDoctorTest {
 
     examine(spec("").replace("type: private-ip, address: " + ADDRESS, route), TOPIC);
 
-    says(Outcome.FAIL, "network", "web: " + n2 + " of n2 drops routed traffic");
-    says(Outcome.FAIL, "network", "--skip-source-dest-check true");
+    prints(Outcome.FAIL, "network", "web: " + n2 + " of n2 drops routed traffic");
+    prints(Outcome.FAIL, "network", "--skip-source-dest-check true");
   }
 
   @Test
   void anAddressThatIsNotThereYetIsAWarning() throws Exception {
     examine(spec("").replace(ADDRESS, "10.0.0.201"), TOPIC);
 
-    says(Outcome.WARN, "network", "web: 10.0.0.201 does not exist yet");
-    says(Outcome.WARN, "network", "check that the address is correct");
+    prints(Outcome.WARN, "network", "web: 10.0.0.201 does not exist yet");
+    prints(Outcome.WARN, "network", "check that the address is correct");
   }
 
   @Test
   void missingTopicWarnsAndSuggestsInstallationTopic() throws Exception {
     examine(spec(""), TOPIC);
 
-    says(Outcome.WARN, "topic", "web: failovers send no alerts");
-    says(Outcome.WARN, "topic", "alerts: {topic: " + TOPIC + "} in its spec");
+    prints(Outcome.WARN, "topic", "web: failovers send no alerts");
+    prints(Outcome.WARN, "topic", "alerts: {topic: " + TOPIC + "} in its spec");
   }
 
   @Test
   void suggestsNoTopicIfInstallationHasNone() throws Exception {
     examine(spec(""), "");
 
-    says(Outcome.WARN, "topic", "alerts: {topic: OCID} in its spec");
+    prints(Outcome.WARN, "topic", "alerts: {topic: OCID} in its spec");
   }
 
   @Test
   void differentTopicWarns() throws Exception {
     examine(spec("alerts: {topic: ocid1.onstopic.oc1..other}"), TOPIC);
 
-    says(Outcome.WARN, "topic", "web: its alerts go to ocid1.onstopic.oc1..other");
-    says(Outcome.WARN, "topic", "may the function publish there? Else alerts: {topic: " + TOPIC);
+    prints(Outcome.WARN, "topic", "web: its alerts go to ocid1.onstopic.oc1..other");
+    prints(Outcome.WARN, "topic", "may the function publish there? Else alerts: {topic: " + TOPIC);
   }
 
   @Test
   void aTopicWhereTheInstallationHasNoneIsAWarning() throws Exception {
     examine(spec("alerts: {topic: ocid1.onstopic.oc1..other}"), "");
 
-    says(Outcome.WARN, "topic", "which is not the installation's");
-    says(Outcome.WARN, "topic", "may the function publish there?");
-    assertFalse(told(Outcome.WARN, "topic").contains("Else"), "there is no other to name");
+    prints(Outcome.WARN, "topic", "which is not the installation's");
+    prints(Outcome.WARN, "topic", "may the function publish there?");
+    assertFalse(reported(Outcome.WARN, "topic").contains("Else"), "there is no other to name");
   }
 
   @Test
@@ -155,27 +155,29 @@ final class OciDoctorTest {
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.FAIL, "permissions", "this function accepts only beats");
-    says(Outcome.FAIL, "permissions", "regenerate the deployment file");
+    prints(Outcome.FAIL, "permissions", "this function accepts only beats");
+    prints(Outcome.FAIL, "permissions", "regenerate the deployment file");
   }
 
   @Test
   void deniedPermissionFailsWithFix() throws Exception {
-    answer = permitted(Ruling.REFUSED);
+    answer = permitted(Decision.REFUSED);
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.FAIL, "permissions", "web: UpdatePrivateIp on " + ADDRESS + " and n1 is refused");
-    says(Outcome.FAIL, "permissions", "compare the function's policy with infra/policies/oci: why");
+    prints(
+        Outcome.FAIL, "permissions", "web: UpdatePrivateIp on " + ADDRESS + " and n1 is refused");
+    prints(
+        Outcome.FAIL, "permissions", "compare the function's policy with infra/policies/oci: why");
   }
 
   @Test
   void untestedPermissionWarns() throws Exception {
-    answer = permitted(Ruling.UNCLEAR);
+    answer = permitted(Decision.UNCLEAR);
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.WARN, "permissions", "could not be tried: why");
+    prints(Outcome.WARN, "permissions", "could not be tried: why");
   }
 
   @Test
@@ -184,7 +186,7 @@ final class OciDoctorTest {
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.WARN, "permissions", "the function's permissions were not checked");
+    prints(Outcome.WARN, "permissions", "the function's permissions were not checked");
   }
 
   @Test
@@ -196,8 +198,8 @@ final class OciDoctorTest {
 
     examine(spec(""), TOPIC);
 
-    says(Outcome.FAIL, "permissions", "the function failed");
-    says(Outcome.FAIL, "permissions", "read its log of application " + NAME);
+    prints(Outcome.FAIL, "permissions", "the function failed");
+    prints(Outcome.FAIL, "permissions", "read its log of application " + NAME);
   }
 
   @Test
@@ -206,7 +208,7 @@ final class OciDoctorTest {
 
     doctor(TOPIC);
 
-    says(Outcome.FAIL, "clusters", "viewer, as in infra/policies/oci");
+    prints(Outcome.FAIL, "clusters", "viewer, as in infra/policies/oci");
     assertTrue(checks.stream().noneMatch(check -> check.area().equals("network")));
   }
 
@@ -261,14 +263,14 @@ final class OciDoctorTest {
         .formatted(n1, n2, ADDRESS, alerts);
   }
 
-  private String told(Outcome outcome, String area) {
+  private String reported(Outcome outcome, String area) {
     return checks.stream()
         .filter(check -> check.outcome() == outcome && check.area().equals(area))
         .map(check -> check.found() + "\n" + check.fix())
         .collect(Collectors.joining("\n"));
   }
 
-  private void says(Outcome outcome, String area, String words) {
-    assertTrue(told(outcome, area).contains(words), () -> words + " is not in:\n" + checks);
+  private void prints(Outcome outcome, String area, String words) {
+    assertTrue(reported(outcome, area).contains(words), () -> words + " is not in:\n" + checks);
   }
 }

@@ -173,16 +173,16 @@ class DrillTest {
     ClusterClientException failure =
         assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
-    String said = String.valueOf(failure.getMessage());
-    assertTrue(said.startsWith("web did not start on b: httpd died"), said);
-    assertTrue(said.contains("'handoff cleanup web b' lets it try again"), said);
+    String output = String.valueOf(failure.getMessage());
+    assertTrue(output.startsWith("web did not start on b: httpd died"), output);
+    assertTrue(output.contains("'handoff cleanup web b' lets it try again"), output);
     assertTrue(failure.isRefused(), "it did not come about: exit code 1");
     assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");
   }
 
   @Test
   void ignoresStartFailureOfEarlierMove() throws Exception {
-    cluster.tell(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
+    cluster.emit(new ClusterEvent.StartFailed("web", "b", cluster.epoch, "httpd died"));
     Exercise exercise = drill.check("web", null);
     cluster.obeys = false;
 
@@ -220,10 +220,10 @@ class DrillTest {
         String from = owner;
         owner = to == null ? owner : to;
         if (!starts) {
-          tell(new ClusterEvent.StartFailed(group, owner, ++epoch, "httpd died"));
+          emit(new ClusterEvent.StartFailed(group, owner, ++epoch, "httpd died"));
           owner = from;
         }
-        tell(
+        emit(
             new ClusterEvent.OwnerChanged(
                 group,
                 from,
@@ -238,8 +238,8 @@ class DrillTest {
       return "done";
     }
 
-    void tell(ClusterEvent happening) {
-      journal.add(new JournalEntry("shop", journal.size() + 1, SampleViews.NOON, happening));
+    void emit(ClusterEvent event) {
+      journal.add(new JournalEntry("shop", journal.size() + 1, SampleViews.NOON, event));
     }
 
     @Override

@@ -59,13 +59,13 @@ final class ExamplesTest {
   @MethodSource("names")
   void passesAndMatchesGoldenFile(String name)
       throws InterruptedException, ExecutionException, IOException {
-    Play play = Objects.requireNonNull(PLAYS.get(name)).get();
+    Play advance = Objects.requireNonNull(PLAYS.get(name)).get();
 
-    if (!play.cameTrue()) {
-      fail(play.failure());
+    if (!advance.cameTrue()) {
+      fail(advance.failure());
     }
-    assertEquals(List.of(), play.processesLeft());
-    GOLDEN.check(scenario(name).resolveSibling("status.txt"), play.transcript());
+    assertEquals(List.of(), advance.processesLeft());
+    GOLDEN.check(scenario(name).resolveSibling("status.txt"), advance.transcript());
   }
 
   private static Path scenario(String name) {

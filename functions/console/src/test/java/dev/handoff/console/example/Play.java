@@ -29,9 +29,9 @@ import java.util.concurrent.locks.LockSupport;
 record Play(
     Scenario scenario, long labPid, int exitCode, List<JsonObject> events, String troubles) {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
   private static final Duration BURIAL = Duration.ofSeconds(10);
-  private static final Duration PACE = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   Play {
     events = List.copyOf(events);
@@ -58,7 +58,7 @@ record Play(
             .redirectOutput(out.toFile())
             .redirectError(err.toFile())
             .start();
-    if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroy();
       process.waitFor();
     }
@@ -107,7 +107,7 @@ record Play(
     long end = System.nanoTime() + BURIAL.toNanos();
     List<String> left = started();
     while (!left.isEmpty() && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(PACE.toNanos());
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       left = started();
     }
     return left;

@@ -10,7 +10,7 @@ import dev.handoff.events.testing.Golden;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.simulation.replay.Comparison;
-import dev.handoff.simulation.replay.Past;
+import dev.handoff.simulation.replay.RecordedHistory;
 import dev.handoff.simulation.replay.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ final class ComparisonTextTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/handoff/console/replay");
   private static final Golden GOLDEN =
       Golden.ofProperty("handoff.golden", ComparisonTextTest.class);
-  private static final Past PAST = Past.of(Week.entries(), Silence.AUTO);
+  private static final RecordedHistory PAST = RecordedHistory.of(Week.entries(), Silence.AUTO);
 
   private static ClusterSpec spec(String old, String other) {
     String text = Week.SPEC.replace(old, other);

@@ -44,31 +44,31 @@ final class Week {
   /** Returns two kills, a cleanup, a move back, a short disconnect and an overnight power loss. */
   static List<JournalEntry> entries() {
     Week week = new Week();
-    week.tell("PT0S", ClusterEvent.SpecApplied.creation(null));
-    week.tell("PT4S", new ClusterEvent.NodeReturned("node-a"));
-    week.tell("PT5S", new ClusterEvent.NodeReturned("node-b"));
+    week.emit("PT0S", ClusterEvent.SpecApplied.creation(null));
+    week.emit("PT4S", new ClusterEvent.NodeReturned("node-a"));
+    week.emit("PT5S", new ClusterEvent.NodeReturned("node-b"));
     week.moves("PT6S", null, "node-a", new Cause.FirstStart());
-    week.tell("PT26H", new ClusterEvent.ResourceFailed("httpd", "node-a", 1, 2, "no answer"));
-    week.tell(
+    week.emit("PT26H", new ClusterEvent.ResourceFailed("httpd", "node-a", 1, 2, "no answer"));
+    week.emit(
         "PT26H2S",
         new ClusterEvent.ResourceRecovered("httpd", "node-a", 1, 2, Duration.ofSeconds(2)));
-    week.tell("PT50H", new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "no answer"));
+    week.emit("PT50H", new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "no answer"));
     week.moves("PT50H", "node-a", "node-b", new Cause.ServiceFailed("httpd", "node-a", 2, 2));
-    week.tell(
+    week.emit(
         "PT52H", new ClusterEvent.OperatorActed(new OperatorCommand.Cleanup("httpd", "node-a")));
-    week.tell("PT53H", new ClusterEvent.OperatorActed(new OperatorCommand.Clear("web", null)));
-    week.tell("PT75H", new ClusterEvent.NodeSilent("node-b", Duration.ofMillis(9_200)));
+    week.emit("PT53H", new ClusterEvent.OperatorActed(new OperatorCommand.Clear("web", null)));
+    week.emit("PT75H", new ClusterEvent.NodeSilent("node-b", Duration.ofMillis(9_200)));
     week.moves("PT75H", "node-b", "node-a", new Cause.NodeSilent("node-b"));
-    week.tell("PT75H8S", new ClusterEvent.NodeReturned("node-b"));
-    week.tell("PT99H", new ClusterEvent.NodeSilent("node-a", Duration.ofMillis(8_900)));
+    week.emit("PT75H8S", new ClusterEvent.NodeReturned("node-b"));
+    week.emit("PT99H", new ClusterEvent.NodeSilent("node-a", Duration.ofMillis(8_900)));
     week.moves("PT99H", "node-a", "node-b", new Cause.NodeSilent("node-a"));
-    week.tell("PT107H", new ClusterEvent.NodeReturned("node-a"));
+    week.emit("PT107H", new ClusterEvent.NodeReturned("node-a"));
     return List.copyOf(week.entries);
   }
 
   private void moves(String at, @Nullable String from, String to, Cause cause) {
     epoch++;
-    tell(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
+    emit(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
     Duration took = Duration.ofMillis(1_400);
     entries.add(
         new JournalEntry(
@@ -79,8 +79,8 @@ final class Week {
                 "web", from, to, epoch, cause, List.of("eipalloc-1"), Duration.ZERO, took, took)));
   }
 
-  private void tell(String at, ClusterEvent happening) {
+  private void emit(String at, ClusterEvent event) {
     entries.add(
-        new JournalEntry("shop", entries.size() + 1, START.plus(Duration.parse(at)), happening));
+        new JournalEntry("shop", entries.size() + 1, START.plus(Duration.parse(at)), event));
   }
 }

@@ -26,7 +26,7 @@ final class AlertText {
    * @param subject the alert's subject
    */
   static String of(
-      News news,
+      AlertContent news,
       JournalEntry entry,
       ClusterRecord record,
       Map<String, ServiceStatus> service,
@@ -58,7 +58,7 @@ final class AlertText {
     }
   }
 
-  private static List<String> commands(News news, JournalEntry entry) {
+  private static List<String> commands(AlertContent news, JournalEntry entry) {
     return Columns.lines(
         news.next().stream()
             .map(c -> List.of("handoff " + c.line() + " --cluster " + entry.cluster(), c.does()))

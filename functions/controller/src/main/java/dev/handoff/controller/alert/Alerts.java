@@ -33,24 +33,24 @@ public final class Alerts {
    */
   public static Optional<Alert> of(
       JournalEntry entry, ClusterRecord record, Map<String, ServiceStatus> service) {
-    News news = news(entry);
-    if (news == null) {
+    AlertContent content = content(entry);
+    if (content == null) {
       return Optional.empty();
     }
-    String subject = subject(news.subjects());
+    String subject = subject(content.subjects());
     return Optional.of(
         new Alert(
             entry.id(),
             entry.cluster(),
             subject,
-            AlertText.of(news, entry, record, service, subject),
-            Json.write(message(entry, news, subject)),
-            attributes(entry, news)));
+            AlertText.of(content, entry, record, service, subject),
+            Json.write(message(entry, content, subject)),
+            attributes(entry, content)));
   }
 
   /** Whether an entry needs an alert. */
   public static boolean needsAlert(JournalEntry entry) {
-    return news(entry) != null;
+    return content(entry) != null;
   }
 
   /** Whether an entry resolves its incident. */
@@ -92,56 +92,56 @@ public final class Alerts {
       @Nullable Incident incident,
       ClusterEvent happening) {}
 
-  private static Message message(JournalEntry entry, News news, String subject) {
+  private static Message message(JournalEntry entry, AlertContent content, String subject) {
     return new Message(
         entry.id(),
         entry.cluster(),
         entry.number(),
         entry.at(),
         subject,
-        news.severity(),
+        content.severity(),
         resolves(entry),
         entry.incident(),
         entry.happening());
   }
 
-  private static Map<String, String> attributes(JournalEntry entry, News news) {
+  private static Map<String, String> attributes(JournalEntry entry, AlertContent content) {
     Map<String, String> attributes = new TreeMap<>();
     attributes.put("cluster", entry.cluster());
     attributes.put("event", Kebab.of(entry.happening().getClass()));
-    attributes.put("severity", Kebab.of(news.severity()));
+    attributes.put("severity", Kebab.of(content.severity()));
     attributes.put("resolves", Boolean.toString(resolves(entry)));
     if (entry.incident() != null) {
       attributes.put("incident", entry.incident().id());
     }
-    if (news.group() != null) {
-      attributes.put("group", news.group());
+    if (content.group() != null) {
+      attributes.put("group", content.group());
     }
-    if (news.node() != null) {
-      attributes.put("node", news.node());
+    if (content.node() != null) {
+      attributes.put("node", content.node());
     }
     return attributes;
   }
 
-  private static @Nullable News news(JournalEntry entry) {
+  private static @Nullable AlertContent content(JournalEntry entry) {
     return switch (entry.happening()) {
-      case ClusterEvent.HandoverBegun h -> GroupNews.begun(entry, h);
-      case ClusterEvent.OwnerChanged h -> GroupNews.moved(entry, h);
-      case ClusterEvent.GroupStopped h -> GroupNews.stopped(entry, h);
-      case ClusterEvent.GroupPartiallyActive h -> GroupNews.incomplete(entry, h);
-      case ClusterEvent.StartFailed h -> FailureNews.startFailed(entry, h);
-      case ClusterEvent.AddressMoveRefused h -> FailureNews.stuck(entry, h);
-      case ClusterEvent.DriftFound h -> FailureNews.drifted(entry, h);
-      case ClusterEvent.ResourceFailed h -> FailureNews.failed(entry, h);
-      case ClusterEvent.ResourceRecovered h -> FailureNews.recovered(entry, h);
-      case ClusterEvent.NodeSilent h -> ClusterNews.silent(entry, h);
-      case ClusterEvent.NodeReturned h -> ClusterNews.returned(entry, h);
-      case ClusterEvent.Held h -> ClusterNews.held(entry, h);
-      case ClusterEvent.HoldEnded h -> ClusterNews.holdEnded(entry, h);
-      case ClusterEvent.ConstraintExpiring h -> ClusterNews.expires(entry, h);
-      case ClusterEvent.ClusterDestroyed h -> ClusterNews.destroyed(entry, h);
-      case ClusterEvent.WarningRaised h -> WarningNews.raised(entry, h);
-      case ClusterEvent.WarningCleared h -> WarningNews.cleared(entry, h);
+      case ClusterEvent.HandoverBegun h -> GroupAlerts.begun(entry, h);
+      case ClusterEvent.OwnerChanged h -> GroupAlerts.moved(entry, h);
+      case ClusterEvent.GroupStopped h -> GroupAlerts.stopped(entry, h);
+      case ClusterEvent.GroupPartiallyActive h -> GroupAlerts.incomplete(entry, h);
+      case ClusterEvent.StartFailed h -> FailureAlerts.startFailed(entry, h);
+      case ClusterEvent.AddressMoveRefused h -> FailureAlerts.stuck(entry, h);
+      case ClusterEvent.DriftFound h -> FailureAlerts.drifted(entry, h);
+      case ClusterEvent.ResourceFailed h -> FailureAlerts.failed(entry, h);
+      case ClusterEvent.ResourceRecovered h -> FailureAlerts.recovered(entry, h);
+      case ClusterEvent.NodeSilent h -> ClusterAlerts.silent(entry, h);
+      case ClusterEvent.NodeReturned h -> ClusterAlerts.returned(entry, h);
+      case ClusterEvent.Held h -> ClusterAlerts.held(entry, h);
+      case ClusterEvent.HoldEnded h -> ClusterAlerts.holdEnded(entry, h);
+      case ClusterEvent.ConstraintExpiring h -> ClusterAlerts.expires(entry, h);
+      case ClusterEvent.ClusterDestroyed h -> ClusterAlerts.destroyed(entry, h);
+      case ClusterEvent.WarningRaised h -> WarningAlerts.raised(entry, h);
+      case ClusterEvent.WarningCleared h -> WarningAlerts.cleared(entry, h);
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,

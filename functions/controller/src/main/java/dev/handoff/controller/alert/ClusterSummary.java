@@ -48,11 +48,14 @@ final class ClusterSummary {
 
   /** Returns lines for the alert's group, unhealthy groups, degraded nodes and bans. */
   static List<String> lines(
-      ClusterRecord record, Map<String, ServiceStatus> service, JournalEntry entry, News news) {
+      ClusterRecord record,
+      Map<String, ServiceStatus> service,
+      JournalEntry entry,
+      AlertContent content) {
     if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
-    List<String> lines = new ClusterSummary(record, service, entry).lines(news);
+    List<String> lines = new ClusterSummary(record, service, entry).lines(content);
     if (lines.size() <= MAX_LINES) {
       return lines;
     }
@@ -63,7 +66,7 @@ final class ClusterSummary {
     return some;
   }
 
-  private List<String> lines(News news) {
+  private List<String> lines(AlertContent content) {
     List<List<String>> rows = new ArrayList<>();
     for (GroupSpec group : record.spec().groups()) {
       Assignment assignment = record.group(group.name());
@@ -73,7 +76,7 @@ final class ClusterSummary {
           status.isServed()
               && assignment.phase() instanceof Phase.Settled
               && assignment.hold() == null;
-      if (!healthy || group.name().equals(news.group()) || news.group() == null) {
+      if (!healthy || group.name().equals(content.group()) || content.group() == null) {
         rows.add(List.of(group.name(), group(group, assignment, status)));
       }
     }

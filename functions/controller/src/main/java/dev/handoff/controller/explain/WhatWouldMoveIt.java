@@ -65,7 +65,7 @@ final class WhatWouldMoveIt {
             .filter(score -> !(score.verdict() instanceof Verdict.NotEligible))
             .toList();
     if (others.isEmpty()) {
-      return List.of("nothing would move it now: no other node may run it");
+      return List.of("it cannot move at present: no other node may run it");
     }
     if (preview.record().group(group.name()).hold() instanceof Hold.MoveLimitReached) {
       return List.of("a ban, a move or the loss of " + node);

@@ -1,9 +1,9 @@
 package dev.handoff.controller.operation;
 
 import dev.handoff.controller.decision.PlacementPreview;
-import dev.handoff.controller.operation.Ruling.Granted;
-import dev.handoff.controller.operation.Ruling.Refused;
-import dev.handoff.controller.operation.Ruling.Unchanged;
+import dev.handoff.controller.operation.OperationResult.Granted;
+import dev.handoff.controller.operation.OperationResult.Refused;
+import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.OperatorConstraint;
@@ -25,7 +25,7 @@ final class DeleteCluster {
     this.request = request;
   }
 
-  Ruling destroy(OperatorCommand.Destroy destroy) {
+  OperationResult destroy(OperatorCommand.Destroy destroy) {
     DeletionPolicy policy =
         Objects.requireNonNullElseGet(destroy.addresses(), DeletionPolicy.Keep::new);
     Deletion present = request.record().deletion();

@@ -1,8 +1,8 @@
 package dev.handoff.controller.operation;
 
 import dev.handoff.controller.decision.PlacementPreview;
-import dev.handoff.controller.operation.Ruling.Refused;
-import dev.handoff.controller.operation.Ruling.Unchanged;
+import dev.handoff.controller.operation.OperationResult.Refused;
+import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
@@ -36,7 +36,7 @@ final class MoveAndBan {
     this.request = request;
   }
 
-  Ruling move(OperatorCommand.Move move) {
+  OperationResult move(OperatorCommand.Move move) {
     Optional<GroupSpec> group = request.group(move.group());
     if (group.isEmpty()) {
       return request.unknownGroup(move.group());
@@ -53,7 +53,7 @@ final class MoveAndBan {
         : to(group.get().name(), node, move.lifetime());
   }
 
-  private Ruling to(String group, String node, @Nullable Lifetime lifetime) {
+  private OperationResult to(String group, String node, @Nullable Lifetime lifetime) {
     Assignment now = request.record().group(group);
     boolean there = node.equals(now.owner()) && now.phase() instanceof Phase.Settled;
     OperatorConstraint requested =
@@ -85,7 +85,7 @@ final class MoveAndBan {
             + afterwards(next, requested));
   }
 
-  private Ruling away(String group, @Nullable Lifetime lifetime) {
+  private OperationResult away(String group, @Nullable Lifetime lifetime) {
     String owner = request.record().group(group).owner();
     if (owner == null) {
       return new Refused(group + " runs nowhere; name the node that it should move to");
@@ -178,7 +178,7 @@ final class MoveAndBan {
     return record.withGroups(groups);
   }
 
-  Ruling ban(OperatorCommand.Ban ban) {
+  OperationResult ban(OperatorCommand.Ban ban) {
     Optional<GroupSpec> group = request.group(ban.group());
     if (group.isEmpty()) {
       return request.unknownGroup(ban.group());
@@ -205,7 +205,7 @@ final class MoveAndBan {
         name + " is banned from " + node + " " + ends(requested));
   }
 
-  Ruling clear(OperatorCommand.Clear clear) {
+  OperationResult clear(OperatorCommand.Clear clear) {
     Optional<GroupSpec> group = request.group(clear.group());
     if (group.isEmpty()) {
       return request.unknownGroup(clear.group());

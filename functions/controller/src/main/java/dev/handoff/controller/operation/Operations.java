@@ -2,9 +2,9 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.decision.PendingProbes;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.operation.Ruling.Granted;
-import dev.handoff.controller.operation.Ruling.Refused;
-import dev.handoff.controller.operation.Ruling.Unchanged;
+import dev.handoff.controller.operation.OperationResult.Granted;
+import dev.handoff.controller.operation.OperationResult.Refused;
+import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Failures;
@@ -46,7 +46,8 @@ public final class Operations {
    * @param evidence the record, and the current readings of its nodes
    * @param by the caller, if known
    */
-  public static Ruling rule(Evidence evidence, OperatorCommand command, @Nullable String by) {
+  public static OperationResult rule(
+      Evidence evidence, OperatorCommand command, @Nullable String by) {
     return new Operations(new Request(evidence, command, by)).rule();
   }
 
@@ -64,7 +65,7 @@ public final class Operations {
     return empty.withEvent(now, ClusterEvent.SpecApplied.creation(by));
   }
 
-  private Ruling rule() {
+  private OperationResult rule() {
     OperatorCommand command = request.command();
     if (record.deletion() != null && !DeleteCluster.allows(command)) {
       return new Refused(
@@ -84,7 +85,7 @@ public final class Operations {
     };
   }
 
-  private Ruling apply(ClusterSpec spec) {
+  private OperationResult apply(ClusterSpec spec) {
     if (!spec.cluster().equals(record.spec().cluster())) {
       return new Refused(
           "the spec is for cluster " + spec.cluster() + ", not for " + record.spec().cluster());
@@ -150,7 +151,7 @@ public final class Operations {
     return kept;
   }
 
-  private Ruling cleanup(OperatorCommand.Cleanup cleanup) {
+  private OperationResult cleanup(OperatorCommand.Cleanup cleanup) {
     String target = cleanup.target();
     Optional<GroupSpec> found = request.group(target);
     if (found.isEmpty()) {
@@ -191,7 +192,7 @@ public final class Operations {
     return next;
   }
 
-  private Ruling standby(String node, boolean wanted) {
+  private OperationResult standby(String node, boolean wanted) {
     if (record.spec().node(node).isEmpty()) {
       return request.unknownNode(node);
     }
@@ -205,7 +206,7 @@ public final class Operations {
         wanted ? node + " is on standby and will run no groups" : node + " may run groups again");
   }
 
-  private Ruling maintenance(OperatorCommand.Maintenance command) {
+  private OperationResult maintenance(OperatorCommand.Maintenance command) {
     if (!command.on()) {
       return record.maintenance()
           ? request.granted(record.withMaintenance(false, null), "maintenance is off")

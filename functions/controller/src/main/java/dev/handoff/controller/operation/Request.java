@@ -2,8 +2,8 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.operation.Ruling.Granted;
-import dev.handoff.controller.operation.Ruling.Refused;
+import dev.handoff.controller.operation.OperationResult.Granted;
+import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;

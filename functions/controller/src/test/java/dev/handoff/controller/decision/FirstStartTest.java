@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.operation.OperationResult;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.controller.operation.Ruling;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
@@ -138,9 +138,9 @@ class FirstStartTest {
     ClusterRecord oneNode = RECORD.withSpec(spec.with(spec.nodes().subList(0, 1), List.of()));
     Evidence evidence = new Evidence(oneNode, Map.of(), Map.of(), Duration.ZERO, later);
 
-    Ruling ruling = Operations.rule(evidence, new OperatorCommand.Apply(spec), null);
+    OperationResult result = Operations.rule(evidence, new OperatorCommand.Apply(spec), null);
 
-    ClusterRecord applied = assertInstanceOf(Ruling.Granted.class, ruling).next();
+    ClusterRecord applied = assertInstanceOf(OperationResult.Granted.class, result).next();
     assertEquals(
         TIMEOUT,
         FirstStart.remainingWait(applied, Map.of("b", new LivenessVerdict.NeverHeard()), later));

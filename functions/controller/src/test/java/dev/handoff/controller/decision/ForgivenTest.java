@@ -74,13 +74,13 @@ class ForgivenTest {
             null,
             1,
             List.of());
-    Order told = new Order("front", 3, Role.ACTIVE, Map.of());
+    Order reported = new Order("front", 3, Role.ACTIVE, Map.of());
     Beat failed = beat("n1", Progress.FAILED, State.FAILED, ResourceReport.FATAL);
     Beat ready = beat("n2", Progress.STANDBY, State.STOPPED, 0);
     Map<String, NodeReading> readings =
         Map.of(
             "n1",
-            new NodeReading.Heard(failed, new Orders("boot-1", 1, "", List.of(told))),
+            new NodeReading.Heard(failed, new Orders("boot-1", 1, "", List.of(reported))),
             "n2",
             new NodeReading.Heard(ready, null));
     Snapshot snapshot =

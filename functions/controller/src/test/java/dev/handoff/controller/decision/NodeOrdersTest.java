@@ -23,12 +23,12 @@ class NodeOrdersTest {
 
   @Test
   void ownerIsOrderedToServe() {
-    assertEquals(Role.ACTIVE, told("n1", "boot-1", SETTLED));
+    assertEquals(Role.ACTIVE, reported("n1", "boot-1", SETTLED));
   }
 
   @Test
   void otherNodesAreOrderedToStandBy() {
-    assertEquals(Role.STANDBY, told("n2", "boot-1", SETTLED));
+    assertEquals(Role.STANDBY, reported("n2", "boot-1", SETTLED));
   }
 
   @Test
@@ -55,26 +55,27 @@ class NodeOrdersTest {
 
   @Test
   void rebootedOwnerIsOrderedToStandBy() {
-    assertEquals(Role.STANDBY, told("n1", "boot-2", SETTLED));
+    assertEquals(Role.STANDBY, reported("n1", "boot-2", SETTLED));
   }
 
   @Test
   void aNewOwnerWaitsUntilTheOldOneHasStopped() {
     assertEquals(
-        Role.STANDBY, told("n1", "boot-1", new Phase.Releasing(handover(failed()), Samples.NOON)));
+        Role.STANDBY,
+        reported("n1", "boot-1", new Phase.Releasing(handover(failed()), Samples.NOON)));
   }
 
   @Test
   void aNewOwnerWaitsForItsAddresses() {
     assertEquals(
-        Role.STANDBY, told("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
+        Role.STANDBY, reported("n1", "boot-1", new Phase.Moving(handover(failed()), null, false)));
   }
 
   @Test
   void ownerKeepsServingWhileADriftedAddressMovesBack() {
     assertEquals(
         Role.ACTIVE,
-        told("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));
+        reported("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));
   }
 
   private static Cause failed() {
@@ -85,11 +86,11 @@ class NodeOrdersTest {
     return new Phase.Handover("n2", cause, Samples.NOON, Duration.ZERO);
   }
 
-  private static Role told(String node, String boot, Phase phase) {
-    return told(Samples.spec("c", 2), node, boot, phase);
+  private static Role reported(String node, String boot, Phase phase) {
+    return reported(Samples.spec("c", 2), node, boot, phase);
   }
 
-  private static Role told(ClusterSpec spec, String node, String boot, Phase phase) {
+  private static Role reported(ClusterSpec spec, String node, String boot, Phase phase) {
     ClusterRecord record =
         new ClusterRecord(
             spec,

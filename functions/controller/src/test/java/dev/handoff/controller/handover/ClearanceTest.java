@@ -37,13 +37,13 @@ class ClearanceTest {
   private static final ResourceReport FAILED_FOR_GOOD =
       new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
 
-  private final Scene scene =
+  private final Scene scenario =
       new Scene()
           .isolating()
           .in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)))
           .ownedBy("node-b")
           .heldBy("node-a", new Holder(4, "boot-1", false))
-          .told("node-a", 5, Role.STANDBY);
+          .reported("node-a", 5, Role.STANDBY);
 
   @ParameterizedTest
   @CsvSource({
@@ -59,7 +59,7 @@ class ClearanceTest {
   })
   void reachableNodeIsJudgedByItsReport(
       long epoch, Progress progress, State state, Clearance expected) {
-    scene.says("node-a", web(epoch, progress), httpd(state));
+    scenario.prints("node-a", web(epoch, progress), httpd(state));
 
     assertEquals(expected, clearance());
   }
@@ -75,9 +75,9 @@ class ClearanceTest {
   })
   void silentNodeIsJudgedByIsolationAndFencing(
       Progress last, Isolation.Action isolation, Fencing fence, Clearance expected) {
-    scene.saidLast("node-a", web(4, last), httpd(State.RUNNING));
-    scene.isolation = new Isolation(Duration.ofSeconds(3), isolation);
-    scene.fence = fence;
+    scenario.saidLast("node-a", web(4, last), httpd(State.RUNNING));
+    scenario.isolation = new Isolation(Duration.ofSeconds(3), isolation);
+    scenario.fence = fence;
 
     assertEquals(expected, clearance());
   }
@@ -89,7 +89,7 @@ class ClearanceTest {
     "UNMANAGED, UNKNOWN, STOPPING"
   })
   void nodeThatShutDownIsJudgedByItsLastBeat(Progress progress, State state, Clearance expected) {
-    scene.fencing().saidGoodBye("node-a", web(4, progress), httpd(state));
+    scenario.fencing().saidGoodBye("node-a", web(4, progress), httpd(state));
 
     assertEquals(expected, clearance());
   }
@@ -97,118 +97,119 @@ class ClearanceTest {
   @ParameterizedTest
   @EnumSource(Role.class)
   void nodeIsNotClearWhileAnOrderOfItsEpochIsStored(Role role) {
-    scene.saidLast("node-a", web(4, Progress.ACTIVE)).told("node-a", 4, role);
+    scenario.saidLast("node-a", web(4, Progress.ACTIVE)).reported("node-a", 4, role);
 
     assertEquals(Clearance.STOPPED, clearance());
   }
 
   @Test
   void nodeThatHasGivenUpNeedNotAcknowledge() {
-    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+    scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void nodeWhoseFailuresAreForgivenMustAcknowledge() {
-    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
-    scene.forgiven("node-a", Map.of("httpd", ResourceReport.FATAL));
+    scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+    scenario.forgiven("node-a", Map.of("httpd", ResourceReport.FATAL));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void nodeThatGaveUpUnderAnEarlierEpochMustAcknowledge() {
-    scene.says("node-a", web(3, Progress.FAILED), FAILED_FOR_GOOD);
+    scenario.prints("node-a", web(3, Progress.FAILED), FAILED_FOR_GOOD);
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void nodeWithAPartialOrderMustAcknowledge() {
-    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
-    scene.heldBy("node-a", new Holder(4, "boot-1", true));
+    scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
+    scenario.heldBy("node-a", new Holder(4, "boot-1", true));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void nodeWithAnUnknownOrderMustAcknowledge() {
-    scene.says("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD).heldBy("node-a", 4);
+    scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD).heldBy("node-a", 4);
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void rebootedNodeNeedNotAcknowledge() {
-    scene.says("node-a", web(0, Progress.STANDBY), httpd(State.STOPPED));
-    scene.heldBy("node-a", new Holder(4, "boot-0", false));
+    scenario.prints("node-a", web(0, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.heldBy("node-a", new Holder(4, "boot-0", false));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void nodeThatMissesTheDeadlineIsUnclean() {
-    scene.in(new Phase.Releasing(AWAY, NOON));
+    scenario.in(new Phase.Releasing(AWAY, NOON));
 
     assertEquals(Clearance.UNCLEAN, clearance());
   }
 
   @Test
   void nodeThatMissesTheDeadlineIsClearWhereRunningTwiceIsAllowed() {
-    scene.in(new Phase.Releasing(AWAY, NOON)).isolation = Isolation.IGNORE;
+    scenario.in(new Phase.Releasing(AWAY, NOON)).isolation = Isolation.IGNORE;
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void nodeThatIsPoweredOffIsClear() {
-    scene.fences.put("node-a", new Fenced.Off());
+    scenario.fences.put("node-a", new Fenced.Off());
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void nodeThatIsRemovedFromTheSpecIsClear() {
-    scene.outOfTheSpec.add("node-a");
+    scenario.outOfTheSpec.add("node-a");
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void unreadableNodeIsWaitedFor() {
-    scene.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
+    scenario.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void groupWithoutExclusiveServicesHasNothingToStop() {
-    scene.says("node-a", web(4, Progress.ACTIVE)).resources = List.of(EIP);
+    scenario.prints("node-a", web(4, Progress.ACTIVE)).resources = List.of(EIP);
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void serviceThatTheSpecHasDroppedStillCounts() {
-    scene.saidGoodBye("node-a", web(4, Progress.STOP_FAILED), httpd(State.FAILED));
-    scene.resources = List.of(EIP);
+    scenario.saidGoodBye("node-a", web(4, Progress.STOP_FAILED), httpd(State.FAILED));
+    scenario.resources = List.of(EIP);
 
     assertEquals(Clearance.STOPPING, clearance());
   }
 
   @Test
   void unmanagedServiceIsNotWaitedFor() {
-    scene.says("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
-    scene.own = Map.of("httpd", new ResourceOptions(Meta.DEFAULT, TargetRole.STARTED, false, true));
+    scenario.prints("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
+    scenario.own =
+        Map.of("httpd", new ResourceOptions(Meta.DEFAULT, TargetRole.STARTED, false, true));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void unreadableNodeWithoutAKnownOrderIsNotFenced() {
-    scene.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
-    scene.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
+    scenario.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
+    scenario.verdicts.put("node-a", new LivenessVerdict.Unreadable("throttled"));
 
     assertEquals(Clearance.STOPPING, clearance());
   }
@@ -216,19 +217,19 @@ class ClearanceTest {
   @Test
   void nodeThatRefusesItsFirstPlanNeedNotAcknowledge() {
     Beat beat = Samples.beat("c", "node-a", "boot-1", Map.of(Beat.REFUSED_PLAN, "no"), List.of());
-    scene.verdicts.put("node-a", new LivenessVerdict.Alive(beat));
+    scenario.verdicts.put("node-a", new LivenessVerdict.Alive(beat));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   @Test
   void silentNodeIsClearOfAGroupThatWasRenamedSince() {
-    scene.saidLast("node-a", new GroupReport("old", 4, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.saidLast("node-a", new GroupReport("old", 4, Progress.ACTIVE), httpd(State.RUNNING));
 
     assertEquals(Clearance.CLEAR, clearance());
   }
 
   private Clearance clearance() {
-    return Clearance.of(scene.context(), scene.assignment, "node-a");
+    return Clearance.of(scenario.context(), scenario.assignment, "node-a");
   }
 }

@@ -28,34 +28,35 @@ class HandoverStartTest {
   private static final Cause BETTER = new Cause.BetterNode("node-b");
   private static final Duration WINDOW = Duration.ofHours(1);
 
-  private final Scene scene = new Scene().chosen("node-b", BETTER);
+  private final Scene scenario = new Scene().chosen("node-b", BETTER);
 
   @Test
   void suspectNodeGetsNoGroupBeforeASecondRead() {
-    scene.verdicts.put(
+    scenario.verdicts.put(
         "node-b",
         new LivenessVerdict.Suspect(
             Scene.word("node-b", web(5, Progress.STANDBY)), Duration.ofSeconds(2)));
 
-    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(2)), scene.advance());
+    assertEquals(
+        new Step.RequeueAfter(scenario.assignment, Duration.ofSeconds(2)), scenario.advance());
   }
 
   @Test
   void unreadableNodeGetsNoGroup() {
-    scene.verdicts.put("node-b", new LivenessVerdict.Unreadable("no answer"));
+    scenario.verdicts.put("node-b", new LivenessVerdict.Unreadable("no answer"));
 
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
 
   @Test
   void stopUsesAnEpochThatTheNodesObey() {
-    scene.ownedBy(null).in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)));
-    scene
+    scenario.ownedBy(null).in(new Phase.Releasing(AWAY, NOON.plusSeconds(5)));
+    scenario
         .restored()
-        .says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
+        .prints("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
         .chosen(null, BETTER);
 
-    Assignment next = scene.advance().next();
+    Assignment next = scenario.advance().next();
 
     assertEquals(10, next.epoch());
     assertEquals("node-a", assertInstanceOf(Phase.Releasing.class, next.phase()).handover().from());
@@ -63,28 +64,28 @@ class HandoverStartTest {
 
   @Test
   void liveOwnerIsOrderedToStop() {
-    assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
+    assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
   }
 
   @Test
   void aSilentOwnerIsNotWaitedFor() {
-    scene.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
-    assertInstanceOf(Step.Move.class, scene.advance());
+    assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
   @Test
   void silentOwnerIsAwaitedWithFencing() {
-    scene.fencing().saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.fencing().saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
-    assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
+    assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
   }
 
   @Test
   void handoverNamesTheLostOwnerAsItsSource() {
-    scene.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
 
-    assertEquals("node-a", begun(scene.advance()).from());
+    assertEquals("node-a", begun(scenario.advance()).from());
   }
 
   @Test
@@ -92,7 +93,7 @@ class HandoverStartTest {
     Instant before = NOON.minus(WINDOW);
     movedAt(before, before, before);
 
-    assertEquals(List.of(NOON), scene.advance().next().moves());
+    assertEquals(List.of(NOON), scenario.advance().next().moves());
   }
 
   @Test
@@ -100,7 +101,7 @@ class HandoverStartTest {
     Instant within = NOON.minus(WINDOW).plusMillis(1);
     movedAt(within, within);
 
-    assertEquals(List.of(within, within, NOON), scene.advance().next().moves());
+    assertEquals(List.of(within, within, NOON), scenario.advance().next().moves());
   }
 
   @Test
@@ -125,12 +126,12 @@ class HandoverStartTest {
   }
 
   private void movedAt(Instant... moves) {
-    scene.record(now -> now.withMoves(List.of(moves)));
+    scenario.record(now -> now.withMoves(List.of(moves)));
   }
 
   /** Sets the timestamp of node-a's beat. */
   private void saidAt(Instant sent) {
-    scene.verdicts.put(
+    scenario.verdicts.put(
         "node-a",
         new LivenessVerdict.Alive(
             new Beat(
@@ -150,7 +151,7 @@ class HandoverStartTest {
   }
 
   private Duration detect() {
-    Phase.Handover handover = scene.advance().next().phase().handoverUnderWay();
+    Phase.Handover handover = scenario.advance().next().phase().handoverUnderWay();
     return handover == null ? Duration.ofDays(-1) : handover.detect();
   }
 }

@@ -38,39 +38,40 @@ class HandoversTest {
   private static final Phase STARTING = new Phase.Starting(AWAY, NOON, NOON.plusSeconds(9));
   private static final Phase STRANDED = new Phase.PartiallyActive(List.of());
 
-  private final Scene scene = new Scene();
+  private final Scene scenario = new Scene();
 
   @Test
   void unmanagedGroupDoesNotMove() {
-    scene.managed = false;
-    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+    scenario.managed = false;
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scenario.assignment), scenario.advance());
   }
 
   @Test
   void onceEveryCallIsAnsweredNoneCanLandLate() {
-    scene.mine = true;
-    scene.results.put("eip", new Moved.Accepted(EIP));
-    scene.record(now -> now.late(NOON.plusSeconds(60)));
+    scenario.mine = true;
+    scenario.results.put("eip", new Moved.Accepted(EIP));
+    scenario.record(now -> now.late(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.NoChange(scene.assignment.late(null)), scene.advance());
+    assertEquals(new Step.NoChange(scenario.assignment.late(null)), scenario.advance());
   }
 
   @Test
   void pendingCallMarkPreventsDuplicateCallsDuringTheMove() {
-    scene.mine = true;
-    scene.results.put("eip", new Moved.Accepted(EIP));
-    scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
+    scenario.mine = true;
+    scenario.results.put("eip", new Moved.Accepted(EIP));
+    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(60)));
 
-    assertEquals(new Step.RequeueAfter(scene.assignment, Handovers.POLL_INTERVAL), scene.advance());
+    assertEquals(
+        new Step.RequeueAfter(scenario.assignment, Handovers.POLL_INTERVAL), scenario.advance());
   }
 
   @Test
   void restoredRecordContinuesAboveTheNodesEpochs() {
-    scene.restored().says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.restored().prints("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
-    ClusterEvent.HandoverBegun begun = begun(scene.advance());
+    ClusterEvent.HandoverBegun begun = begun(scenario.advance());
 
     assertEquals(10, begun.epoch());
     assertEquals("node-a", begun.to());
@@ -79,12 +80,12 @@ class HandoversTest {
 
   @Test
   void restoredRecordStopsAGroupThatMayRunNowhere() {
-    scene
+    scenario
         .restored()
-        .says("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
+        .prints("node-b", web(9, Progress.STANDBY), httpd(State.STOPPED))
         .chosen(null, UNWANTED);
 
-    ClusterEvent.HandoverBegun begun = begun(scene.advance());
+    ClusterEvent.HandoverBegun begun = begun(scenario.advance());
 
     assertEquals(10, begun.epoch());
     assertNull(begun.to());
@@ -93,97 +94,97 @@ class HandoversTest {
 
   @Test
   void restoredRecordStopsAnUnknownHolderOfAStoppedGroup() {
-    scene.ownedBy(null).in(new Phase.Stopped(List.of())).chosen(null, UNWANTED);
-    scene.restored().says("node-a", web(9, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.ownedBy(null).in(new Phase.Stopped(List.of())).chosen(null, UNWANTED);
+    scenario.restored().prints("node-a", web(9, Progress.ACTIVE), httpd(State.RUNNING));
 
-    Step step = scene.advance();
+    Step step = scenario.advance();
 
     assertEquals("node-a", begun(step).from());
     assertEquals(10, begun(step).epoch());
-    scene.record(now -> step.next());
-    scene.says("node-a", web(10, Progress.STANDBY), httpd(State.STOPPED));
-    scene.says("node-b", web(10, Progress.STANDBY), httpd(State.STOPPED));
-    assertInstanceOf(Phase.Stopped.class, scene.advance().next().phase());
-    scene.record(now -> scene.advance().next());
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
+    scenario.record(now -> step.next());
+    scenario.prints("node-a", web(10, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.prints("node-b", web(10, Progress.STANDBY), httpd(State.STOPPED));
+    assertInstanceOf(Phase.Stopped.class, scenario.advance().next().phase());
+    scenario.record(now -> scenario.advance().next());
+    assertEquals(new Step.NoChange(scenario.assignment), scenario.advance());
   }
 
   @Test
   void recordFromBeforeTheFirstStartGetsANewEpochIfANodeIsStarting() {
-    scene.assignment = Assignment.NONE;
-    scene
+    scenario.assignment = Assignment.NONE;
+    scenario
         .chosen(null, UNWANTED)
         .restored()
-        .says("node-a", web(9, Progress.STARTING), httpd(State.STOPPED));
+        .prints("node-a", web(9, Progress.STARTING), httpd(State.STOPPED));
 
-    assertEquals(10, begun(scene.advance()).epoch());
+    assertEquals(10, begun(scenario.advance()).epoch());
   }
 
   @Test
   void firstStartKeepsItsCauseRegardlessOfTheNodesEpochs() {
-    scene.assignment = Assignment.NONE;
-    scene.restored().says("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.assignment = Assignment.NONE;
+    scenario.restored().prints("node-a", web(9, Progress.STANDBY), httpd(State.STOPPED));
 
-    assertEquals(new Cause.FirstStart(), begun(scene.advance()).cause());
+    assertEquals(new Cause.FirstStart(), begun(scenario.advance()).cause());
   }
 
   @Test
   void aLaterStartIsNotCalledTheFirst() {
-    scene.ownedBy(null).in(new Phase.Stopped(List.of()));
-    scene.says("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.ownedBy(null).in(new Phase.Stopped(List.of()));
+    scenario.prints("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
 
-    assertEquals(new Cause.NodeEligible("node-a"), begun(scene.advance()).cause());
+    assertEquals(new Cause.NodeEligible("node-a"), begun(scenario.advance()).cause());
   }
 
   @Test
   void aNodeThatShutDownWithTheGroupRunningIsPoweredOffAndOneThatHasStoppedItIsNot() {
-    scene.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
-    scene.isolating().heldBy("node-a", 4);
-    scene.chosen("node-b", BETTER);
+    scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.plusSeconds(9)));
+    scenario.isolating().heldBy("node-a", 4);
+    scenario.chosen("node-b", BETTER);
 
-    scene.saidGoodBye("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
-    scene.in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
-    assertEquals(new Step.PowerOff(scene.assignment, "node-a"), scene.advance());
+    scenario.saidGoodBye("node-a", web(5, Progress.STOPPING), httpd(State.RUNNING));
+    assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
+    scenario.in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
+    assertEquals(new Step.PowerOff(scenario.assignment, "node-a"), scenario.advance());
 
-    scene.saidGoodBye("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
-    assertInstanceOf(Step.Move.class, scene.advance());
+    scenario.saidGoodBye("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
+    assertInstanceOf(Step.Move.class, scenario.advance());
   }
 
   @Test
   void whatIsStoppedMayChangeWhileTheGroupIsHandedOver() {
-    scene.in(STARTING).says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
-    scene.chosen("node-a", BETTER, "httpd");
+    scenario.in(STARTING).prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
+    scenario.chosen("node-a", BETTER, "httpd");
 
-    assertEquals(List.of("httpd"), scene.advance().next().inactive());
+    assertEquals(List.of("httpd"), scenario.advance().next().inactive());
   }
 
   @Test
   void partialGroupMovesToANodeThatMayRunAllOfIt() {
     incomplete().chosen("node-b", BETTER);
 
-    assertEquals(new Cause.NodeEligible("node-b"), begun(scene.advance()).cause());
+    assertEquals(new Cause.NodeEligible("node-b"), begun(scenario.advance()).cause());
   }
 
   @Test
   void partialGroupMovesToABetterNodeForThePart() {
     incomplete().chosen("node-b", BETTER, "httpd");
 
-    assertEquals(BETTER, begun(scene.advance()).cause());
+    assertEquals(BETTER, begun(scenario.advance()).cause());
   }
 
   @Test
   void partialGroupStopsWithPlacementsCause() {
     incomplete().chosen(null, UNWANTED);
 
-    assertEquals(UNWANTED, begun(scene.advance()).cause());
+    assertEquals(UNWANTED, begun(scenario.advance()).cause());
   }
 
   @Test
   void partialGroupCanLoseMoreResources() {
     incomplete().chosen("node-a", UNWANTED, "eip", "httpd");
 
-    Step step = scene.advance();
+    Step step = scenario.advance();
 
     assertEquals(List.of("eip", "httpd"), step.next().inactive());
     assertInstanceOf(ClusterEvent.GroupPartiallyActive.class, step.events().getFirst());
@@ -194,135 +195,139 @@ class HandoversTest {
     LivenessVerdict.Suspect suspect =
         new LivenessVerdict.Suspect(
             Scene.word("node-a", web(5, Progress.STANDBY)), Duration.ofSeconds(3));
-    scene.in(MOVING).verdicts.put("node-a", suspect);
+    scenario.in(MOVING).verdicts.put("node-a", suspect);
 
-    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(3)), scene.advance());
+    assertEquals(
+        new Step.RequeueAfter(scenario.assignment, Duration.ofSeconds(3)), scenario.advance());
   }
 
   @Test
   void noAddressGoesToANodeThatCannotBeRead() {
-    scene.in(MOVING).verdicts.put("node-a", new LivenessVerdict.Unreadable("no answer"));
+    scenario.in(MOVING).verdicts.put("node-a", new LivenessVerdict.Unreadable("no answer"));
 
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
 
   @Test
   void aMoveWaitsUntilNoEarlierCallCanLand() {
-    scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(30)));
+    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(30)));
 
-    assertEquals(new Step.RequeueAfter(scene.assignment, Duration.ofSeconds(30)), scene.advance());
+    assertEquals(
+        new Step.RequeueAfter(scenario.assignment, Duration.ofSeconds(30)), scenario.advance());
   }
 
   @Test
   void wrongClockCannotDelayAMoveBeyondTheLateBound() {
-    scene.in(MOVING).record(now -> now.late(NOON.plusSeconds(3600)));
+    scenario.in(MOVING).record(now -> now.late(NOON.plusSeconds(3600)));
 
-    Assignment bounded = scene.assignment.late(NOON.plus(LATE_BOUND));
-    assertEquals(new Step.RequeueAfter(bounded, LATE_BOUND), scene.advance());
+    Assignment bounded = scenario.assignment.late(NOON.plus(LATE_BOUND));
+    assertEquals(new Step.RequeueAfter(bounded, LATE_BOUND), scenario.advance());
   }
 
   @Test
   void cloudRefusalIsAlertedOnce() {
-    scene.mine = true;
-    scene.results.put("eip", new Moved.Refused(EIP, "not yours"));
-    scene.in(MOVING);
+    scenario.mine = true;
+    scenario.results.put("eip", new Moved.Refused(EIP, "not yours"));
+    scenario.in(MOVING);
 
-    Step first = scene.advance();
+    Step first = scenario.advance();
     assertEquals(
         List.of(new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "not yours")),
         first.events());
 
-    scene.assignment = first.next();
-    assertEquals(new Step.NoChange(first.next()), scene.advance());
+    scenario.assignment = first.next();
+    assertEquals(new Step.NoChange(first.next()), scenario.advance());
   }
 
   @Test
   void aGroupWhoseOwnerIsLostWhileItStartsGoesElsewhere() {
-    scene.in(STARTING).chosen("node-b", BETTER);
+    scenario.in(STARTING).chosen("node-b", BETTER);
 
-    assertEquals("node-b", begun(scene.advance()).to());
+    assertEquals("node-b", begun(scenario.advance()).to());
   }
 
   @Test
   void startWithoutAnOwnerBeginsANewHandover() {
-    scene.ownedBy(null).in(STARTING);
+    scenario.ownedBy(null).in(STARTING);
 
-    assertEquals("node-a", begun(scene.advance()).to());
+    assertEquals("node-a", begun(scenario.advance()).to());
   }
 
   @Test
   void failedStartIsReportedWithTheNodesReason() {
     ResourceReport failed =
         new ResourceReport("httpd", State.FAILED, ResourceReport.FATAL, "no config");
-    scene.in(STARTING).says("node-a", web(5, Progress.FAILED), failed);
+    scenario.in(STARTING).prints("node-a", web(5, Progress.FAILED), failed);
 
-    assertEquals("no config", gaveUp(scene.advance()));
+    assertEquals("no config", gaveUp(scenario.advance()));
   }
 
   @Test
   void blockedServiceDoesNotCountAsAFailedStart() {
     ResourceReport blocked =
         new ResourceReport("httpd", State.FAILED, 1, "died", new OnFailAction(OnFail.BLOCK, 1));
-    scene.in(STARTING).says("node-a", web(5, Progress.FAILED), blocked);
+    scenario.in(STARTING).prints("node-a", web(5, Progress.FAILED), blocked);
 
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
 
   @Test
   void failedStartWithoutAReasonIsReportedAsSuch() {
-    scene.in(STARTING).says("node-a", web(5, Progress.FAILED), httpd(State.FAILED));
+    scenario.in(STARTING).prints("node-a", web(5, Progress.FAILED), httpd(State.FAILED));
 
-    assertEquals("the node gave no reason", gaveUp(scene.advance()));
+    assertEquals("the node gave no reason", gaveUp(scenario.advance()));
   }
 
   @Test
   void startTimeoutIsReportedAsSuch() {
-    scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON)).told("node-a", 5, Role.ACTIVE);
-    scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
+    scenario
+        .in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON))
+        .reported("node-a", 5, Role.ACTIVE);
+    scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals("did not report it started in time", gaveUp(scene.advance()));
+    assertEquals("did not report it started in time", gaveUp(scenario.advance()));
   }
 
   @Test
   void startTimeoutDoesNotRunBeforeTheOrderIsStored() {
-    scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON));
-    scene.says("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
+    scenario.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON));
+    scenario.prints("node-a", web(4, Progress.STANDBY), httpd(State.STOPPED));
 
     Phase later = new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusSeconds(5 + 2 + 2));
-    assertEquals(new Step.WaitForNode(scene.assignment.in(later)), scene.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment.in(later)), scenario.advance());
   }
 
   @Test
   void deadlineIsNotExtendedAfterTheStartOrder() {
-    scene.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusMillis(1)));
-    scene.told("node-a", 5, Role.ACTIVE);
-    scene.says("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
+    scenario.in(new Phase.Starting(AWAY, NOON.minusSeconds(9), NOON.plusMillis(1)));
+    scenario.reported("node-a", 5, Role.ACTIVE);
+    scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
 
-    assertEquals(new Step.WaitForNode(scene.assignment), scene.advance());
+    assertEquals(new Step.WaitForNode(scenario.assignment), scenario.advance());
   }
 
   @Test
   void parkingEndsWithItsWindow() {
     Hold parked = new Hold.MoveLimitReached(3, NOON);
-    scene.record(now -> now.held(parked));
+    scenario.record(now -> now.held(parked));
 
     assertEquals(
-        new Step.Advance(scene.assignment.held(null), new ClusterEvent.HoldEnded("web", parked)),
-        scene.advance());
+        new Step.Advance(scenario.assignment.held(null), new ClusterEvent.HoldEnded("web", parked)),
+        scenario.advance());
   }
 
   @Test
   void parkingDoesNotEndEarly() {
-    scene.record(now -> now.held(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
+    scenario.record(now -> now.held(new Hold.MoveLimitReached(3, NOON.plusMillis(1))));
 
-    assertEquals(new Step.NoChange(scene.assignment), scene.advance());
+    assertEquals(new Step.NoChange(scenario.assignment), scenario.advance());
   }
 
   @Test
   void driftedAddressOfAServingGroupMovesBack() {
-    scene.places.put("eip", new Place.AtNode("node-b"));
+    scenario.places.put("eip", new Place.AtNode("node-b"));
 
-    Step step = scene.advance();
+    Step step = scenario.advance();
 
     assertInstanceOf(Step.Move.class, step);
     assertEquals(
@@ -331,7 +336,7 @@ class HandoversTest {
 
   /** node-a runs the address alone, because httpd may run nowhere. */
   private Scene incomplete() {
-    return scene.in(STRANDED).record(now -> now.withInactive(List.of("httpd")));
+    return scenario.in(STRANDED).record(now -> now.withInactive(List.of("httpd")));
   }
 
   private static String gaveUp(Step step) {

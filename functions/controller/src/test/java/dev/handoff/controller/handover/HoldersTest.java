@@ -41,7 +41,7 @@ class HoldersTest {
       word("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
   private static final Cause BETTER = new Cause.BetterNode("node-b");
 
-  private final Scene scene = new Scene().isolating();
+  private final Scene scenario = new Scene().isolating();
   private NodeRecord known = NodeRecord.UNSEEN;
 
   @Test
@@ -53,7 +53,7 @@ class HoldersTest {
 
   @Test
   void partialOrderIsRememberedForItsWholeEpoch() {
-    Assignment whole = scene.assignment.withInactive(List.of("httpd")).withInactive(List.of());
+    Assignment whole = scenario.assignment.withInactive(List.of("httpd")).withInactive(List.of());
 
     assertEquals(new Holder(5, "boot-1", true), whole.holders().get("node-a"));
   }
@@ -84,17 +84,17 @@ class HoldersTest {
 
   @Test
   void startOrderThatTheRecordHasNotGivenRevealsARestore() {
-    scene.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b");
+    scenario.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b");
 
     assertTrue(observed(STANDBY, 5, Role.ACTIVE).isRestored());
   }
 
   @Test
   void thirdHolderIsWaitedForAfterTheOwnerIsLost() {
-    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
-    scene.says("node-c", web(5, Progress.STOPPING), httpd(State.RUNNING)).heldBy("node-c", 4);
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+    scenario.prints("node-c", web(5, Progress.STOPPING), httpd(State.RUNNING)).heldBy("node-c", 4);
 
-    Assignment next = scene.advance().next();
+    Assignment next = scenario.advance().next();
 
     assertInstanceOf(Phase.Releasing.class, next.phase());
     assertEquals(List.of("node-c"), next.otherHolders());
@@ -102,25 +102,25 @@ class HoldersTest {
 
   @Test
   void overlappingOwnerStartsOnlyAfterTheOldOrderIsRevoked() {
-    scene.overlap = true;
-    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+    scenario.overlap = true;
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
-    assertFalse(scene.told("node-a", 5, Role.ACTIVE).advance().next().phase().ordersStart());
-    assertTrue(scene.told("node-a", 6, Role.STANDBY).advance().next().phase().ordersStart());
+    assertFalse(scenario.reported("node-a", 5, Role.ACTIVE).advance().next().phase().ordersStart());
+    assertTrue(scenario.reported("node-a", 6, Role.STANDBY).advance().next().phase().ordersStart());
   }
 
   @Test
   void ownerWithoutOverlapWaitsForItsAddresses() {
-    scene.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
+    scenario.saidLast("node-a", web(5, Progress.ACTIVE)).chosen("node-b", BETTER);
 
-    assertFalse(scene.advance().next().phase().ordersStart());
+    assertFalse(scenario.advance().next().phase().ordersStart());
   }
 
   @Test
   void holderThatReturnsDuringTheMoveIsWaitedFor() {
     otherRuns(httpd(State.RUNNING)).in(new Phase.Moving(AWAY, null, false));
 
-    assertInstanceOf(Phase.Releasing.class, scene.advance().next().phase());
+    assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
   }
 
   @Test
@@ -130,40 +130,41 @@ class HoldersTest {
 
   @Test
   void ownerDoesNotRestartBesideAnotherHolder() {
-    otherRuns(httpd(State.RUNNING)).says("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
+    otherRuns(httpd(State.RUNNING))
+        .prints("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
 
-    assertFalse(scene.advance().next().phase().ordersStart());
+    assertFalse(scenario.advance().next().phase().ordersStart());
   }
 
   @Test
   void blockedHolderStopsTheOwnerOnlyOnceItIsForgiven() {
     otherRuns(
         new ResourceReport("httpd", State.FAILED, 1, "hangs", new OnFailAction(OnFail.BLOCK, 1)));
-    scene.says("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
+    scenario.prints("node-a", web(5, Progress.STARTING), httpd(State.FAILED));
 
-    assertTrue(scene.advance().next().phase().ordersStart());
+    assertTrue(scenario.advance().next().phase().ordersStart());
     assertFalse(
-        scene.forgiven("node-b", Map.of("httpd", 1L)).advance().next().phase().ordersStart());
+        scenario.forgiven("node-b", Map.of("httpd", 1L)).advance().next().phase().ordersStart());
   }
 
   @Test
   void returnToTheFormerOwnerIsNotCountedAsAMove() {
-    scene.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b").chosen("node-a", BETTER);
+    scenario.in(new Phase.Releasing(AWAY, NOON)).ownedBy("node-b").chosen("node-a", BETTER);
 
-    assertEquals(List.of(), scene.advance().next().moves());
+    assertEquals(List.of(), scenario.advance().next().moves());
   }
 
   private Scene otherRuns(ResourceReport service) {
-    return scene.says("node-b", web(5, Progress.STOPPING), service).heldBy("node-b", 4);
+    return scenario.prints("node-b", web(5, Progress.STOPPING), service).heldBy("node-b", 4);
   }
 
   /** Returns the assignment after reading this beat and this stored order of node-b. */
   private Assignment observed(Beat beat, long epoch, Role role) {
-    HandoverContext context = scene.context();
+    HandoverContext context = scenario.context();
     ClusterRecord record =
         Operations.create(context.cluster(), 1, NOON, null)
             .withNodes(Map.of("node-b", known))
-            .withGroups(Map.of("web", scene.assignment));
+            .withGroups(Map.of("web", scenario.assignment));
     Orders orders = new Orders("boot-1", 1, "", List.of(new Order("web", epoch, role, Map.of())));
     return Holders.observed(
         record,

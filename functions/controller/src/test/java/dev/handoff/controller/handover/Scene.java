@@ -77,15 +77,15 @@ final class Scene {
   /** Nodes that still report although they were removed from the spec. */
   final Set<String> outOfTheSpec = new HashSet<>();
 
-  final Map<String, Order> told = new HashMap<>();
+  final Map<String, Order> reported = new HashMap<>();
 
   final Map<String, Place> places = new HashMap<>();
   final Map<String, Moved> results = new HashMap<>();
   final Map<String, Fenced> fences = new HashMap<>();
 
   Scene() {
-    says("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
-    says("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
+    prints("node-a", web(5, Progress.ACTIVE), httpd(State.RUNNING));
+    prints("node-b", web(5, Progress.STANDBY), httpd(State.STOPPED));
   }
 
   static Service service(Kind kind) {
@@ -125,7 +125,7 @@ final class Scene {
         List.of());
   }
 
-  Scene says(String node, @Nullable GroupReport group, ResourceReport... services) {
+  Scene prints(String node, @Nullable GroupReport group, ResourceReport... services) {
     verdicts.put(node, new LivenessVerdict.Alive(word(node, group, services)));
     return this;
   }
@@ -144,14 +144,14 @@ final class Scene {
   }
 
   /** An order is stored for the node, whether it has fetched it or not. */
-  Scene told(String node, long epoch, Role role) {
-    told.put(node, new Order("web", epoch, role, Map.of()));
+  Scene reported(String node, long epoch, Role role) {
+    reported.put(node, new Order("web", epoch, role, Map.of()));
     return this;
   }
 
   /** The node was ordered to start the group, with these failures forgiven. */
   Scene forgiven(String node, Map<String, Long> upTo) {
-    told.put(node, new Order("web", assignment.epoch(), Role.ACTIVE, upTo));
+    reported.put(node, new Order("web", assignment.epoch(), Role.ACTIVE, upTo));
     return this;
   }
 
@@ -235,7 +235,18 @@ final class Scene {
             options,
             null);
     return new HandoverContext(
-        spec, group, choice, verdicts, told, places, results, mine, fences, LATE_BOUND, NOON, NOON);
+        spec,
+        group,
+        choice,
+        verdicts,
+        reported,
+        places,
+        results,
+        mine,
+        fences,
+        LATE_BOUND,
+        NOON,
+        NOON);
   }
 
   Step advance() {

@@ -30,11 +30,11 @@ class LivenessTest {
   private Presence presence = Presence.PRESENT;
   private Instant sent = NOON;
   private @Nullable Instant graceSince;
-  private @Nullable String nonsense;
+  private @Nullable String malformed;
   private @Nullable Beat late;
   private boolean deleted;
-  private List<MissedBeat> testimony = List.of();
-  private List<MissedBeat> ownTestimony = List.of();
+  private List<MissedBeat> peerReports = List.of();
+  private List<MissedBeat> ownReports = List.of();
   private final Map<String, NodeReading> firstLook = new HashMap<>();
   private Duration sinceFirstLook = Duration.ZERO;
 
@@ -45,7 +45,7 @@ class LivenessTest {
 
   @Test
   void aReportAboutAnOlderBeatIsDismissed() {
-    testimony = List.of(new MissedBeat("n1", "boot", 6, Duration.ofMinutes(1)));
+    peerReports = List.of(new MissedBeat("n1", "boot", 6, Duration.ofMinutes(1)));
     sent = NOON.minusSeconds(60);
 
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -53,7 +53,7 @@ class LivenessTest {
 
   @Test
   void aReportAboutAnEarlierBootIsDismissed() {
-    testimony = List.of(new MissedBeat("n1", "boot-0", 7, Duration.ofMinutes(1)));
+    peerReports = List.of(new MissedBeat("n1", "boot-0", 7, Duration.ofMinutes(1)));
     sent = NOON.minusSeconds(60);
 
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -79,7 +79,7 @@ class LivenessTest {
 
   @Test
   void aReportOfLessThanTheTimeoutIsNoEvidence() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT.minusMillis(1)));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT.minusMillis(1)));
     sent = NOON.minusSeconds(60);
 
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -87,7 +87,7 @@ class LivenessTest {
 
   @Test
   void nodesReportAboutItselfIsNoEvidence() {
-    ownTestimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    ownReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
     assertInstanceOf(LivenessVerdict.Alive.class, judge());
@@ -95,7 +95,7 @@ class LivenessTest {
 
   @Test
   void aReportAndAnOldTimestampMakeItSilent() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minus(TIMEOUT);
 
     assertEquals(new LivenessVerdict.Silent(beat(), TIMEOUT), judge());
@@ -103,14 +103,14 @@ class LivenessTest {
 
   @Test
   void reportWithAFreshTimestampNeedsASecondRead() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
 
     assertEquals(new LivenessVerdict.Suspect(beat(), Duration.ofSeconds(2)), judge());
   }
 
   @Test
   void beatUnchangedBetweenTwoReadsMakesANodeSilent() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofSeconds(2);
 
@@ -119,7 +119,7 @@ class LivenessTest {
 
   @Test
   void twoReadsWithinABeatIntervalProveNothing() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = Duration.ofMillis(1999);
 
@@ -169,15 +169,15 @@ class LivenessTest {
 
   @Test
   void malformedBeatIsReadAgainAfterATimeout() {
-    nonsense = "{";
+    malformed = "{";
 
     assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
   }
 
   @Test
   void malformedBeatUnchangedForATimeoutMakesANodeSilent() {
-    nonsense = "{";
-    firstLook.put("n1", nonsense("{"));
+    malformed = "{";
+    firstLook.put("n1", malformed("{"));
     sinceFirstLook = TIMEOUT;
 
     assertEquals(new LivenessVerdict.Silent(null, "{", TIMEOUT), judge());
@@ -185,8 +185,8 @@ class LivenessTest {
 
   @Test
   void malformedBeatUnchangedForLessThanATimeoutProvesNothing() {
-    nonsense = "{";
-    firstLook.put("n1", nonsense("{"));
+    malformed = "{";
+    firstLook.put("n1", malformed("{"));
     sinceFirstLook = TIMEOUT.minusMillis(1);
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
@@ -194,8 +194,8 @@ class LivenessTest {
 
   @Test
   void changingMalformedBeatsDoNotMakeANodeSilent() {
-    nonsense = "{2";
-    firstLook.put("n1", nonsense("{1"));
+    malformed = "{2";
+    firstLook.put("n1", malformed("{1"));
     sinceFirstLook = TIMEOUT;
 
     assertInstanceOf(LivenessVerdict.Unreadable.class, judge());
@@ -203,7 +203,7 @@ class LivenessTest {
 
   @Test
   void malformedBeatAfterAValidOneDoesNotMakeANodeSilent() {
-    nonsense = "{";
+    malformed = "{";
     firstLook.put("n1", new NodeReading.Heard(beat(), null));
     sinceFirstLook = TIMEOUT;
 
@@ -212,7 +212,7 @@ class LivenessTest {
 
   @Test
   void lostNodeStaysSilentWhileItsMalformedBeatIsUnchanged() {
-    nonsense = "{";
+    malformed = "{";
     presence = Presence.SILENT;
     known = LastBeat.ofMalformed("{", NOON.minusSeconds(60));
 
@@ -221,7 +221,7 @@ class LivenessTest {
 
   @Test
   void newMalformedBeatMakesASilentNodeUnreadable() {
-    nonsense = "{";
+    malformed = "{";
     presence = Presence.SILENT;
 
     assertEquals(new LivenessVerdict.Unreadable("no beat", TIMEOUT), judge());
@@ -248,7 +248,7 @@ class LivenessTest {
 
   @Test
   void staleBeatAfterAMalformedOneDoesNotProveLiveness() {
-    firstLook.put("n1", nonsense("{"));
+    firstLook.put("n1", malformed("{"));
     late = beat();
     sinceFirstLook = TIMEOUT;
 
@@ -316,8 +316,8 @@ class LivenessTest {
 
   @Test
   void gracePeriodAlsoCoversMalformedBeats() {
-    nonsense = "{";
-    firstLook.put("n1", nonsense("{"));
+    malformed = "{";
+    firstLook.put("n1", malformed("{"));
     sinceFirstLook = TIMEOUT;
     graceSince = NOON;
 
@@ -336,7 +336,7 @@ class LivenessTest {
 
   @Test
   void noNodeIsSilentInTheGracePeriodAfterAHold() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
 
     graceSince = NOON.minus(TIMEOUT).plusMillis(1);
@@ -348,7 +348,7 @@ class LivenessTest {
 
   @Test
   void gracePeriodFarInTheFutureIsIgnored() {
-    testimony = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
+    peerReports = List.of(new MissedBeat("n1", "boot", 7, TIMEOUT));
     sent = NOON.minusSeconds(60);
     graceSince = NOON.plusSeconds(3600);
 
@@ -374,7 +374,7 @@ class LivenessTest {
         List.of(),
         List.of(),
         Map.of(),
-        ownTestimony);
+        ownReports);
   }
 
   private NodeReading reading() {
@@ -384,7 +384,7 @@ class LivenessTest {
     if (late != null) {
       return late(late);
     }
-    return nonsense == null ? new NodeReading.Heard(beat(), null) : nonsense(nonsense);
+    return malformed == null ? new NodeReading.Heard(beat(), null) : malformed(malformed);
   }
 
   /** A beat of a boot that another one has followed. */
@@ -392,7 +392,7 @@ class LivenessTest {
     return new NodeReading.Malformed("late " + beat.sequence(), "a late beat", null, beat);
   }
 
-  private static NodeReading nonsense(String text) {
+  private static NodeReading malformed(String text) {
     return new NodeReading.Malformed(text, "no beat", null);
   }
 
@@ -411,7 +411,7 @@ class LivenessTest {
             List.of(),
             List.of(),
             Map.of(),
-            testimony);
+            peerReports);
     ClusterRecord record =
         new ClusterRecord(
             Samples.spec("c", 2),

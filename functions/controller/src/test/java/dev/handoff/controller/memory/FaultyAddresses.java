@@ -98,7 +98,7 @@ public final class FaultyAddresses extends MemoryAddresses {
   }
 
   /** Points an address to a node or a foreign target, as a user of the cloud's console could. */
-  public synchronized void lead(Address address, String where) {
+  public synchronized void assign(Address address, String where) {
     slots(address).forEach(slot -> places.put(slot, where));
   }
 

@@ -50,8 +50,8 @@ class MemoryAddressesTest extends AddressesContract {
   }
 
   @Override
-  protected void leadElsewhere(Address address) {
-    cloud.lead(address, "a-stranger");
+  protected void pointElsewhere(Address address) {
+    cloud.assign(address, "a-stranger");
   }
 
   @Test

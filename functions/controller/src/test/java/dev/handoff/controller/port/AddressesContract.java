@@ -29,7 +29,7 @@ public abstract class AddressesContract {
   protected abstract List<Address> missing();
 
   /** Points an address to a target outside the cluster. */
-  protected abstract void leadElsewhere(Address address);
+  protected abstract void pointElsewhere(Address address);
 
   @Test
   void unassignedAddressIsLocatedNowhere() {
@@ -59,7 +59,7 @@ public abstract class AddressesContract {
 
   @Test
   void addressAtAForeignTargetIsElsewhereAndMovesBack() {
-    all().forEach(this::leadElsewhere);
+    all().forEach(this::pointElsewhere);
     for (Located located : locate()) {
       assertInstanceOf(Place.Elsewhere.class, located.place(), located::toString);
     }
@@ -128,7 +128,7 @@ public abstract class AddressesContract {
 
   @Test
   void addressAtAForeignTargetIsNotReleased() {
-    all().forEach(this::leadElsewhere);
+    all().forEach(this::pointElsewhere);
 
     assertEquals(accepted(), release(all()));
 

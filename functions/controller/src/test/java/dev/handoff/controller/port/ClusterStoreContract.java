@@ -135,9 +135,9 @@ public abstract class ClusterStoreContract {
     String cluster = freshName();
     long first = create(cluster);
     committed(store().remove(cluster, first));
-    long anew = create(cluster);
+    long recreated = create(cluster);
 
-    assertTrue(anew > first, anew + " after " + first);
+    assertTrue(recreated > first, recreated + " after " + first);
     assertEquals(new Commit.Conflict(), store().commit(cluster, first, Samples.record(cluster, 3)));
   }
 

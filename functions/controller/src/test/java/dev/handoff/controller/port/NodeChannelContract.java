@@ -208,7 +208,7 @@ public abstract class NodeChannelContract {
 
     assertEquals(
         new NodeReading.Heard(Samples.beat(spec.cluster(), "n1", 1), null), reading(spec, "n1"));
-    assertNonsense(forged, reading(spec, "n2"));
+    assertMalformed(forged, reading(spec, "n2"));
   }
 
   @Test
@@ -217,7 +217,7 @@ public abstract class NodeChannelContract {
     String forged = Json.write(Samples.beat("another", "n1", 9));
     poisonBeat(spec, Samples.node(spec, "n1"), forged);
 
-    assertNonsense(forged, reading(spec, "n1"));
+    assertMalformed(forged, reading(spec, "n1"));
   }
 
   @Test
@@ -228,7 +228,7 @@ public abstract class NodeChannelContract {
       poisonBeat(spec, Samples.node(spec, "n2"), text);
 
       assertInstanceOf(NodeReading.Heard.class, reading(spec, "n1"));
-      assertNonsense(text, reading(spec, "n2"));
+      assertMalformed(text, reading(spec, "n2"));
     }
   }
 
@@ -330,7 +330,7 @@ public abstract class NodeChannelContract {
     return channel().send(spec, Samples.node(spec, node), Samples.orders(revision));
   }
 
-  private static void assertNonsense(String text, NodeReading reading) {
+  private static void assertMalformed(String text, NodeReading reading) {
     NodeReading.Malformed malformed = assertInstanceOf(NodeReading.Malformed.class, reading);
     assertEquals(text, malformed.text());
     assertTrue(!malformed.detail().isBlank());

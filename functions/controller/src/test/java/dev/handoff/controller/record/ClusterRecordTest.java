@@ -17,35 +17,36 @@ class ClusterRecordTest {
   private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
   private final ClusterRecord before = Samples.record("web", 3);
-  private final ClusterRecord told = before.withEvent(NOON, new ClusterEvent.NodeLeft("node-a"));
+  private final ClusterRecord reported =
+      before.withEvent(NOON, new ClusterEvent.NodeLeft("node-a"));
 
   @Test
   void deliveredEntryLeavesTheOutbox() {
-    JournalEntry entry = told.outbox().getLast();
+    JournalEntry entry = reported.outbox().getLast();
 
-    assertEquals(before.outbox(), told.delivered(Set.of(entry.id())).outbox());
+    assertEquals(before.outbox(), reported.delivered(Set.of(entry.id())).outbox());
   }
 
   @Test
   void anotherEntryOfTheSameNumberIsNotDelivered() {
     ClusterRecord restored =
         before.withEvent(NOON.plusSeconds(60), new ClusterEvent.NodeReturned("node-a"));
-    assertEquals(told.outbox().getLast().number(), restored.outbox().getLast().number());
+    assertEquals(reported.outbox().getLast().number(), restored.outbox().getLast().number());
 
-    String delivered = told.outbox().getLast().id();
+    String delivered = reported.outbox().getLast().id();
 
     assertEquals(restored, restored.delivered(Set.of(delivered)));
   }
 
   @Test
   void deliveryDoesNotChangeTheDecisions() {
-    List<JournalEntry> outbox = told.outbox();
+    List<JournalEntry> outbox = reported.outbox();
 
-    assertTrue(told.delivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(told));
+    assertTrue(reported.delivered(Set.of(outbox.getLast().id())).hasSameDecisionsAs(reported));
   }
 
   @Test
   void newEntryChangesTheDecisions() {
-    assertFalse(told.hasSameDecisionsAs(before));
+    assertFalse(reported.hasSameDecisionsAs(before));
   }
 }

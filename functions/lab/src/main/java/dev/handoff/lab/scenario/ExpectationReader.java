@@ -2,7 +2,7 @@ package dev.handoff.lab.scenario;
 
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.status.GroupState;
 import java.time.Duration;
@@ -61,8 +61,8 @@ final class ExpectationReader {
       return new Expectation.LinkIs(names.node(fields), up, within(fields));
     }
     if (fields.has("alert")) {
-      String about = fields.text("alert", Forms.ANY);
-      String contains = fields.optionalText("contains", Forms.ANY);
+      String about = fields.text("alert", Formats.ANY);
+      String contains = fields.optionalText("contains", Formats.ANY);
       return new Expectation.AlertSent(about, contains == null ? "" : contains, within(fields));
     }
     if (fields.has("address")) {

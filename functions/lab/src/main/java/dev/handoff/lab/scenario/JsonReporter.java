@@ -44,8 +44,8 @@ public final class JsonReporter implements LabReporter {
     }
   }
 
-  private static @Nullable JsonBuilder of(ClusterEvent happening, JsonBuilder line) {
-    return switch (happening) {
+  private static @Nullable JsonBuilder of(ClusterEvent event, JsonBuilder line) {
+    return switch (event) {
       case ClusterEvent.OwnerChanged h ->
           line.with("group", h.group())
               .with("from", h.from())

@@ -3,7 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.cli.Variables;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Place;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.SpecProblem;
@@ -57,7 +57,7 @@ public final class ScenarioReader {
     ClusterSpec spec = specNode == null ? null : spec(fields, specNode);
     List<Node> nodes = fields.list("steps", "- wait: 3s");
     List<String> off =
-        fields.has("off") ? fields.texts("off", Forms.NODE_NAME, "[node-b]") : List.of();
+        fields.has("off") ? fields.texts("off", Formats.NODE_NAME, "[node-b]") : List.of();
     fields.refuseUnknown();
     if (spec == null) {
       return null;
@@ -95,7 +95,7 @@ public final class ScenarioReader {
   }
 
   private Path specPath(Fields fields) {
-    return directory().resolve(fields.text("spec", Forms.ANY));
+    return directory().resolve(fields.text("spec", Formats.ANY));
   }
 
   private Path directory() {

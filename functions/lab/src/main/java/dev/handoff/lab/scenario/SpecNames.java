@@ -8,7 +8,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Place;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.Suggestion;
@@ -86,7 +86,7 @@ final class SpecNames {
   }
 
   private String declared(Fields fields, String key, String kind, List<String> names) {
-    String name = fields.text(key, Forms.ANY);
+    String name = fields.text(key, Formats.ANY);
     check(fields.placeOf(key), kind, name, names);
     return name;
   }

@@ -3,7 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.cli.InvalidInput;
 import dev.handoff.cli.operator.OperatorLine;
 import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.events.yaml.Place;
 import dev.handoff.events.yaml.Problems;
 import dev.handoff.events.yaml.Suggestion;
@@ -86,9 +86,9 @@ final class StepReader {
           new ScenarioStep.Wait(
               step.duration("wait", Duration.ZERO, Duration.ofMillis(1), MAX_DURATION));
       case "run" -> run(step);
-      case "status" -> new ScenarioStep.Status(step.text("status", Forms.ANY));
+      case "status" -> new ScenarioStep.Status(step.text("status", Formats.ANY));
       case "explain" -> new ScenarioStep.Explain(names.group(step, "explain"));
-      case "mail" -> new ScenarioStep.Mail(step.text("mail", Forms.ANY));
+      case "mail" -> new ScenarioStep.Mail(step.text("mail", Formats.ANY));
       default -> ofMapping(entry);
     };
   }
@@ -145,7 +145,7 @@ final class StepReader {
   }
 
   private @Nullable ScenarioStep run(Fields step) {
-    String line = step.text("run", Forms.ANY);
+    String line = step.text("run", Formats.ANY);
     Place place = step.placeOf("run");
     if (line.isEmpty()) {
       return null;

@@ -30,7 +30,7 @@ final class FakeTarget implements ScenarioTarget {
 
   final ClusterSpec spec = Samples.spec("web", 2);
   final VirtualTime time = new VirtualTime(Samples.NOON);
-  final List<ScenarioStep.Action> deeds = new ArrayList<>();
+  final List<ScenarioStep.Action> actions = new ArrayList<>();
 
   private final OutageLog gaps = new OutageLog(0);
   private final NavigableMap<Long, List<Runnable>> plan = new TreeMap<>();
@@ -106,7 +106,7 @@ final class FakeTarget implements ScenarioTarget {
     if (action instanceof ScenarioStep.Heal) {
       throw new ActionFailed("it cannot be mended");
     }
-    deeds.add(action);
+    actions.add(action);
   }
 
   @Override

@@ -27,7 +27,7 @@ final class JsonReporterTest {
       new JsonReporter(
           line -> out.append(line).append('\n'), line -> errors.append(line).append('\n'));
 
-  static Stream<Arguments> happenings() {
+  static Stream<Arguments> events() {
     Cause cause = new Cause.ServiceFailed("httpd", "a", 2, 2);
     return Stream.of(
         Arguments.of(
@@ -66,8 +66,8 @@ final class JsonReporterTest {
 
   @ParameterizedTest
   @MethodSource("happenings")
-  void writesEventsWithTimestamps(ClusterEvent happening, String members) {
-    lines.onEvent(new JournalEntry("web", 7, Samples.NOON, happening));
+  void writesEventsWithTimestamps(ClusterEvent event, String members) {
+    lines.onEvent(new JournalEntry("web", 7, Samples.NOON, event));
 
     assertEquals("{\"at\":\"2026-01-01T12:00:00.123Z\"," + members + "}\n", written());
   }

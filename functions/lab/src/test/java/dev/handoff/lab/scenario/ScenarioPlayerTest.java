@@ -20,201 +20,202 @@ final class ScenarioPlayerTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  private final FakeTarget stage = new FakeTarget();
-  private final Recorder told = new Recorder();
+  private final FakeTarget target = new FakeTarget();
+  private final Recorder reported = new Recorder();
 
   @Test
   void waitsForWhatIsExpected() {
-    stage.at(Duration.ofSeconds(3), () -> stage.settled(1, "n1"));
+    target.at(Duration.ofSeconds(3), () -> target.settled(1, "n1"));
 
-    assertTrue(play(group("n1", GroupState.ACTIVE, 5)));
-    assertEquals(List.of("1 yes: front is active on n1"), told.steps);
-    assertEquals(Duration.ofSeconds(3), Duration.ofNanos(stage.time.nanos()));
+    assertTrue(advance(group("n1", GroupState.ACTIVE, 5)));
+    assertEquals(List.of("1 yes: front is active on n1"), reported.steps);
+    assertEquals(Duration.ofSeconds(3), Duration.ofNanos(target.time.nanos()));
   }
 
   @Test
   void stopsAtTheFirstFailedExpectation() {
-    stage.settled(1, "n2");
+    target.settled(1, "n2");
 
-    assertFalse(play(group("n1", GroupState.ACTIVE, 5), new ScenarioStep.Kill("n1", "httpd")));
-    assertEquals(List.of("1 no: front is active on n2"), told.steps);
-    assertEquals(List.of(), stage.deeds);
-    assertEquals(Duration.ofSeconds(5), Duration.ofNanos(stage.time.nanos()));
+    assertFalse(advance(group("n1", GroupState.ACTIVE, 5), new ScenarioStep.Kill("n1", "httpd")));
+    assertEquals(List.of("1 no: front is active on n2"), reported.steps);
+    assertEquals(List.of(), target.actions);
+    assertEquals(Duration.ofSeconds(5), Duration.ofNanos(target.time.nanos()));
   }
 
   @Test
   void distinguishesGroupStates() {
-    stage.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
-    assertTrue(play(group("n1", GroupState.HELD, 1)));
-    assertFalse(play(group("n1", GroupState.STOPPED, 1)));
+    target.owned(1, "n1", new Phase.Settled(), new Hold.AllSilent());
+    assertTrue(advance(group("n1", GroupState.HELD, 1)));
+    assertFalse(advance(group("n1", GroupState.STOPPED, 1)));
 
-    stage.owned(1, null, new Phase.Stopped(List.of("why")), null);
-    assertTrue(play(group(null, GroupState.STOPPED, 1)));
-    assertFalse(play(group(null, GroupState.ACTIVE, 1)));
+    target.owned(1, null, new Phase.Stopped(List.of("why")), null);
+    assertTrue(advance(group(null, GroupState.STOPPED, 1)));
+    assertFalse(advance(group(null, GroupState.ACTIVE, 1)));
 
-    stage.owned(1, "n1", new Phase.PartiallyActive(List.of("why")), null);
-    assertTrue(play(group("n1", GroupState.PARTIAL, 1)));
-    assertFalse(play(group("n1", GroupState.STOPPED, 1)));
+    target.owned(1, "n1", new Phase.PartiallyActive(List.of("why")), null);
+    assertTrue(advance(group("n1", GroupState.PARTIAL, 1)));
+    assertFalse(advance(group("n1", GroupState.STOPPED, 1)));
 
     Phase.Handover handover =
         new Phase.Handover(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
-    stage.owned(1, "n1", new Phase.Moving(handover, null, false), null);
-    assertTrue(play(group("n1", GroupState.MOVING, 1)));
+    target.owned(1, "n1", new Phase.Moving(handover, null, false), null);
+    assertTrue(advance(group("n1", GroupState.MOVING, 1)));
   }
 
   @Test
   void unreadableClusterFailsTheExpectation() {
-    stage.unreadable();
+    target.unreadable();
 
-    assertFalse(play(group("n1", GroupState.ACTIVE, 1)));
+    assertFalse(advance(group("n1", GroupState.ACTIVE, 1)));
   }
 
   @Test
   void comparesFailCounts() {
-    stage.at(SECOND, () -> stage.failed("n1", 2));
+    target.at(SECOND, () -> target.failed("n1", 2));
 
-    assertTrue(play(new Expectation.FailCountIs("httpd", "n1", 2, Duration.ofSeconds(2))));
-    assertFalse(play(new Expectation.FailCountIs("httpd", "n2", 2, Duration.ofSeconds(2))));
+    assertTrue(advance(new Expectation.FailCountIs("httpd", "n1", 2, Duration.ofSeconds(2))));
+    assertFalse(advance(new Expectation.FailCountIs("httpd", "n2", 2, Duration.ofSeconds(2))));
   }
 
   @Test
   void asksTheCloudForAddresses() {
-    stage.settled(1, "n1");
+    target.settled(1, "n1");
 
-    assertTrue(play(new Expectation.AddressAt("eip", "n1", SECOND)));
-    assertFalse(play(new Expectation.AddressAt("eip", "n2", SECOND)));
+    assertTrue(advance(new Expectation.AddressAt("eip", "n1", SECOND)));
+    assertFalse(advance(new Expectation.AddressAt("eip", "n2", SECOND)));
   }
 
   @Test
   void ignoresAlertsBeforeTheLastAction() {
-    stage.alert("front moved n1 -> n2");
+    target.alert("front moved n1 -> n2");
     Expectation alert = new Expectation.AlertSent("front", "n2", SECOND);
 
-    assertFalse(play(new ScenarioStep.Kill("n1", "httpd"), new ScenarioStep.Expect(alert)));
+    assertFalse(advance(new ScenarioStep.Kill("n1", "httpd"), new ScenarioStep.Expect(alert)));
 
-    stage.at(Duration.ofSeconds(2), () -> stage.alert("front moved n1 -> n2"));
-    assertTrue(play(new ScenarioStep.Kill("n1", "httpd"), new ScenarioStep.Expect(alert)));
+    target.at(Duration.ofSeconds(2), () -> target.alert("front moved n1 -> n2"));
+    assertTrue(advance(new ScenarioStep.Kill("n1", "httpd"), new ScenarioStep.Expect(alert)));
   }
 
   @Test
   void showsDuplicateMailOnce() {
-    stage.alert("front moved n1 -> n2");
-    stage.at(SECOND, () -> stage.alert("front moved n2 -> n1"));
-    stage.at(SECOND, () -> stage.alert("front moved n2 -> n1"));
+    target.alert("front moved n1 -> n2");
+    target.at(SECOND, () -> target.alert("front moved n2 -> n1"));
+    target.at(SECOND, () -> target.alert("front moved n2 -> n1"));
 
-    play(
+    advance(
         new ScenarioStep.Kill("n1", "httpd"),
         new ScenarioStep.Wait(SECOND),
         new ScenarioStep.Mail("front"));
 
-    assertEquals(List.of(List.of("front moved n2 -> n1")), told.shown);
+    assertEquals(List.of(List.of("front moved n2 -> n1")), reported.shown);
   }
 
   @Test
   void unassignedAddressIsNowhere() {
     Expectation nowhere = new Expectation.Nowhere("eip", SECOND);
 
-    assertTrue(play(nowhere));
+    assertTrue(advance(nowhere));
 
-    stage.settled(1, "n1");
-    assertFalse(play(nowhere));
+    target.settled(1, "n1");
+    assertFalse(advance(nowhere));
   }
 
   @Test
   void serviceIsNowhereIfLastSampleIsZero() {
     Expectation nowhere = new Expectation.Nowhere("httpd", SECOND);
 
-    assertFalse(play(nowhere));
+    assertFalse(advance(nowhere));
 
-    stage.at(Duration.ofMillis(1_500), () -> stage.runsOn(0));
-    assertTrue(play(nowhere));
+    target.at(Duration.ofMillis(1_500), () -> target.runsOn(0));
+    assertTrue(advance(nowhere));
   }
 
   @Test
   void clusterWithoutARecordIsGone() {
     Expectation gone = new Expectation.ClusterGone(SECOND);
 
-    assertFalse(play(gone));
+    assertFalse(advance(gone));
 
-    stage.unreadable();
-    assertTrue(play(gone));
+    target.unreadable();
+    assertTrue(advance(gone));
   }
 
   @Test
   void measuresTheGapBetweenResponses() {
-    stage.at(SECOND, () -> stage.serving(false));
-    stage.at(Duration.ofMillis(2_500), () -> stage.serving(true));
+    target.at(SECOND, () -> target.serving(false));
+    target.at(Duration.ofMillis(2_500), () -> target.serving(true));
 
     assertTrue(
-        play(
+        advance(
             new ScenarioStep.Wait(SECOND),
             new ScenarioStep.Kill("n1", "httpd"),
             new ScenarioStep.Wait(SECOND),
             new ScenarioStep.Expect(new Expectation.GapUnder("eip", Duration.ofSeconds(2)))));
-    assertEquals(List.of("eip 1510 ms"), told.gaps);
+    assertEquals(List.of("eip 1510 ms"), reported.gaps);
   }
 
   @Test
   void failsAsSoonAsAGapIsTooLong() {
-    stage.at(SECOND, () -> stage.serving(false));
+    target.at(SECOND, () -> target.serving(false));
 
     assertFalse(
-        play(
+        advance(
             new ScenarioStep.Wait(SECOND),
             new ScenarioStep.Kill("n1", "httpd"),
             new ScenarioStep.Expect(new Expectation.GapUnder("eip", Duration.ofSeconds(2)))));
-    assertEquals(Duration.ofSeconds(3), Duration.ofNanos(stage.time.nanos()));
+    assertEquals(Duration.ofSeconds(3), Duration.ofNanos(target.time.nanos()));
   }
 
   @Test
   void reportsUncheckedGapsBeforeTheNextFaultAndAtTheEnd() {
     assertTrue(
-        play(
+        advance(
             new ScenarioStep.Wait(SECOND),
             new ScenarioStep.Kill("n1", "httpd"),
             new ScenarioStep.Wait(SECOND),
             new ScenarioStep.Kill("n1", "httpd"),
             new ScenarioStep.Wait(SECOND)));
-    assertEquals(List.of("eip 10 ms", "eip 10 ms"), told.gaps);
+    assertEquals(List.of("eip 10 ms", "eip 10 ms"), reported.gaps);
   }
 
   @Test
   void stillRequiresNoChange() {
-    stage.settled(1, "n1");
+    target.settled(1, "n1");
     Expectation still = new Expectation.Still(Duration.ofSeconds(5), "front", "n1");
 
-    assertTrue(play(still));
+    assertTrue(advance(still));
 
-    stage.at(Duration.ofSeconds(6), () -> stage.settled(2, "n2"));
-    stage.at(Duration.ofSeconds(7), () -> stage.settled(3, "n1"));
-    assertFalse(play(still));
+    target.at(Duration.ofSeconds(6), () -> target.settled(2, "n2"));
+    target.at(Duration.ofSeconds(7), () -> target.settled(3, "n1"));
+    assertFalse(advance(still));
   }
 
   @Test
   void failedActionEndsTheScenario() {
-    assertFalse(play(new ScenarioStep.Heal("n1", "httpd"), new ScenarioStep.Kill("n1", "httpd")));
-    assertEquals(List.of("1 no: it cannot be mended"), told.steps);
+    assertFalse(
+        advance(new ScenarioStep.Heal("n1", "httpd"), new ScenarioStep.Kill("n1", "httpd")));
+    assertEquals(List.of("1 no: it cannot be mended"), reported.steps);
   }
 
-  private boolean play(Expectation expectation) {
-    return play(new ScenarioStep.Expect(expectation));
+  private boolean advance(Expectation expectation) {
+    return advance(new ScenarioStep.Expect(expectation));
   }
 
-  private boolean play(ScenarioStep... steps) {
+  private boolean advance(ScenarioStep... steps) {
     List<Scenario.Placed> placed = new ArrayList<>();
     for (ScenarioStep step : steps) {
       placed.add(new Scenario.Placed(placed.size() + 1, "test", step));
     }
-    Scenario scenario = new Scenario("test", stage.spec, Set.of(), placed);
-    return new ScenarioPlayer(stage, told, stage.time).run(scenario);
+    Scenario scenario = new Scenario("test", target.spec, Set.of(), placed);
+    return new ScenarioPlayer(target, reported, target.time).run(scenario);
   }
 
   private static Expectation group(@Nullable String node, GroupState state, int seconds) {
     return new Expectation.GroupIs("front", node, state, Duration.ofSeconds(seconds));
   }
 
-  private boolean play(Expectation first, ScenarioStep second) {
-    return play(new ScenarioStep.Expect(first), second);
+  private boolean advance(Expectation first, ScenarioStep second) {
+    return advance(new ScenarioStep.Expect(first), second);
   }
 
   private static final class Recorder implements ScenarioListener {

@@ -46,7 +46,7 @@ final class ScenarioReaderTest {
   }
 
   static Stream<Arguments> steps() {
-    Duration patience = Duration.ofSeconds(10);
+    Duration timeout = Duration.ofSeconds(10);
     return Stream.of(
         Arguments.of("kill: {node: a, resource: httpd}", new ScenarioStep.Kill("a", "httpd")),
         Arguments.of("hang: {node: a, resource: httpd}", new ScenarioStep.Hang("a", "httpd")),
@@ -64,9 +64,9 @@ final class ScenarioReaderTest {
         Arguments.of("cut: {node: a, from: peers}", new ScenarioStep.Cut("a", Link.PEERS)),
         Arguments.of("cut: {node: a, from: clients}", new ScenarioStep.Cut("a", Link.CLIENTS)),
         Arguments.of("jam: {node: a}", new ScenarioStep.Jam("a")),
-        Arguments.of("delay: {node: a, by: 10s}", new ScenarioStep.Delay("a", patience)),
+        Arguments.of("delay: {node: a, by: 10s}", new ScenarioStep.Delay("a", timeout)),
         Arguments.of(
-            "expect: {link: down, node: a}", expect(new Expectation.LinkIs("a", false, patience))),
+            "expect: {link: down, node: a}", expect(new Expectation.LinkIs("a", false, timeout))),
         Arguments.of("join: {node: a, from: store}", new ScenarioStep.Join("a", Link.STORE)),
         Arguments.of(
             "run: \"cleanup front a\"",
@@ -81,34 +81,32 @@ final class ScenarioReaderTest {
                 new Expectation.GroupIs("front", "a", GroupState.ACTIVE, Duration.ofSeconds(20)))),
         Arguments.of(
             "expect: {group: front, state: stopped}",
-            expect(new Expectation.GroupIs("front", null, GroupState.STOPPED, patience))),
+            expect(new Expectation.GroupIs("front", null, GroupState.STOPPED, timeout))),
         Arguments.of(
             "expect: {group: front, node: b}",
-            expect(new Expectation.GroupIs("front", "b", GroupState.ACTIVE, patience))),
+            expect(new Expectation.GroupIs("front", "b", GroupState.ACTIVE, timeout))),
         Arguments.of(
             "expect: {resource: httpd, node: a, fail-count: 1, within: 5s}",
             expect(new Expectation.FailCountIs("httpd", "a", 1, Duration.ofSeconds(5)))),
         Arguments.of(
             "expect: {resource: httpd, node: a, fail-count: INFINITY}",
-            expect(new Expectation.FailCountIs("httpd", "a", 1_000_000, patience))),
+            expect(new Expectation.FailCountIs("httpd", "a", 1_000_000, timeout))),
         Arguments.of(
             "expect: {address: eip, node: b, within: 10s}",
-            expect(new Expectation.AddressAt("eip", "b", patience))),
+            expect(new Expectation.AddressAt("eip", "b", timeout))),
         Arguments.of(
             "expect: {alert: front, contains: b, within: 5s}",
             expect(new Expectation.AlertSent("front", "b", Duration.ofSeconds(5)))),
         Arguments.of(
-            "expect: {nowhere: eip, within: 10s}",
-            expect(new Expectation.Nowhere("eip", patience))),
-        Arguments.of(
-            "expect: {nowhere: httpd}", expect(new Expectation.Nowhere("httpd", patience))),
-        Arguments.of("expect: {cluster: gone}", expect(new Expectation.ClusterGone(patience))),
+            "expect: {nowhere: eip, within: 10s}", expect(new Expectation.Nowhere("eip", timeout))),
+        Arguments.of("expect: {nowhere: httpd}", expect(new Expectation.Nowhere("httpd", timeout))),
+        Arguments.of("expect: {cluster: gone}", expect(new Expectation.ClusterGone(timeout))),
         Arguments.of(
             "expect: {gap: eip, under: 2s}",
             expect(new Expectation.GapUnder("eip", Duration.ofSeconds(2)))),
         Arguments.of(
             "expect: {still: 10s, group: front, node: b}",
-            expect(new Expectation.Still(patience, "front", "b"))));
+            expect(new Expectation.Still(timeout, "front", "b"))));
   }
 
   private static ScenarioStep expect(Expectation expectation) {

@@ -39,7 +39,7 @@ final class FaultCommandParserTest {
       new FaultCommandParser(
           spec(), group -> group.equals("front") ? Optional.of("node-b") : Optional.empty());
 
-  static Stream<Arguments> deeds() {
+  static Stream<Arguments> actions() {
     return Stream.of(
         Arguments.of("kill httpd", new ScenarioStep.Kill("node-b", "httpd")),
         Arguments.of("kill httpd node-a", new ScenarioStep.Kill("node-a", "httpd")),

@@ -14,7 +14,7 @@ import com.oracle.bmc.core.requests.UpdateRouteTableRequest;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -95,7 +95,7 @@ public final class TrialUpdates {
         new Permission(
             "InstanceAction",
             instance + " of " + node,
-            Ruling.UNCLEAR,
+            Decision.UNCLEAR,
             "InstanceAction: OCI has no way to try a power action without doing it; it needs"
                 + " 'use instances' or more"));
   }
@@ -221,18 +221,19 @@ public final class TrialUpdates {
   private static Permission toPermission(
       String call, String on, OciResult<?> outcome, RetryScope scope) {
     return switch (outcome) {
-      case OciResult.Done<?> _ -> new Permission(call, on, Ruling.PERMITTED, "");
+      case OciResult.Done<?> _ -> new Permission(call, on, Decision.PERMITTED, "");
       case OciResult.Stale<?>(String detail) ->
           scope.isIndeterminate()
-              ? new Permission(call, on, Ruling.UNCLEAR, detail)
-              : new Permission(call, on, Ruling.PERMITTED, "");
+              ? new Permission(call, on, Decision.UNCLEAR, detail)
+              : new Permission(call, on, Decision.PERMITTED, "");
       case OciResult.Refused<?> refused ->
           new Permission(
               call,
               on,
-              refused.isHidden() || refused.status() == 403 ? Ruling.REFUSED : Ruling.UNCLEAR,
+              refused.isHidden() || refused.status() == 403 ? Decision.REFUSED : Decision.UNCLEAR,
               refused.detail());
-      case OciResult.GivenUp<?>(String detail) -> new Permission(call, on, Ruling.UNCLEAR, detail);
+      case OciResult.GivenUp<?>(String detail) ->
+          new Permission(call, on, Decision.UNCLEAR, detail);
       case OciResult.NotCurrent<?> _ ->
           throw new IllegalStateException("a trial update cannot be superseded");
     };

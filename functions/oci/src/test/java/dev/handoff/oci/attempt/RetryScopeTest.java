@@ -186,9 +186,9 @@ class RetryScopeTest {
       long before = time.nanos();
       assertTrue(retries.changing(() -> true).pauseAfter(attempt));
       long pause = time.nanos() - before;
-      long most = Math.min(2_000_000_000L, 100_000_000L << Math.min(attempt - 1, 8));
+      long max = Math.min(2_000_000_000L, 100_000_000L << Math.min(attempt - 1, 8));
 
-      assertTrue(pause >= most / 2 && pause <= most, attempt + ": " + pause);
+      assertTrue(pause >= max / 2 && pause <= max, attempt + ": " + pause);
     }
   }
 }

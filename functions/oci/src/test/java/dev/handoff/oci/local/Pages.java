@@ -12,13 +12,13 @@ import java.util.List;
  */
 public final class Pages {
 
-  private static final int MOST = 1_000;
+  private static final int MAX = 1_000;
 
   private Pages() {}
 
   /** The page that the request asks for. */
   public static OciReply of(OciRequest request, List<?> all) {
-    return of(request, all, MOST);
+    return of(request, all, MAX);
   }
 
   /**

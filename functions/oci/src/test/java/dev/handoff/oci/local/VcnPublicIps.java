@@ -38,10 +38,10 @@ final class VcnPublicIps {
 
   private static void settle(Item ip, @Nullable String privateIp) {
     ip.set(STATE, privateIp == null ? "AVAILABLE" : "ASSIGNED");
-    lead(ip, privateIp);
+    assign(ip, privateIp);
   }
 
-  private static void lead(Item ip, @Nullable String privateIp) {
+  private static void assign(Item ip, @Nullable String privateIp) {
     ip.set(AT, privateIp)
         .set("privateIpId", privateIp)
         .set("assignedEntityType", privateIp == null ? null : "PRIVATE_IP");
@@ -144,6 +144,6 @@ final class VcnPublicIps {
       throw new OciRefusal(409, "Conflict", target + " already has a public IP");
     }
     ip.set(STATE, "ASSIGNING");
-    lead(ip, target);
+    assign(ip, target);
   }
 }

@@ -98,7 +98,7 @@ class InspectionTest extends OciFaults {
   @Test
   void aPublicIpThatCannotMoveFails() {
     String ephemeral =
-        fixture.vcn.ephemeralPublicIp("198.51.100.9", fixture.vcn.primaryIp(fixture.stranger));
+        fixture.vcn.ephemeralPublicIp("198.51.100.9", fixture.vcn.primaryIp(fixture.foreign));
 
     NetworkFinding finding = only(Severity.FAIL, of(new Address.PublicIp("pub", ephemeral, null)));
 

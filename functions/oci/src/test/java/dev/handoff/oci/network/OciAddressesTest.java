@@ -50,7 +50,7 @@ class OciAddressesTest extends AddressesContract {
   }
 
   @Override
-  protected void leadElsewhere(Address address) {
+  protected void pointElsewhere(Address address) {
     world.moveElsewhere(address);
   }
 }

@@ -51,7 +51,7 @@ final class OciFixture {
   final String subnet;
   final String n1;
   final String n2;
-  final String stranger;
+  final String foreign;
   final String floating;
   final String carrier;
   final String sixth;
@@ -70,7 +70,7 @@ final class OciFixture {
     subnet = vcn.subnet("10.0.0.", "2001:db8:");
     n1 = vcn.vnic(subnet, "10.0.0.11");
     n2 = vcn.vnic(subnet, "10.0.0.12");
-    stranger = vcn.vnic(subnet, "10.0.0.13");
+    foreign = vcn.vnic(subnet, "10.0.0.13");
     floating = vcn.reservedIp(subnet, "10.0.0.200");
     carrier = vcn.reservedIp(subnet, "10.0.0.201");
     sixth = vcn.reservedIp(subnet, "2001:db8::200");
@@ -125,14 +125,14 @@ final class OciFixture {
   /** Moves an address to the outside machine. */
   void moveElsewhere(Address address) {
     switch (address) {
-      case Address.PrivateIp ip -> vcn.assign(vcn.ipAt(subnet, ip.address()), stranger);
+      case Address.PrivateIp ip -> vcn.assign(vcn.ipAt(subnet, ip.address()), foreign);
       case Address.PublicIp ip when ip.privateIp() != null -> {
-        vcn.assign(carrier, stranger);
+        vcn.assign(carrier, foreign);
         vcn.assignPublicIp(ip.id(), carrier);
       }
-      case Address.PublicIp ip -> vcn.assignPublicIp(ip.id(), vcn.primaryIp(stranger));
+      case Address.PublicIp ip -> vcn.assignPublicIp(ip.id(), vcn.primaryIp(foreign));
       case Address.Route route ->
-          route.tables().forEach(table -> vcn.putRules(table, rule(route, stranger)));
+          route.tables().forEach(table -> vcn.putRules(table, rule(route, foreign)));
       case Address.ElasticIp other -> throw new IllegalArgumentException("not on OCI: " + other);
     }
   }

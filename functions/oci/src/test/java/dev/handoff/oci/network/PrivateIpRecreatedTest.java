@@ -21,9 +21,9 @@ class PrivateIpRecreatedTest extends OciFaults {
   @Test
   void deletedIpIsRecreatedAsReserved() {
     Address.PrivateIp ip = new Address.PrivateIp("ip", "10.0.0.210", null);
-    String before = fixture.vcn.ephemeralIp(fixture.stranger, ip.address());
+    String before = fixture.vcn.ephemeralIp(fixture.foreign, ip.address());
     assertInstanceOf(Place.Elsewhere.class, place(ip));
-    fixture.vcn.terminate(fixture.stranger);
+    fixture.vcn.terminate(fixture.foreign);
     assertEquals(new Place.Nowhere(), place(ip));
 
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
@@ -57,7 +57,7 @@ class PrivateIpRecreatedTest extends OciFaults {
     next(
         "POST",
         IPS,
-        new Fault.Meanwhile(() -> fixture.vcn.ephemeralIp(fixture.stranger, ip.address())));
+        new Fault.Meanwhile(() -> fixture.vcn.ephemeralIp(fixture.foreign, ip.address())));
 
     assertEquals(new Moved.Accepted(ip), move(ip, "n1"));
     assertEquals(new Place.AtNode("n1"), place(ip));

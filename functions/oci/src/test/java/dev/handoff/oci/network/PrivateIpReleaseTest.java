@@ -48,10 +48,10 @@ class PrivateIpReleaseTest extends OciFaults {
     next(
         "POST",
         IPS,
-        new Fault.Meanwhile(() -> fixture.vcn.assign(fixture.floating, fixture.stranger)));
+        new Fault.Meanwhile(() -> fixture.vcn.assign(fixture.floating, fixture.foreign)));
 
     assertEquals(new Moved.Accepted(IP), release(IP));
-    assertEquals(fixture.stranger, fixture.vcn.vnicOf(fixture.floating));
+    assertEquals(fixture.foreign, fixture.vcn.vnicOf(fixture.floating));
   }
 
   @Test

@@ -33,7 +33,7 @@ class RouteFaultsTest extends OciFaults {
     return new Address.Route("r", destination, List.of(tables));
   }
 
-  private String lead(String vnic) {
+  private String assign(String vnic) {
     return fixture.rule(fixture.route(), vnic);
   }
 
@@ -56,12 +56,12 @@ class RouteFaultsTest extends OciFaults {
 
   @Test
   void existingRuleIsUpdatedInPlace() {
-    fixture.vcn.putRules(first(), OTHERS, lead(fixture.n1), OciFixture.SERVICE_RULE);
+    fixture.vcn.putRules(first(), OTHERS, assign(fixture.n1), OciFixture.SERVICE_RULE);
 
     move(route(fixture.route().destination(), first()), "n2");
 
     assertEquals(
-        List.of(OTHERS, lead(fixture.n2), OciFixture.SERVICE_RULE), fixture.vcn.rules(first()));
+        List.of(OTHERS, assign(fixture.n2), OciFixture.SERVICE_RULE), fixture.vcn.rules(first()));
   }
 
   @Test
@@ -128,7 +128,7 @@ class RouteFaultsTest extends OciFaults {
 
   @Test
   void aRouteBetweenTwoPlacesIsElsewhereAndSaysWhere() {
-    fixture.vcn.putRules(first(), lead(fixture.n1));
+    fixture.vcn.putRules(first(), assign(fixture.n1));
 
     Place.Elsewhere elsewhere = assertInstanceOf(Place.Elsewhere.class, place(fixture.route()));
 
@@ -138,7 +138,7 @@ class RouteFaultsTest extends OciFaults {
   @Test
   void aRouteIntoABlackHoleIsElsewhereAndIsMoved() {
     String gone =
-        lead(fixture.n1)
+        assign(fixture.n1)
             .replace(fixture.vcn.primaryIp(fixture.n1), "ocid1.privateip.oc1.local.none");
     fixture.tables.forEach(table -> fixture.vcn.putRules(table, gone));
 
@@ -152,19 +152,19 @@ class RouteFaultsTest extends OciFaults {
   @Test
   void aRuleThatThisVersionDoesNotKnowIsNotDestroyed() {
     String future = OTHERS.replace("CIDR_BLOCK", "NETWORK_SECURITY_GROUP");
-    fixture.vcn.putRules(first(), future, lead(fixture.n1));
+    fixture.vcn.putRules(first(), future, assign(fixture.n1));
     Address.Route route = route(fixture.route().destination(), first());
 
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(route, "n2"));
 
     assertTrue(refused.detail().contains("172.16.0.0/12"), refused.detail());
-    assertEquals(List.of(future, lead(fixture.n1)), fixture.vcn.rules(first()));
+    assertEquals(List.of(future, assign(fixture.n1)), fixture.vcn.rules(first()));
     assertEquals(new Moved.Accepted(route), move(route, "n1"), "nothing is to be put");
   }
 
   @Test
   void aRuleThatOciItselfHasAddedIsNotTaken() {
-    String local = lead(fixture.n1).replace("STATIC", "LOCAL");
+    String local = assign(fixture.n1).replace("STATIC", "LOCAL");
     fixture.vcn.putRules(first(), local);
 
     assertEquals(new Place.Nowhere(), place(route(fixture.route().destination(), first())));
@@ -234,9 +234,9 @@ class RouteFaultsTest extends OciFaults {
     next(
         "PUT",
         TABLES,
-        new Fault.Meanwhile(() -> fixture.vcn.putRules(first(), lead(fixture.stranger))));
+        new Fault.Meanwhile(() -> fixture.vcn.putRules(first(), assign(fixture.foreign))));
 
     assertEquals(new Moved.Accepted(route), release(route));
-    assertEquals(List.of(lead(fixture.stranger)), fixture.vcn.rules(first()));
+    assertEquals(List.of(assign(fixture.foreign)), fixture.vcn.rules(first()));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission;
-import dev.handoff.dispatch.Permission.Ruling;
+import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -84,9 +84,9 @@ class TrialUpdatesTest {
         .of(spec());
   }
 
-  private static Set<String> calls(List<Permission> permissions, Ruling ruling) {
+  private static Set<String> calls(List<Permission> permissions, Decision result) {
     return permissions.stream()
-        .filter(permission -> permission.ruling() == ruling)
+        .filter(permission -> permission.ruling() == result)
         .map(Permission::call)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -113,9 +113,9 @@ class TrialUpdatesTest {
             "UpdatePrivateIp",
             "UpdatePublicIp",
             "UpdateRouteTable"),
-        calls(permissions, Ruling.PERMITTED));
-    assertEquals(Set.of("InstanceAction"), calls(permissions, Ruling.UNCLEAR));
-    assertEquals(Set.of(), calls(permissions, Ruling.REFUSED));
+        calls(permissions, Decision.PERMITTED));
+    assertEquals(Set.of("InstanceAction"), calls(permissions, Decision.UNCLEAR));
+    assertEquals(Set.of(), calls(permissions, Decision.REFUSED));
     assertUnchanged();
   }
 
@@ -157,7 +157,7 @@ class TrialUpdatesTest {
 
     assertEquals(
         Set.of("UpdateIpv6", "UpdatePrivateIp", "UpdatePublicIp", "UpdateRouteTable"),
-        calls(permissions, Ruling.REFUSED));
+        calls(permissions, Decision.REFUSED));
     Permission one =
         permissions.stream()
             .filter(permission -> permission.call().equals("UpdateRouteTable"))
@@ -182,15 +182,15 @@ class TrialUpdatesTest {
             "GetVnic",
             "ListIpv6s",
             "ListPrivateIps"),
-        calls(permissions, Ruling.REFUSED));
-    assertEquals(Set.of(), calls(permissions, Ruling.PERMITTED));
+        calls(permissions, Decision.REFUSED));
+    assertEquals(Set.of(), calls(permissions, Decision.PERMITTED));
   }
 
   @Test
   void unansweredCallIsUnclear() {
     server.faults().always(TrialUpdatesTest::isChange, Fault.SERVER_ERROR);
 
-    assertTrue(calls(trials(), Ruling.UNCLEAR).contains("UpdatePrivateIp"));
+    assertTrue(calls(trials(), Decision.UNCLEAR).contains("UpdatePrivateIp"));
   }
 
   private void assertUnchanged() {

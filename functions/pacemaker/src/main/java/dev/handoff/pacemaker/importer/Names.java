@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class Names {
 
   /** Allocates a unique name for something that has no id. */
   String generated(String wanted) {
-    return unique(sanitize(wanted, Forms.NAME, "[^A-Za-z0-9_-]"), taken);
+    return unique(sanitize(wanted, Formats.NAME, "[^A-Za-z0-9_-]"), taken);
   }
 
   void put(String id, Named named) {
@@ -51,7 +51,7 @@ final class Names {
 
   String declareNode(String id, int line) {
     Set<String> others = new HashSet<>(nodes.values());
-    String name = unique(sanitize(id, Forms.NODE_NAME, "[^A-Za-z0-9._-]"), others);
+    String name = unique(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
     nodes.put(id, name);
     reportRenamed(id, name, line);
     return name;
@@ -68,7 +68,7 @@ final class Names {
   }
 
   /** Makes an id match the form with minimal changes. */
-  static String sanitize(String id, Forms form, String invalidChars) {
+  static String sanitize(String id, Formats form, String invalidChars) {
     if (form.matches(id)) {
       return id;
     }

@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.pacemaker.model.ConfiguredConstraint;
 import dev.handoff.pacemaker.model.ConfiguredConstraint.Location;
 import dev.handoff.pacemaker.model.Entry.Node;
@@ -75,8 +75,8 @@ final class Nodes {
         state(node, name, what, setting);
       } else if (published.contains(name)) {
         remarks.leftOut(setting.line(), what, "a probe publishes this attribute");
-      } else if (!Forms.ATTRIBUTE.matches(name)) {
-        remarks.leftOut(setting.line(), what, "an attribute " + Forms.ATTRIBUTE.allowed());
+      } else if (!Formats.ATTRIBUTE.matches(name)) {
+        remarks.leftOut(setting.line(), what, "an attribute " + Formats.ATTRIBUTE.allowed());
       } else {
         attributes.add(Field.of(name, Quoting.yaml(setting.value())));
       }

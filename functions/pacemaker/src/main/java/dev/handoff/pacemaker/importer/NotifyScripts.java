@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.pacemaker.keepalived.Directive;
 import dev.handoff.pacemaker.keepalived.ShellCommand;
 import dev.handoff.pacemaker.keepalived.ShellTrace;
@@ -103,7 +103,7 @@ final class NotifyScripts {
                     .map(word -> word.replaceFirst("\\.service$", ""))
                     .toList()
                 : List.of();
-    return units.stream().allMatch(Forms.UNIT::matches) ? units : List.of();
+    return units.stream().allMatch(Formats.UNIT::matches) ? units : List.of();
   }
 
   private void report(ShellCommand command) {

@@ -3,7 +3,7 @@ package dev.handoff.pacemaker.importer;
 import static dev.handoff.pacemaker.importer.SettingValues.Range.OF_ACTION;
 import static dev.handoff.pacemaker.importer.SettingValues.Range.OF_DAMPENING;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Entry.Operation;
 import dev.handoff.pacemaker.model.Entry.Primitive;
@@ -46,14 +46,14 @@ final class Probes {
     String attribute = name == null ? "pingd" : name.value();
     List<String> hostList = new ArrayList<>();
     for (String host : (hosts == null ? "" : hosts.value()).strip().split("[\\s,]+", -1)) {
-      if (Forms.HOST.matches(host)) {
+      if (Formats.HOST.matches(host)) {
         hostList.add(Quoting.yaml(host));
       } else if (!host.isEmpty()) {
         remarks.leftOut(ping.line(), ping.id() + ": " + Quoting.shortened(host), "not a host");
       }
     }
     if (hostList.isEmpty()
-        || !Forms.ATTRIBUTE.matches(attribute)
+        || !Formats.ATTRIBUTE.matches(attribute)
         || byAttribute.containsKey(attribute)) {
       remarks.leftOut(
           ping.line(),

@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.pacemaker.model.ClusterProperties;
 import dev.handoff.pacemaker.model.Entry;
 import dev.handoff.pacemaker.model.Entry.Primitive;
@@ -45,7 +45,7 @@ final class Properties {
     if (name == null || name.isEmpty()) {
       return Field.toFillIn("cluster", "imported", "the name of the cluster");
     }
-    String fitted = Names.sanitize(name, Forms.CLUSTER_NAME, "[^A-Za-z0-9-]");
+    String fitted = Names.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
     if (!fitted.equals(name)) {
       remarks.changed(
           property == null ? 0 : property.line(),

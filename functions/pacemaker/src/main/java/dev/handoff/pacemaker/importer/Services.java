@@ -1,6 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
-import dev.handoff.events.yaml.Forms;
+import dev.handoff.events.yaml.Formats;
 import dev.handoff.pacemaker.model.Agent;
 import dev.handoff.pacemaker.model.Entry.Operation;
 import dev.handoff.pacemaker.model.Entry.Primitive;
@@ -64,10 +64,10 @@ final class Services {
     return switch (agent.standard().toLowerCase(Locale.ROOT)) {
       case "ocf" -> {
         String why = UNSUPPORTED.get(agent.type().toLowerCase(Locale.ROOT));
-        boolean wellFormed = Forms.AGENT.matches(agent.provider() + ":" + agent.type());
+        boolean wellFormed = Formats.AGENT.matches(agent.provider() + ":" + agent.type());
         yield why != null || wellFormed ? why : "invalid agent name";
       }
-      case "systemd", "service" -> Forms.UNIT.matches(agent.type()) ? null : "invalid unit name";
+      case "systemd", "service" -> Formats.UNIT.matches(agent.type()) ? null : "invalid unit name";
       case "lsb" -> agent.type().matches("[A-Za-z0-9@._-]+") ? null : "invalid script name";
       case "stonith" -> "the controller powers nodes off by itself: fence: stop";
       default -> "agents of this class are not known: write it as a service of type command";
@@ -151,7 +151,7 @@ final class Services {
         .parameters()
         .byName()
         .forEach((name, setting) -> {
-          if (Forms.PARAMETER.matches(name)) {
+          if (Formats.PARAMETER.matches(name)) {
             parameters.take(name);
             passed.add(Field.of(name, Quoting.yaml(setting.value())));
           }

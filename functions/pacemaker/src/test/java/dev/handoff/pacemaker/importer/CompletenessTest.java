@@ -195,17 +195,17 @@ final class CompletenessTest {
   @ValueSource(strings = {CIB, CRM, PCS})
   void dropsNothingSilently(String text) {
     Imported imported = Samples.imported(text);
-    String told = imported.spec() + String.join("\n", imported.remarks());
+    String reported = imported.spec() + String.join("\n", imported.remarks());
 
     List<String> silent =
         MARK.matcher(text)
             .results()
             .map(MatchResult::group)
             .distinct()
-            .filter(mark -> !told.contains(mark))
+            .filter(mark -> !reported.contains(mark))
             .toList();
 
-    assertEquals(List.of(), silent, told);
-    assertEquals(List.of(), imported.problems(), told);
+    assertEquals(List.of(), silent, reported);
+    assertEquals(List.of(), imported.problems(), reported);
   }
 }

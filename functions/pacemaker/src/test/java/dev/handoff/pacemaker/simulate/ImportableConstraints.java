@@ -101,9 +101,9 @@ final class ImportableConstraints {
   }
 
   /** Returns ends of different top-level resources, sorted. */
-  private List<String> some(int most, boolean upwards) {
+  private List<String> some(int max, boolean upwards) {
     Map<Character, String> byUnit = new TreeMap<>();
-    for (int i = 0; i < most; i++) {
+    for (int i = 0; i < max; i++) {
       String end = xml.oneOf(ends);
       byUnit.put(end.charAt(1), end);
     }

@@ -2,7 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.promise.Invariants;
-import dev.handoff.simulation.promise.Tally;
+import dev.handoff.simulation.promise.RunStatistics;
 import dev.handoff.simulation.promise.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -81,7 +81,7 @@ public final class Chaos {
     boolean wanted = true;
     while (wanted && (seeds.hasNext() || !pending.isEmpty())) {
       while (seeds.hasNext() && pending.size() < workers * AHEAD) {
-        pending.add(begin(Scenes.draw(seeds.next(), provider), false));
+        pending.add(begin(ScenarioGenerator.draw(seeds.next(), provider), false));
       }
       Result result = result(pending.remove());
       report.add(result);
@@ -98,12 +98,12 @@ public final class Chaos {
    *
    * @param recording whether the result has a timeline
    */
-  public Result simulate(Scene scene, boolean recording) {
-    return result(begin(scene, recording));
+  public Result simulate(ChaosScenario scenario, boolean recording) {
+    return result(begin(scenario, recording));
   }
 
   /** Simulations use virtual threads, and switch fastest if a virtual thread drives them too. */
-  private CompletableFuture<Result> begin(Scene scene, boolean recording) {
+  private CompletableFuture<Result> begin(ChaosScenario scenario, boolean recording) {
     CompletableFuture<Result> result = new CompletableFuture<>();
     Consumer<CompletableFuture<Result>> body =
         into -> {
@@ -112,9 +112,9 @@ public final class Chaos {
             if (into.isCancelled()) {
               return;
             }
-            into.complete(World.run(scene, recording, bugs));
+            into.complete(Simulation.run(scenario, recording, bugs));
           } catch (RuntimeException e) {
-            into.complete(crashed(scene, e));
+            into.complete(crashed(scenario, e));
           } catch (Error e) {
             into.completeExceptionally(e);
           } finally {
@@ -134,13 +134,13 @@ public final class Chaos {
   }
 
   /** Reports an uncaught exception of the production code, or a bug of the simulation. */
-  private static Result crashed(Scene scene, RuntimeException e) {
+  private static Result crashed(ChaosScenario scenario, RuntimeException e) {
     Throwable origin = e.getCause() == null ? e : e.getCause();
     StackTraceElement[] trace = origin.getStackTrace();
     String where = trace.length == 0 ? "" : " at " + trace[0];
     Violation violation =
         new Violation(
-            Invariants.NOTHING_CRASHES, 0, scene.specs().getFirst().cluster(), origin + where);
-    return new Result(scene, 0, 0, List.of(violation), new Tally(), List.of());
+            Invariants.NOTHING_CRASHES, 0, scenario.specs().getFirst().cluster(), origin + where);
+    return new Result(scenario, 0, 0, List.of(violation), new RunStatistics(), List.of());
   }
 }

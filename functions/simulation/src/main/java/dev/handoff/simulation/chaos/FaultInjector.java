@@ -26,7 +26,7 @@ final class FaultInjector {
   /** A fault in force, and how it is ended. */
   private record Active(Fault fault, Runnable end) {}
 
-  private final Scene scene;
+  private final ChaosScenario scenario;
   private final Cloud cloud;
   private final Map<String, Map<String, Machine>> machines;
   private final Functions functions;
@@ -34,15 +34,18 @@ final class FaultInjector {
   private boolean over;
 
   FaultInjector(
-      Scene scene, Cloud cloud, Map<String, Map<String, Machine>> machines, Functions functions) {
-    this.scene = scene;
+      ChaosScenario scenario,
+      Cloud cloud,
+      Map<String, Map<String, Machine>> machines,
+      Functions functions) {
+    this.scenario = scenario;
     this.cloud = cloud;
     this.machines = machines;
     this.functions = functions;
   }
 
   void begin() {
-    for (Fault fault : scene.faults()) {
+    for (Fault fault : scenario.faults()) {
       cloud.queue().at(fault.at(), () -> begin(fault));
     }
   }
@@ -58,7 +61,7 @@ final class FaultInjector {
     if (over) {
       return;
     }
-    ClusterSpec spec = scene.specs().get(fault.cluster());
+    ClusterSpec spec = scenario.specs().get(fault.cluster());
     String description = description(fault, spec);
     cloud.history().emit(new Fact.FaultBegan(spec.cluster(), fault, description));
     Active begun = new Active(fault, inject(fault, spec));
@@ -68,7 +71,7 @@ final class FaultInjector {
 
   private void end(Active one) {
     if (active.remove(one)) {
-      ClusterSpec spec = scene.specs().get(one.fault.cluster());
+      ClusterSpec spec = scenario.specs().get(one.fault.cluster());
       one.end.run();
       if (one.fault.lasting() > 0 && lasts(one.fault.kind())) {
         cloud

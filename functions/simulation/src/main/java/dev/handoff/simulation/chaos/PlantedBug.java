@@ -11,7 +11,7 @@ public enum PlantedBug {
   /** The controller does not wait for acknowledgements: a stop order counts as carried out. */
   FORGETS_ACKS("never-twice"),
   /** Nodes whose beats have stopped appear to have a fresh beat. */
-  DEAD_LOOK_ALIVE("only-to-the-fit"),
+  DEAD_LOOK_ALIVE("eligible-target-only"),
   /** Alerts are reported as delivered, but are dropped. */
   MUTE_NOTIFIER("no-alert-lost");
 

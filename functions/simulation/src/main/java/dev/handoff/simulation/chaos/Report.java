@@ -1,6 +1,6 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.promise.Tally;
+import dev.handoff.simulation.promise.RunStatistics;
 import dev.handoff.simulation.promise.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public record Report(
     Duration simulated,
     Duration clusterTime,
     long digest,
-    Tally tally,
+    RunStatistics tally,
     List<Result> broken) {
 
   public Report {
@@ -49,7 +49,7 @@ public record Report(
   /** Adds up results. */
   static final class Builder {
 
-    private final Tally tally = new Tally();
+    private final RunStatistics tally = new RunStatistics();
     private final List<Result> broken = new ArrayList<>();
     private long first;
     private long last;

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Tally;
+import dev.handoff.simulation.promise.RunStatistics;
 import dev.handoff.simulation.promise.Violation;
 import java.util.List;
 
@@ -14,11 +14,11 @@ import java.util.List;
  * @param lines the timeline, if it was asked for
  */
 public record Result(
-    Scene scene,
+    ChaosScenario scene,
     long nanos,
     long digest,
     List<Violation> violations,
-    Tally tally,
+    RunStatistics tally,
     List<History.Line> lines) {
 
   public Result {

@@ -24,19 +24,19 @@ final class Shrinker {
   private final Chaos chaos;
   private final Violation violation;
   private final String promise;
-  private Scene best;
+  private ChaosScenario best;
   private int runs;
 
-  private Shrinker(Chaos chaos, Scene scene, Violation violation) {
+  private Shrinker(Chaos chaos, ChaosScenario scenario, Violation violation) {
     this.chaos = chaos;
-    this.best = scene;
+    this.best = scenario;
     this.violation = violation;
     this.promise = violation.promise();
   }
 
   /** Returns the smallest scenario found that violates the same invariant. */
-  static Scene shrink(Chaos chaos, Scene scene, Violation violation) {
-    Shrinker shrinker = new Shrinker(chaos, scene, violation);
+  static ChaosScenario shrink(Chaos chaos, ChaosScenario scenario, Violation violation) {
+    Shrinker shrinker = new Shrinker(chaos, scenario, violation);
     shrinker.shrink();
     return shrinker.best;
   }
@@ -108,13 +108,13 @@ final class Shrinker {
     }
   }
 
-  private Scene changed(int index, UnaryOperator<Fault> change) {
+  private ChaosScenario changed(int index, UnaryOperator<Fault> change) {
     List<Fault> faults = new ArrayList<>(best.faults());
     faults.set(index, change.apply(faults.get(index)));
     return best.with(faults);
   }
 
-  private boolean tryScene(Scene smaller) {
+  private boolean tryScene(ChaosScenario smaller) {
     if (smaller.equals(best) || runs >= MAX_RUNS) {
       return false;
     }

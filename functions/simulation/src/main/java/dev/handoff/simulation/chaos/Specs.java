@@ -87,8 +87,8 @@ final class Specs {
     Isolation rule = new Isolation(after, isolation);
     if (isolation != Isolation.Action.IGNORE) {
       for (GroupSpec group : groups) {
-        Duration least = rule.stoppedAfter(group.stopTime());
-        timeout = timeout.compareTo(least) < 0 ? least : timeout;
+        Duration min = rule.stoppedAfter(group.stopTime());
+        timeout = timeout.compareTo(min) < 0 ? min : timeout;
       }
     }
     return new ClusterSpec(

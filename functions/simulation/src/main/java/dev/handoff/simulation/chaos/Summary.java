@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.promise.Tally;
+import dev.handoff.simulation.promise.RunStatistics;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class Summary {
 
   /** The figures of a report: hours, failovers, faults by kind, violations. */
   public static List<String> lines(Report report) {
-    Tally tally = report.tally();
+    RunStatistics tally = report.tally();
     List<String> lines = new ArrayList<>();
     lines.add(
         String.format(

@@ -25,7 +25,7 @@ public final class Trace {
 
   /** Shrinks the scenario of a violation, and returns its timeline. */
   public static List<String> of(Chaos chaos, Result result, Violation violation) {
-    Scene smallest = Shrinker.shrink(chaos, result.scene(), violation);
+    ChaosScenario smallest = Shrinker.shrink(chaos, result.scene(), violation);
     Result again = chaos.simulate(smallest, true);
     Violation found =
         again.violations().stream()

@@ -12,7 +12,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.NodeTruth;
+import dev.handoff.simulation.promise.NodeGroundTruth;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public final class Machine {
   private final EventQueue queue;
   private final String cluster;
   private final String name;
-  private final NodeTruth truth;
+  private final NodeGroundTruth truth;
   private final SeededRandom random;
   private final MachineClock clock = new MachineClock();
   private final Uplink uplink;
@@ -102,7 +102,7 @@ public final class Machine {
     return on;
   }
 
-  NodeTruth truth() {
+  NodeGroundTruth truth() {
     return truth;
   }
 
@@ -172,7 +172,7 @@ public final class Machine {
   public void powerOff(String why) {
     if (on) {
       on = false;
-      thawWithoutWork();
+      resumeWithoutWork();
       generation++;
       log(why);
       endBeacon();
@@ -180,7 +180,7 @@ public final class Machine {
     }
   }
 
-  private void thawWithoutWork() {
+  private void resumeWithoutWork() {
     frozenWork.clear();
     if (frozen) {
       frozen = false;
@@ -226,7 +226,7 @@ public final class Machine {
     }
   }
 
-  void thaw() {
+  void resume() {
     if (frozen) {
       frozen = false;
       truth.endUnresponsive(queue.now());
@@ -414,6 +414,6 @@ public final class Machine {
   }
 
   void log(String message) {
-    cloud.history().emit(new Fact.MachineSaid(cluster, name, message));
+    cloud.history().emit(new Fact.MachineLogged(cluster, name, message));
   }
 }

@@ -87,7 +87,7 @@ public final class NodeFaultInjector {
         machine.powerOff("is off");
         machine.powerOn();
       }
-      case NODE_FREEZE, NODE_PAUSE -> machine.thaw();
+      case NODE_FREEZE, NODE_PAUSE -> machine.resume();
       case BEACON_CRASH -> {
         machine.truth().endUnresponsive(queue.now());
         machine.startBeacon();

@@ -4,8 +4,8 @@ import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.promise.Truth;
-import dev.handoff.simulation.promise.View;
+import dev.handoff.simulation.promise.FunctionView;
+import dev.handoff.simulation.promise.GroundTruth;
 import dev.handoff.simulation.world.Fiber;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -89,12 +89,12 @@ public final class Invocation {
     return cloud.wallClock().plusMillis(skewMillis);
   }
 
-  Truth truth() {
+  GroundTruth truth() {
     return cloud.history().truth(cluster);
   }
 
-  View view() {
-    return new View(number, begun, record, readings);
+  FunctionView view() {
+    return new FunctionView(number, begun, record, readings);
   }
 
   void observe(@Nullable ClusterRecord newest) {

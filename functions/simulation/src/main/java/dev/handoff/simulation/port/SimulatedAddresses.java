@@ -7,7 +7,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.View;
+import dev.handoff.simulation.promise.FunctionView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,13 +78,13 @@ final class SimulatedAddresses implements Addresses {
     if (function.random().chance(0.5)) {
       turns.sort(Comparator.comparing(Address::name).reversed());
     }
-    Map<Address, Optional<View>> asked = new HashMap<>();
+    Map<Address, Optional<FunctionView>> asked = new HashMap<>();
     if (together) {
       turns.forEach(address -> asked.put(address, permission(current)));
     }
     Map<Address, Moved> results = new HashMap<>();
     for (Address address : turns) {
-      Optional<View> first = asked.getOrDefault(address, Optional.empty());
+      Optional<FunctionView> first = asked.getOrDefault(address, Optional.empty());
       if (!together) {
         first = permission(current);
       }
@@ -98,12 +98,16 @@ final class SimulatedAddresses implements Addresses {
   }
 
   /** Returns the function's view when the call was permitted; empty: it was not. */
-  private Optional<View> permission(BooleanSupplier current) {
+  private Optional<FunctionView> permission(BooleanSupplier current) {
     return current.getAsBoolean() ? Optional.of(function.view()) : Optional.empty();
   }
 
   private Moved attempts(
-      ClusterSpec spec, Address address, NodeSpec target, BooleanSupplier current, View first) {
+      ClusterSpec spec,
+      Address address,
+      NodeSpec target,
+      BooleanSupplier current,
+      FunctionView first) {
     String networkInterface = target.networkInterface();
     if (networkInterface == null) {
       return new Moved.Refused(address, "node " + target.name() + " has no interface");
@@ -115,7 +119,7 @@ final class SimulatedAddresses implements Addresses {
     long start = function.cloud().queue().now();
     long backoff = BACKOFF;
     boolean indeterminate = false;
-    View permitted = first;
+    FunctionView permitted = first;
     while (true) {
       function.enter("move", QUICK, maxLatency());
       Attempt attempt = attempt(spec, address, target, permitted);
@@ -136,7 +140,7 @@ final class SimulatedAddresses implements Addresses {
       }
       function.sleep(pause);
       backoff = Math.min(backoff * 2, MAX_BACKOFF);
-      Optional<View> still = permission(current);
+      Optional<FunctionView> still = permission(current);
       if (still.isEmpty()) {
         return indeterminate
             ? new Moved.Unknown(address, "simulated: superseded, result unknown")
@@ -153,7 +157,8 @@ final class SimulatedAddresses implements Addresses {
     SILENT
   }
 
-  private Attempt attempt(ClusterSpec spec, Address address, NodeSpec target, View permitted) {
+  private Attempt attempt(
+      ClusterSpec spec, Address address, NodeSpec target, FunctionView permitted) {
     String networkInterface = Objects.requireNonNull(target.networkInterface());
     String group =
         spec.groupOf(address.name())
@@ -162,7 +167,9 @@ final class SimulatedAddresses implements Addresses {
     function
         .cloud()
         .history()
-        .emit(new Fact.Asked(spec.cluster(), group, address.name(), target.name(), permitted));
+        .emit(
+            new Fact.MoveRequested(
+                spec.cluster(), group, address.name(), target.name(), permitted));
     if (!book.exists(address)) {
       return Attempt.REFUSED;
     }

@@ -22,7 +22,7 @@ final class CauseBeforeCall implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.Committed committed ->
           committed
@@ -35,24 +35,24 @@ final class CauseBeforeCall implements Invariant {
                   default -> {}
                 }
               });
-      case Fact.Asked asked -> check(asked, verdicts);
+      case Fact.MoveRequested asked -> check(asked, violations);
       default -> {}
     }
   }
 
-  private void check(Fact.Asked asked, Verdicts verdicts) {
+  private void check(Fact.MoveRequested asked, Violations violations) {
     ClusterRecord record = asked.view().record();
     if (record == null) {
       return; // Promise 5 reports this.
     }
     Assignment group = record.group(asked.group());
     if (!announced.contains(new Announced(asked.group(), group.epoch(), asked.node()))) {
-      verdicts.broken(asked.line() + ", epoch " + group.epoch() + ", which no entry announced");
+      violations.report(asked.line() + ", epoch " + group.epoch() + ", which no entry announced");
     }
     if (group.phase() instanceof Phase.Moving moving
         && moving.handover().cause() instanceof Cause.Drift
         && !drifted.contains(asked.group())) {
-      verdicts.broken(asked.line() + " because of a drift that no entry records");
+      violations.report(asked.line() + " because of a drift that no entry records");
     }
   }
 }

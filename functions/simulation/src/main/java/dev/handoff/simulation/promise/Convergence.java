@@ -27,13 +27,16 @@ import java.util.function.Predicate;
 public final class Convergence {
 
   private final ClusterRecord record;
-  private final Truth truth;
+  private final GroundTruth truth;
   private final Predicate<String> alive;
   private final Function<Address, Place> place;
   private final List<String> problems = new ArrayList<>();
 
   private Convergence(
-      ClusterRecord record, Truth truth, Predicate<String> alive, Function<Address, Place> place) {
+      ClusterRecord record,
+      GroundTruth truth,
+      Predicate<String> alive,
+      Function<Address, Place> place) {
     this.record = record;
     this.truth = truth;
     this.alive = alive;
@@ -47,7 +50,10 @@ public final class Convergence {
    * @param place where an address really points
    */
   public static List<String> problems(
-      ClusterRecord record, Truth truth, Predicate<String> alive, Function<Address, Place> place) {
+      ClusterRecord record,
+      GroundTruth truth,
+      Predicate<String> alive,
+      Function<Address, Place> place) {
     Convergence convergence = new Convergence(record, truth, alive, place);
     ClusterSpec spec = record.spec();
     boolean anyAlive = spec.nodes().stream().map(NodeSpec::name).anyMatch(alive);
@@ -201,7 +207,7 @@ public final class Convergence {
     boolean unfailed =
         group.services().stream()
             .allMatch(service -> record.node(node).failures(service.name()).count() == 0);
-    return OnlyToTheFit.unfit(record, group.name(), node, "").isEmpty()
+    return EligibleTargetOnly.unfit(record, group.name(), node, "").isEmpty()
         && everywhereRuns
         && unfailed;
   }

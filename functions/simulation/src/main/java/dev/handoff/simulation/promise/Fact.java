@@ -23,18 +23,18 @@ public sealed interface Fact {
    * A fault begins or ends. One that affects all clusters is recorded once, and shown to the
    * checkers of each.
    */
-  sealed interface Trouble extends Fact {
+  sealed interface FaultChange extends Fact {
     Fault fault();
   }
 
-  record FaultBegan(String cluster, Fault fault, String words) implements Trouble {
+  record FaultBegan(String cluster, Fault fault, String words) implements FaultChange {
     @Override
     public String line() {
       return "FAULT  " + words;
     }
   }
 
-  record FaultEnded(String cluster, Fault fault, String words) implements Trouble {
+  record FaultEnded(String cluster, Fault fault, String words) implements FaultChange {
     @Override
     public String line() {
       return "over   " + words;
@@ -125,7 +125,7 @@ public sealed interface Fact {
   }
 
   /** A call to move an address reached the cloud. */
-  record Asked(String cluster, String group, String address, String node, View view)
+  record MoveRequested(String cluster, String group, String address, String node, FunctionView view)
       implements Fact {
     @Override
     public String line() {
@@ -151,7 +151,7 @@ public sealed interface Fact {
   }
 
   /** Something happened to a machine, or its beacon decided something. */
-  record MachineSaid(String cluster, String node, String words) implements Fact {
+  record MachineLogged(String cluster, String node, String words) implements Fact {
     @Override
     public String line() {
       return "node   " + node + ": " + words;

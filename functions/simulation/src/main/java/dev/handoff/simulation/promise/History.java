@@ -18,11 +18,11 @@ public final class History {
   private final EventQueue queue;
   private final boolean recording;
   private final Supplier<List<Invariant>> promises;
-  private final Map<String, Truth> truths = new HashMap<>();
+  private final Map<String, GroundTruth> truths = new HashMap<>();
   private final Map<String, List<Invariant>> checkers = new HashMap<>();
   private final Map<String, Violation> violations = new HashMap<>();
   private final List<Line> lines = new ArrayList<>();
-  private final Tally tally = new Tally();
+  private final RunStatistics tally = new RunStatistics();
 
   /**
    * Begins a history.
@@ -36,12 +36,12 @@ public final class History {
     this.promises = promises;
   }
 
-  public void add(Truth truth) {
+  public void add(GroundTruth truth) {
     truths.put(truth.spec().cluster(), truth);
     checkers.put(truth.spec().cluster(), promises.get());
   }
 
-  public Truth truth(String cluster) {
+  public GroundTruth truth(String cluster) {
     return Objects.requireNonNull(truths.get(cluster), cluster);
   }
 
@@ -59,7 +59,7 @@ public final class History {
       }
     }
     tally.see(fact);
-    if (fact instanceof Fact.Trouble trouble && trouble.fault().kind().isGlobal()) {
+    if (fact instanceof Fact.FaultChange problem && problem.fault().kind().isGlobal()) {
       checkers.keySet().forEach(cluster -> show(fact, cluster));
     } else {
       show(fact, fact.cluster());
@@ -90,16 +90,16 @@ public final class History {
             invariant -> invariant.end(truth(cluster), verdicts(invariant.name(), cluster))));
   }
 
-  private Invariant.Verdicts verdicts(String promise, String cluster) {
-    return new Invariant.Verdicts() {
+  private Invariant.Violations verdicts(String promise, String cluster) {
+    return new Invariant.Violations() {
       @Override
       public long now() {
         return queue.now();
       }
 
       @Override
-      public void broken(String words) {
-        note(new Violation(promise, queue.now(), cluster, words));
+      public void report(String text) {
+        note(new Violation(promise, queue.now(), cluster, text));
       }
     };
   }
@@ -126,7 +126,7 @@ public final class History {
     return lines;
   }
 
-  public Tally tally() {
+  public RunStatistics tally() {
     return tally;
   }
 }

@@ -7,7 +7,7 @@ public interface Invariant {
   String name();
 
   /** Checks a fact. */
-  void observe(Fact fact, Truth truth, Verdicts verdicts);
+  void observe(Fact fact, GroundTruth truth, Violations violations);
 
   /** Whether this checker still waits for something that may be in flight. */
   default boolean hasPending() {
@@ -15,14 +15,14 @@ public interface Invariant {
   }
 
   /** Called at the end of the simulation. Whatever is still pending counts as lost. */
-  default void end(Truth truth, Verdicts verdicts) {}
+  default void end(GroundTruth truth, Violations violations) {}
 
   /** Receives violations. */
-  interface Verdicts {
+  interface Violations {
 
     /** The moment of the fact, in nanoseconds. */
     long now();
 
-    void broken(String message);
+    void report(String message);
   }
 }

@@ -19,13 +19,13 @@ public final class Invariants {
   public static List<Invariant> all() {
     return List.of(
         new OneOwnerPerEpoch(),
-        new OnlyToTheFit(),
+        new EligibleTargetOnly(),
         new CauseBeforeCall(),
         new NeverTwice(),
-        new StillWhenBlind(),
+        new NoMoveWithoutData(),
         new NoAlertLost(),
         new NoMoveWithoutReason(),
-        new NoRunningInCircles(),
+        new NoDecisionLoop(),
         new ServedOrReported());
   }
 

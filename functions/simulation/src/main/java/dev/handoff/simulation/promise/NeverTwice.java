@@ -25,7 +25,7 @@ final class NeverTwice implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     ClusterRecord record = truth.record();
     if (!(fact instanceof Fact.ServiceChanged changed) || !changed.running() || record == null) {
       return;
@@ -41,17 +41,18 @@ final class NeverTwice implements Invariant {
             .filter(node -> !node.equals(changed.node()))
             .filter(node -> truth.node(node).runs(changed.service()))
             .toList();
-    NodeTruth starter = truth.node(changed.node());
+    NodeGroundTruth starter = truth.node(changed.node());
     if (starter.isStartedFromOutside(changed.service())) {
       return; // The promise is about the starts that Handoff makes.
     }
     for (String name : others) {
-      NodeTruth other = truth.node(name);
-      if (Stream.of(starter, other).anyMatch(node -> wasUnresponsive(spec, node, verdicts.now()))) {
+      NodeGroundTruth other = truth.node(name);
+      if (Stream.of(starter, other)
+          .anyMatch(node -> wasUnresponsive(spec, node, violations.now()))) {
         starter.doubled(changed.service());
         other.doubled(changed.service());
       } else if (!isUnmanaged(record, name, other, changed.service())) {
-        verdicts.broken(
+        violations.report(
             "%s runs on %s and on %s".formatted(changed.service(), name, changed.node()));
       }
     }
@@ -61,7 +62,7 @@ final class NeverTwice implements Invariant {
    * Whether a node recently could not follow the controller. Fencing covers a node that was paused,
    * had no beacon or could not kill a service, but not one that the store has lost track of.
    */
-  private static boolean wasUnresponsive(ClusterSpec spec, NodeTruth node, long now) {
+  private static boolean wasUnresponsive(ClusterSpec spec, NodeGroundTruth node, long now) {
     Duration catchUp = spec.beat().timeout().multipliedBy(2).plus(stopTime(spec)).plusMinutes(1);
     return node.isForgotten()
         || (spec.fence() == Fencing.NONE && node.wasUnresponsiveSince(now - catchUp.toNanos()));
@@ -73,7 +74,7 @@ final class NeverTwice implements Invariant {
    * first exception has excused.
    */
   private static boolean isUnmanaged(
-      ClusterRecord record, String name, NodeTruth node, String service) {
+      ClusterRecord record, String name, NodeGroundTruth node, String service) {
     boolean blocked =
         record.spec().groupOf(service).stream()
             .flatMap(group -> group.services().stream())

@@ -34,11 +34,11 @@ final class NoAlertLost implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.Committed committed -> committed(committed);
-      case Fact.Appended appended -> appended(appended.entry(), verdicts);
-      case Fact.Received message -> received(message.alert(), verdicts);
+      case Fact.Appended appended -> appended(appended.entry(), violations);
+      case Fact.Received message -> received(message.alert(), violations);
       default -> {}
     }
   }
@@ -78,17 +78,17 @@ final class NoAlertLost implements Invariant {
     return record.outbox().stream().map(JournalEntry::id).collect(Collectors.toSet());
   }
 
-  private void appended(JournalEntry entry, Verdicts verdicts) {
+  private void appended(JournalEntry entry, Violations violations) {
     JournalEntry committed = unwritten.remove(entry.id());
     if (committed != null && !committed.equals(entry)) {
-      verdicts.broken("entry " + entry.id() + " in the journal is not what was committed");
+      violations.report("entry " + entry.id() + " in the journal is not what was committed");
     }
   }
 
-  private void received(Alert alert, Verdicts verdicts) {
+  private void received(Alert alert, Violations violations) {
     String before = received.putIfAbsent(alert.id(), alert.json());
     if (before != null && !before.equals(alert.json())) {
-      verdicts.broken("alert " + alert.id() + " means two things: " + before + alert.json());
+      violations.report("alert " + alert.id() + " means two things: " + before + alert.json());
     }
     undelivered.remove(alert.id());
     if ("true".equals(alert.attributes().get("resolves"))) {
@@ -112,12 +112,12 @@ final class NoAlertLost implements Invariant {
   }
 
   @Override
-  public void end(Truth truth, Verdicts verdicts) {
+  public void end(GroundTruth truth, Violations violations) {
     Optional<JournalEntry> lost = undelivered.values().stream().findFirst();
     lost.ifPresent(
-        entry -> verdicts.broken(undelivered.size() + " alerts never came, the first: " + entry));
+        entry -> violations.report(undelivered.size() + " alerts never came, the first: " + entry));
     if (!unwritten.isEmpty()) {
-      verdicts.broken("never in the journal: " + String.join(" ", unwritten.keySet()));
+      violations.report("never in the journal: " + String.join(" ", unwritten.keySet()));
     }
   }
 }

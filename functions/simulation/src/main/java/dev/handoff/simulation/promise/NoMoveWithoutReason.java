@@ -27,29 +27,30 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Commanded _ ->
-          lastDisturbance = verdicts.now();
+          lastDisturbance = violations.now();
       case Fact.Committed committed when committed.after() != null && !committed.isRestore() ->
-          committed.entries().forEach(entry -> check(entry, committed, truth, verdicts));
+          committed.entries().forEach(entry -> check(entry, committed, truth, violations));
       default -> {}
     }
   }
 
-  private void check(JournalEntry entry, Fact.Committed committed, Truth truth, Verdicts verdicts) {
+  private void check(
+      JournalEntry entry, Fact.Committed committed, GroundTruth truth, Violations violations) {
     if (entry.happening() instanceof ClusterEvent.HandoverBegun begun) {
       ClusterRecord before = committed.before();
       ClusterRecord record = before == null ? committed.after() : before;
       Optional<String> wrong =
           record == null
               ? Optional.empty()
-              : wrong(begun, committed, record, truth, verdicts.now());
-      wrong.ifPresent(why -> verdicts.broken(entry.happening() + ", but " + why));
+              : wrong(begun, committed, record, truth, violations.now());
+      wrong.ifPresent(why -> violations.report(entry.happening() + ", but " + why));
     }
     if (entry.happening() instanceof ClusterEvent.NodeSilent silent
-        && !wasSilent(silent.node(), committed.after(), truth, verdicts.now())) {
-      verdicts.broken(silent.node() + " was declared unreachable, but its beats came");
+        && !wasSilent(silent.node(), committed.after(), truth, violations.now())) {
+      violations.report(silent.node() + " was declared unreachable, but its beats came");
     }
   }
 
@@ -57,7 +58,7 @@ final class NoMoveWithoutReason implements Invariant {
       ClusterEvent.HandoverBegun begun,
       Fact.Committed committed,
       ClusterRecord record,
-      Truth truth,
+      GroundTruth truth,
       long now) {
     return switch (begun.cause()) {
       case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, now) ->
@@ -75,7 +76,7 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
-  private static boolean hasRebooted(NodeTruth node, String group, Fact.Committed committed) {
+  private static boolean hasRebooted(NodeGroundTruth node, String group, Fact.Committed committed) {
     return !node.lastBoot().equals(bootOfOwner(committed.before(), group))
         || node.wasOvertaken(bootOfOwner(committed.after(), group));
   }
@@ -86,7 +87,7 @@ final class NoMoveWithoutReason implements Invariant {
   }
 
   private static boolean wasSilent(
-      String node, @Nullable ClusterRecord record, Truth truth, long now) {
+      String node, @Nullable ClusterRecord record, GroundTruth truth, long now) {
     if (record == null) {
       return true;
     }

@@ -21,7 +21,7 @@ final class OneOwnerPerEpoch implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     if (!(fact instanceof Fact.Committed committed)) {
       return;
     }
@@ -38,13 +38,13 @@ final class OneOwnerPerEpoch implements Invariant {
         .forEach((group, next) -> {
           Owned before = owned.get(group);
           if (before != null && next.epoch() < before.epoch) {
-            verdicts.broken(
+            violations.report(
                 "%s went from epoch %d back to %d".formatted(group, before.epoch, next.epoch()));
           } else if (before != null
               && next.epoch() == before.epoch
               && !(Objects.equals(next.owner(), before.owner)
                   && Objects.equals(next.ownerBoot(), before.boot))) {
-            verdicts.broken(
+            violations.report(
                 "%s has two owners of epoch %d: %s (%s) and %s (%s)"
                     .formatted(
                         group,

@@ -37,12 +37,12 @@ final class ServedOrReported implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.FaultBegan began -> quietSince = Math.max(quietSince, began.fault().until());
-      case Fact.Commanded _, Fact.Healed _ -> quietSince = Math.max(quietSince, verdicts.now());
+      case Fact.Commanded _, Fact.Healed _ -> quietSince = Math.max(quietSince, violations.now());
       case Fact.Received received -> note(received.alert());
-      case Fact.FunctionBegan _ when verdicts.now() > quietSince -> check(truth, verdicts);
+      case Fact.FunctionBegan _ when violations.now() > quietSince -> check(truth, violations);
       default -> {}
     }
   }
@@ -59,7 +59,7 @@ final class ServedOrReported implements Invariant {
     }
   }
 
-  private void check(Truth truth, Verdicts verdicts) {
+  private void check(GroundTruth truth, Violations violations) {
     ClusterRecord record = truth.record();
     if (record == null || !record.spec().equals(truth.spec())) {
       return;
@@ -70,21 +70,21 @@ final class ServedOrReported implements Invariant {
       if (nodes.stream()
           .anyMatch(
               node -> services.stream().allMatch(s -> truth.node(node.name()).runs(s.name())))) {
-        lastServed.put(group.name(), verdicts.now());
+        lastServed.put(group.name(), violations.now());
         continue;
       }
       Duration down =
           Duration.ofNanos(
-              verdicts.now() - Math.max(quietSince, lastServed.getOrDefault(group.name(), 0L)));
+              violations.now() - Math.max(quietSince, lastServed.getOrDefault(group.name(), 0L)));
       if (down.compareTo(
               Bounds.convergence(record.spec()).plus(MARGIN).plus(group.meta().failureTimeout()))
           <= 0) {
         continue;
       }
       if (!unresolved.containsValue(group.name()) && !unresolved.containsValue("")) {
-        verdicts.broken(group.name() + " is down for " + down + ", and no open alert says so");
+        violations.report(group.name() + " is down for " + down + ", and no open alert says so");
       } else if (needsNoPerson(record, group)) {
-        verdicts.broken(group.name() + " is down for " + down + ", although its failures expire");
+        violations.report(group.name() + " is down for " + down + ", although its failures expire");
       }
     }
   }

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Comparison(
     List<Row> rows,
-    Balance recorded,
-    @Nullable Balance control,
-    Balance changed,
+    ReplayTotals recorded,
+    @Nullable ReplayTotals control,
+    ReplayTotals changed,
     List<String> gaps) {
 
   /** Outcomes without an external cause match if they are at most this far apart. */
@@ -91,7 +91,7 @@ public record Comparison(
 
   /** Compares without progress reports. */
   public static Comparison of(
-      Past past, @Nullable ClusterSpec recordedSpec, ClusterSpec changedSpec) {
+      RecordedHistory past, @Nullable ClusterSpec recordedSpec, ClusterSpec changedSpec) {
     return of(past, recordedSpec, changedSpec, at -> {});
   }
 
@@ -104,7 +104,7 @@ public record Comparison(
    *     another thread
    */
   public static Comparison of(
-      Past past,
+      RecordedHistory past,
       @Nullable ClusterSpec recordedSpec,
       ClusterSpec changedSpec,
       Consumer<Instant> progress) {
@@ -133,7 +133,8 @@ public record Comparison(
         List.copyOf(gaps));
   }
 
-  private static List<Row> rows(Past past, @Nullable Replayed control, Replayed changed) {
+  private static List<Row> rows(
+      RecordedHistory past, @Nullable Replayed control, Replayed changed) {
     Outcomes then = Outcomes.of(past.entries(), past.occurrences());
     Outcomes now = Outcomes.of(changed.entries(), past.occurrences());
     Outcomes again = control == null ? null : Outcomes.of(control.entries(), past.occurrences());
@@ -188,8 +189,8 @@ public record Comparison(
     return Side.NOTHING;
   }
 
-  private static String gist(ClusterEvent happening) {
-    return switch (happening) {
+  private static String gist(ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.OwnerChanged h -> "moved " + h.group() + " to " + h.to();
       case ClusterEvent.HandoverBegun h -> "moving " + h.group() + " to " + h.to();
       case ClusterEvent.GroupStopped h -> "stopped " + h.group();
@@ -200,7 +201,7 @@ public record Comparison(
       case ClusterEvent.ResourceRecovered h -> "restarted " + h.resource() + " on " + h.node();
       case ClusterEvent.ResourceFailed h -> "failed " + h.resource() + " on " + h.node();
       case ClusterEvent.StartFailed h -> "not started " + h.group() + " on " + h.node();
-      default -> happening.toString();
+      default -> event.toString();
     };
   }
 }

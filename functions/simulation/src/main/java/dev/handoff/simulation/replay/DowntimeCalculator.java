@@ -91,8 +91,8 @@ final class DowntimeCalculator {
    * @param owners of groups at the beginning
    * @param pace the assumed durations, which override those of the entries
    */
-  static Balance balance(
-      Past past,
+  static ReplayTotals balance(
+      RecordedHistory past,
       List<JournalEntry> entries,
       Map<String, String> owners,
       ClusterSpec spec,
@@ -216,7 +216,7 @@ final class DowntimeCalculator {
     }
   }
 
-  private Balance close(Instant end) {
+  private ReplayTotals close(Instant end) {
     Map<String, Duration> unserved = new TreeMap<>();
     Set<String> down = new TreeSet<>();
     accounts.forEach((group, account) -> {
@@ -229,6 +229,6 @@ final class DowntimeCalculator {
         unserved.put(group, account.unserved);
       }
     });
-    return new Balance(moves, restarts, unserved, down);
+    return new ReplayTotals(moves, restarts, unserved, down);
   }
 }

@@ -2,8 +2,8 @@ package dev.handoff.simulation.replay;
 
 import dev.handoff.events.JournalEntry;
 import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.promise.GroundTruth;
 import dev.handoff.simulation.promise.Invariant;
-import dev.handoff.simulation.promise.Truth;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class JournalRecorder implements Invariant {
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     if (fact instanceof Fact.Appended appended) {
       entries.add(appended.entry());
     }

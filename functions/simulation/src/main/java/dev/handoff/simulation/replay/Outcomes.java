@@ -145,8 +145,8 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     return prompt ? newest : null;
   }
 
-  private static @Nullable Cause cause(ClusterEvent happening) {
-    return switch (happening) {
+  private static @Nullable Cause cause(ClusterEvent event) {
+    return switch (event) {
       case ClusterEvent.OwnerChanged h -> h.cause();
       case ClusterEvent.HandoverBegun h -> h.cause();
       case ClusterEvent.GroupStopped h -> h.cause();
@@ -155,8 +155,8 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     };
   }
 
-  private static boolean isAbout(ClusterEvent happening, Occurrence occurrence) {
-    return switch (happening) {
+  private static boolean isAbout(ClusterEvent event, Occurrence occurrence) {
+    return switch (event) {
       case ClusterEvent.ResourceFailed h -> isFailure(occurrence, h.resource(), h.node());
       case ClusterEvent.ResourceRecovered h -> isFailure(occurrence, h.resource(), h.node());
       case ClusterEvent.StartFailed h ->

@@ -20,8 +20,8 @@ final class Quiescence {
     return order.moving.isEmpty() && order.failed.isEmpty();
   }
 
-  private void take(ClusterEvent happening) {
-    switch (happening) {
+  private void take(ClusterEvent event) {
+    switch (event) {
       case ClusterEvent.HandoverBegun h -> moving.add(h.group());
       case ClusterEvent.OwnerChanged h -> ended(h.group());
       case ClusterEvent.GroupStopped h -> ended(h.group());

@@ -42,10 +42,10 @@ public final class Replay {
   /** The time to set up the simulation before the journal's first entry. */
   private static final Duration BEFORE_CREATION = Duration.ofMinutes(1);
 
-  private final Past past;
+  private final RecordedHistory past;
   private final ReplaySpec played;
-  private final ReplayCluster stage;
-  private final Director director;
+  private final ReplayCluster cluster;
+  private final ReplayDriver director;
   private final Duration setupTime;
   private final Calendar calendar;
   private final Map<Occurrence, String> refusals = new HashMap<>();
@@ -58,19 +58,19 @@ public final class Replay {
 
   private final Map<Occurrence.StartFails, Fault> failing = new HashMap<>();
 
-  private Replay(Past past, ClusterSpec spec, Consumer<Instant> progress) {
+  private Replay(RecordedHistory past, ClusterSpec spec, Consumer<Instant> progress) {
     this.past = past;
     this.setupTime = past.created() ? BEFORE_CREATION : settles(spec).multipliedBy(3);
     this.calendar = new Calendar(past.from().minus(setupTime));
     this.played = ReplaySpec.of(spec, calendar.shift());
     this.gaps = new ArrayList<>(played.gaps());
-    this.stage = new ReplayCluster(played.spec());
+    this.cluster = new ReplayCluster(played.spec());
     this.director =
-        new Director(
-            past, stage, calendar, settles(spec).plus(SettleTime.of(past, spec)), progress);
+        new ReplayDriver(
+            past, cluster, calendar, settles(spec).plus(SettleTime.of(past, spec)), progress);
     for (var node : played.spec().nodes()) {
-      Machine machine = stage.machine(node.name());
-      injectors.put(node.name(), new NodeFaultInjector(machine, stage.cloud(), played.spec()));
+      Machine machine = cluster.machine(node.name());
+      injectors.put(node.name(), new NodeFaultInjector(machine, cluster.cloud(), played.spec()));
     }
   }
 
@@ -80,7 +80,7 @@ public final class Replay {
    * @param spec with every node and group of the past
    * @throws IllegalStateException if the replay itself fails
    */
-  public static Replayed run(Past past, ClusterSpec spec) {
+  public static Replayed run(RecordedHistory past, ClusterSpec spec) {
     return result(begin(past, spec, at -> {}));
   }
 
@@ -90,7 +90,7 @@ public final class Replay {
    * @param progress receives the journal time that the replay has reached
    */
   static CompletableFuture<Replayed> begin(
-      Past past, ClusterSpec spec, Consumer<Instant> progress) {
+      RecordedHistory past, ClusterSpec spec, Consumer<Instant> progress) {
     // Simulations use virtual threads, and switch fastest if a virtual thread drives them too.
     CompletableFuture<Replayed> result = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -126,7 +126,7 @@ public final class Replay {
     past.occurrences().forEach(this::arrange);
     director.runAll(settles(played.spec()));
     List<JournalEntry> entries =
-        stage.end().stream()
+        cluster.end().stream()
             .map(this::asRecorded)
             .filter(entry -> !entry.at().isBefore(past.from()))
             .toList();
@@ -138,7 +138,7 @@ public final class Replay {
   }
 
   private void apply() {
-    stage.operate(new OperatorCommand.Apply(played.spec()), reply -> {});
+    cluster.operate(new OperatorCommand.Apply(played.spec()), reply -> {});
   }
 
   // The initial state of the cluster.
@@ -147,28 +147,28 @@ public final class Replay {
   private void prepare() {
     for (var node : played.spec().nodes()) {
       if (!past.absent().contains(node.name())) {
-        stage.machine(node.name()).powerOn();
+        cluster.machine(node.name()).powerOn();
       }
     }
     apply();
     long settled = setupTime.toNanos() / 3;
-    stage.eventQueue().runUntil(settled);
+    cluster.eventQueue().runUntil(settled);
     Deque<OperatorCommand> moves = new ArrayDeque<>();
     Deque<OperatorCommand> clears = new ArrayDeque<>();
     for (GroupSpec group : played.spec().groups()) {
       String owner = past.owner(group);
-      if (owner != null && !owner.equals(stage.owner(group.name()))) {
+      if (owner != null && !owner.equals(cluster.owner(group.name()))) {
         moves.add(new OperatorCommand.Move(group.name(), owner, null));
         clears.add(new OperatorCommand.Clear(group.name(), null));
       }
     }
     inTurn(moves);
-    stage.eventQueue().runUntil(settled * 2);
+    cluster.eventQueue().runUntil(settled * 2);
     inTurn(clears);
-    stage.eventQueue().runUntil(setupTime.toNanos() - 1);
+    cluster.eventQueue().runUntil(setupTime.toNanos() - 1);
     for (GroupSpec group : played.spec().groups()) {
       String was = past.owner(group);
-      String is = stage.owner(group.name());
+      String is = cluster.owner(group.name());
       if (is != null) {
         owners.put(group.name(), is);
       }
@@ -183,7 +183,7 @@ public final class Replay {
   private void inTurn(Deque<OperatorCommand> commands) {
     OperatorCommand command = commands.poll();
     if (command != null) {
-      stage.operate(command, reply -> inTurn(commands));
+      cluster.operate(command, reply -> inTurn(commands));
     }
   }
 
@@ -235,7 +235,7 @@ public final class Replay {
       case Occurrence.NodeComes o -> comes(o);
       case Occurrence.NodeReboots o -> begin(o.node(), FaultKind.NODE_REBOOT, null);
       case Occurrence.Commanded o ->
-          stage.operate(
+          cluster.operate(
               o.command(),
               reply -> {
                 if (reply instanceof Reply.Refused(String why)) {
@@ -266,7 +266,7 @@ public final class Replay {
     if (absence != null) {
       absence.forEach(injector(comes.node())::end);
     }
-    stage.machine(comes.node()).powerOn();
+    cluster.machine(comes.node()).powerOn();
   }
 
   /** Kills the service on that node, and makes its starts fail there for a while. */
@@ -286,7 +286,7 @@ public final class Replay {
   }
 
   private void stray(Address address) {
-    stage.cloud().addresses().assign(played.spec().cluster(), address, "");
+    cluster.cloud().addresses().assign(played.spec().cluster(), address, "");
   }
 
   /**
@@ -300,7 +300,7 @@ public final class Replay {
     if (choice < 0) {
       return null;
     }
-    Fault fault = new Fault(kind, stage.eventQueue().now(), 0, 0, 0, 1, choice);
+    Fault fault = new Fault(kind, cluster.eventQueue().now(), 0, 0, 0, 1, choice);
     injector(node).begin(fault);
     return fault;
   }
@@ -327,7 +327,7 @@ public final class Replay {
   private JournalEntry asRecorded(JournalEntry entry) {
     Instant at = calendar.recorded(entry.at());
     Duration shift = Duration.between(entry.at(), at);
-    ClusterEvent happening =
+    ClusterEvent event =
         switch (entry.happening()) {
           case ClusterEvent.Held(String group, Hold hold) ->
               new ClusterEvent.Held(group, later(hold, shift));
@@ -335,7 +335,7 @@ public final class Replay {
               new ClusterEvent.HoldEnded(group, later(hold, shift));
           default -> entry.happening();
         };
-    return new JournalEntry(entry.cluster(), entry.number(), at, happening);
+    return new JournalEntry(entry.cluster(), entry.number(), at, event);
   }
 
   private static Hold later(Hold hold, Duration shift) {

@@ -16,8 +16,8 @@ import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.RecordStore;
 import dev.handoff.simulation.promise.Bounds;
+import dev.handoff.simulation.promise.GroundTruth;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.Violation;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
@@ -56,7 +56,7 @@ final class ReplayCluster {
     SeededRandom random = new SeededRandom(SEED);
     this.cloud = new Cloud(provider, queue, new ActiveFaults(), history, new Switch(), false);
     this.functions = new Functions(cloud, random.fork("functions"), ports -> ports);
-    history.add(new Truth(spec));
+    history.add(new GroundTruth(spec));
     spec.addresses().forEach(cloud.addresses()::create);
     for (NodeSpec node : spec.nodes()) {
       machines.put(

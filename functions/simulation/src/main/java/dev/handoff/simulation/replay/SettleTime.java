@@ -18,7 +18,7 @@ final class SettleTime {
   private SettleTime() {}
 
   /** Returns the time after which no timer of the spec or of an operator is pending. */
-  static Duration of(Past past, ClusterSpec spec) {
+  static Duration of(RecordedHistory past, ClusterSpec spec) {
     boolean dated =
         spec.constraints().stream()
             .anyMatch(c -> c instanceof Constraint.ByRule rule && hasDate(rule.rule()));

@@ -43,8 +43,8 @@ public final class SeededRandom {
   }
 
   /** From {@code least} to {@code most}, both included. */
-  public long between(long least, long most) {
-    return least + Math.floorMod(next(), most - least + 1);
+  public long between(long min, long max) {
+    return min + Math.floorMod(next(), max - min + 1);
   }
 
   /** From zero to one. */
@@ -56,8 +56,8 @@ public final class SeededRandom {
     return probability > 0 && fraction() < probability;
   }
 
-  public Duration between(Duration least, Duration most) {
-    return Duration.ofNanos(between(least.toNanos(), most.toNanos()));
+  public Duration between(Duration min, Duration max) {
+    return Duration.ofNanos(between(min.toNanos(), max.toNanos()));
   }
 
   public <T> T pick(List<T> items) {

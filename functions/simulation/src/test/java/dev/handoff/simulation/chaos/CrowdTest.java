@@ -13,10 +13,10 @@ class CrowdTest {
 
   @Test
   void aThousandClustersAtOnceKeepEveryPromise() {
-    Scene scene = Scenes.draw(SEED);
-    Result result = new Chaos(Set.of(), 1).simulate(scene, false);
+    ChaosScenario scenario = ScenarioGenerator.draw(SEED);
+    Result result = new Chaos(Set.of(), 1).simulate(scenario, false);
 
-    assertEquals(1_000, scene.specs().size());
+    assertEquals(1_000, scenario.specs().size());
     assertEquals(List.of(), result.violations());
   }
 }

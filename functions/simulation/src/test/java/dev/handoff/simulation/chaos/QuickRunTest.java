@@ -16,7 +16,7 @@ class QuickRunTest {
   private static final long FIRST = 1;
   private static final int SEEDS = 220;
   private static final int ORACLE_SEEDS = 80;
-  private static final int LEAST_HOURS = 10_000;
+  private static final int MIN_HOURS = 10_000;
 
   private static final int WORKERS = Runtime.getRuntime().availableProcessors();
 
@@ -24,7 +24,7 @@ class QuickRunTest {
   void everyPromiseIsKeptForTenThousandHours() {
     Report report = played(Provider.AWS, SEEDS);
 
-    assertTrue(report.hours() >= LEAST_HOURS, () -> report.hours() + " hours are too few");
+    assertTrue(report.hours() >= MIN_HOURS, () -> report.hours() + " hours are too few");
   }
 
   @Test
@@ -38,7 +38,7 @@ class QuickRunTest {
     Report report = chaos.run(FIRST, seeds, result -> true);
 
     Summary.lines(report).forEach(System.out::println);
-    assertEquals(List.of(), stories(chaos, report));
+    assertEquals(List.of(), traces(chaos, report));
     assertTrue(report.tally().failovers() > 0, "nothing ever moved");
     assertEquals(
         Stream.of(FaultKind.values()).filter(kind -> kind.happensAt(provider)).toList(),
@@ -48,7 +48,7 @@ class QuickRunTest {
   }
 
   /** Describes only the first failed simulation, which is enough. */
-  private static List<String> stories(Chaos chaos, Report report) {
+  private static List<String> traces(Chaos chaos, Report report) {
     return report.broken().stream()
         .limit(1)
         .flatMap(result -> Trace.of(chaos, result, result.violations().getFirst()).stream())

@@ -17,8 +17,8 @@ class ReplayTest {
   @Test
   void theSameSeedGivesTheSameHistoryByteForByte() {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      Result once = chaos.simulate(Scenes.draw(seed), true);
-      Result again = chaos.simulate(Scenes.draw(seed), true);
+      Result once = chaos.simulate(ScenarioGenerator.draw(seed), true);
+      Result again = chaos.simulate(ScenarioGenerator.draw(seed), true);
 
       assertEquals(text(once), text(again), "seed " + seed);
       assertEquals(once.digest(), again.digest(), "seed " + seed);
@@ -27,8 +27,8 @@ class ReplayTest {
 
   @Test
   void recordingATimelineChangesNothing() {
-    Result silent = chaos.simulate(Scenes.draw(1), false);
-    Result recorded = chaos.simulate(Scenes.draw(1), true);
+    Result silent = chaos.simulate(ScenarioGenerator.draw(1), false);
+    Result recorded = chaos.simulate(ScenarioGenerator.draw(1), true);
 
     assertEquals(silent.digest(), recorded.digest());
   }
@@ -44,8 +44,8 @@ class ReplayTest {
   @Test
   void anotherSeedGivesAnotherHistory() {
     assertNotEquals(
-        chaos.simulate(Scenes.draw(1), false).digest(),
-        chaos.simulate(Scenes.draw(2), false).digest());
+        chaos.simulate(ScenarioGenerator.draw(1), false).digest(),
+        chaos.simulate(ScenarioGenerator.draw(2), false).digest());
   }
 
   private static String text(Result result) {

@@ -17,9 +17,9 @@ import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.node.NodeFaultInjector;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.promise.GroundTruth;
 import dev.handoff.simulation.promise.History;
 import dev.handoff.simulation.promise.Invariants;
-import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -57,7 +57,7 @@ abstract class ScriptedCluster {
   void start(String yaml) {
     SpecResult read = SpecReader.read("spec", yaml);
     ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
-    history.add(new Truth(spec));
+    history.add(new GroundTruth(spec));
     spec.addresses().forEach(cloud.addresses()::create);
     for (String node : spec.nodes().stream().map(NodeSpec::name).toList()) {
       machines.put(node, new Machine(cloud, "c", node, random.fork(node), functions, machines));

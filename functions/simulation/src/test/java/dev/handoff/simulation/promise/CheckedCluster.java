@@ -48,7 +48,7 @@ final class CheckedCluster {
 
   private final Invariant checker;
   private final List<String> broken = new ArrayList<>();
-  final Truth truth;
+  final GroundTruth truth;
   ClusterRecord record;
   long now;
 
@@ -61,7 +61,7 @@ final class CheckedCluster {
     this.checker = checker;
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", SPEC + more)).spec();
-    this.truth = new Truth(spec);
+    this.truth = new GroundTruth(spec);
     NodeRecord present = NodeRecord.UNSEEN.present(Presence.PRESENT);
     this.record =
         new ClusterRecord(
@@ -100,8 +100,8 @@ final class CheckedCluster {
   }
 
   /** Commits the record with one more entry. */
-  void commits(ClusterEvent happening) {
-    commits(record.withEvent(Instant.EPOCH, happening), 1);
+  void commits(ClusterEvent event) {
+    commits(record.withEvent(Instant.EPOCH, event), 1);
   }
 
   /** Commits {@code after}. Function 0 is a restore from a backup. */
@@ -119,7 +119,9 @@ final class CheckedCluster {
   }
 
   void asksFor(String node, @Nullable ClusterRecord read, Map<String, NodeReading> readings) {
-    see(new Fact.Asked("shop", "web", "eip", node, new View(1, now, read, readings)));
+    see(
+        new Fact.MoveRequested(
+            "shop", "web", "eip", node, new FunctionView(1, now, read, readings)));
   }
 
   void see(Fact fact) {
@@ -136,16 +138,16 @@ final class CheckedCluster {
     return broken;
   }
 
-  private Invariant.Verdicts verdicts() {
-    return new Invariant.Verdicts() {
+  private Invariant.Violations verdicts() {
+    return new Invariant.Violations() {
       @Override
       public long now() {
         return now;
       }
 
       @Override
-      public void broken(String words) {
-        broken.add(words);
+      public void report(String text) {
+        broken.add(text);
       }
     };
   }

@@ -129,17 +129,17 @@ class ConvergenceTest {
     assertTrue(problems.getFirst().startsWith("db is Stopped"), problems::toString);
   }
 
-  private List<String> problems(String yaml, Failures ofA, boolean runsOnA, String leadsTo) {
+  private List<String> problems(String yaml, Failures ofA, boolean runsOnA, String pointsTo) {
     Assignment served =
         new Assignment(2, "node-b", "boot", new Phase.Settled(), null, List.of(), null);
-    return problems(yaml, ofA, runsOnA, leadsTo, served);
+    return problems(yaml, ofA, runsOnA, pointsTo, served);
   }
 
   private List<String> problems(
-      String yaml, Failures ofA, boolean runsOnA, String leadsTo, Assignment served) {
+      String yaml, Failures ofA, boolean runsOnA, String pointsTo, Assignment served) {
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec.yaml", yaml)).spec();
-    Truth truth = new Truth(spec);
+    GroundTruth truth = new GroundTruth(spec);
     truth.node("node-a").runs("httpd", runsOnA);
     truth.node("node-b").runs("httpd", runsOnB);
     NodeRecord present = NodeRecord.UNSEEN.present(Presence.PRESENT);
@@ -155,6 +155,6 @@ class ConvergenceTest {
             1,
             List.of());
     return Convergence.problems(
-        record, truth, node -> !node.equals(lost), address -> new Place.AtNode(leadsTo));
+        record, truth, node -> !node.equals(lost), address -> new Place.AtNode(pointsTo));
   }
 }

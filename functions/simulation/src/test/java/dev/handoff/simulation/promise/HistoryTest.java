@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.simulation.chaos.Scenes;
+import dev.handoff.simulation.chaos.ScenarioGenerator;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.world.EventQueue;
@@ -18,7 +18,7 @@ class HistoryTest {
 
   private static final long CROWD = 5754;
 
-  private final List<ClusterSpec> specs = Scenes.draw(CROWD).specs().subList(0, 3);
+  private final List<ClusterSpec> specs = ScenarioGenerator.draw(CROWD).specs().subList(0, 3);
   private final List<Witness> witnesses = new ArrayList<>();
   private final History history = new History(new EventQueue(), true, this::checkers);
 
@@ -63,7 +63,7 @@ class HistoryTest {
   }
 
   private void begin() {
-    specs.forEach(spec -> history.add(new Truth(spec)));
+    specs.forEach(spec -> history.add(new GroundTruth(spec)));
   }
 
   private List<Invariant> checkers() {
@@ -96,7 +96,7 @@ class HistoryTest {
     }
 
     @Override
-    public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+    public void observe(Fact fact, GroundTruth truth, Violations violations) {
       facts.add(fact);
     }
   }

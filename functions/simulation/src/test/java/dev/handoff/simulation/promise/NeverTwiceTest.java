@@ -24,8 +24,8 @@ class NeverTwiceTest {
   private static final long LONG_AGO = Duration.ofHours(1).toNanos();
 
   private final ClusterSpec spec = spec();
-  private final Truth truth = new Truth(spec);
-  private final NodeTruth former = truth.node("node-a");
+  private final GroundTruth truth = new GroundTruth(spec);
+  private final NodeGroundTruth former = truth.node("node-a");
   private final List<String> broken = new ArrayList<>();
   private Failures blocked = Failures.NONE;
 

@@ -8,7 +8,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.simulation.chaos.Scenes;
+import dev.handoff.simulation.chaos.ScenarioGenerator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 /** A group restarts on a node that supposedly has rebooted since boot-1. */
 class NoMoveWithoutReasonTest {
 
-  private final ClusterSpec spec = Scenes.draw(1).specs().getFirst();
+  private final ClusterSpec spec = ScenarioGenerator.draw(1).specs().getFirst();
   private final String group = spec.groups().getFirst().name();
   private final String node = spec.nodes().getFirst().name();
-  private final Truth truth = new Truth(spec);
+  private final GroundTruth truth = new GroundTruth(spec);
   private final ClusterEvent begun =
       new ClusterEvent.HandoverBegun(group, null, node, 2, new Cause.NodeRebooted(node));
 
@@ -92,8 +92,9 @@ class NoMoveWithoutReasonTest {
     ClusterRecord before =
         new ClusterRecord(
             spec, Map.of(), Map.of(group, owned), List.of(), false, null, null, 1, List.of());
-    Assignment anew = new Assignment(2, node, bootNow, owned.phase(), null, List.of(), null);
-    ClusterRecord after = before.withGroups(Map.of(group, anew)).withEvent(Instant.EPOCH, begun);
+    Assignment recreated = new Assignment(2, node, bootNow, owned.phase(), null, List.of(), null);
+    ClusterRecord after =
+        before.withGroups(Map.of(group, recreated)).withEvent(Instant.EPOCH, begun);
     List<String> broken = new ArrayList<>();
     new NoMoveWithoutReason()
         .observe(new Fact.Committed(spec.cluster(), 2, before, after, 7), truth, new Noted(broken));

@@ -3,7 +3,7 @@ package dev.handoff.simulation.promise;
 import java.util.List;
 
 /** Collects the violations that a checker reports, at virtual time zero. */
-record Noted(List<String> broken) implements Invariant.Verdicts {
+record Noted(List<String> broken) implements Invariant.Violations {
 
   @Override
   public long now() {
@@ -11,7 +11,7 @@ record Noted(List<String> broken) implements Invariant.Verdicts {
   }
 
   @Override
-  public void broken(String words) {
-    broken.add(words);
+  public void report(String text) {
+    broken.add(text);
   }
 }

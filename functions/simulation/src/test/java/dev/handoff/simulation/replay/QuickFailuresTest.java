@@ -37,7 +37,7 @@ class QuickFailuresTest {
     Duration recovered = first.plusMillis(270);
     for (long gap : List.of(1, 61, 121, 181, 700)) {
       Duration second = recovered.plusMillis(gap);
-      Past past =
+      RecordedHistory past =
           new Told()
               .created()
               .fails(first, "node-a", 1)

@@ -15,12 +15,12 @@ class ReplayWithLinkTest {
   @Test
   void cutOfFiveSecondsMovesTheGroupOnlyWithTheLink() {
     ClusterSpec linked = Told.spec().withLink(LinkSpec.DEFAULT);
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
-            .tell(ofSeconds(302), new ClusterEvent.NodeSilent("node-a", ofSeconds(2)))
+            .emit(ofSeconds(302), new ClusterEvent.NodeSilent("node-a", ofSeconds(2)))
             .changed(ofSeconds(302), "node-a", "node-b", new Cause.NodeSilent("node-a"))
-            .tell(ofSeconds(305), new ClusterEvent.NodeReturned("node-a"))
+            .emit(ofSeconds(305), new ClusterEvent.NodeReturned("node-a"))
             .past();
 
     Comparison comparison = Comparison.of(past, linked, Told.spec());

@@ -39,9 +39,9 @@ class ReplayedPastTest {
   private static Told silence() {
     return new Told()
         .created()
-        .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+        .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
         .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
-        .tell(FIRST.plusMinutes(2), new ClusterEvent.NodeReturned("node-a"));
+        .emit(FIRST.plusMinutes(2), new ClusterEvent.NodeReturned("node-a"));
   }
 
   private static List<String> moves(Replayed replayed) {
@@ -65,7 +65,7 @@ class ReplayedPastTest {
 
   @Test
   void recordedSpecReproducesTheJournal() {
-    Past past = twoFailures().past();
+    RecordedHistory past = twoFailures().past();
 
     Comparison comparison = Comparison.of(past, Told.spec(), Told.spec());
 
@@ -88,7 +88,7 @@ class ReplayedPastTest {
 
   @Test
   void aLargerThresholdAvoidsAMove() {
-    Past past = twoFailures().past();
+    RecordedHistory past = twoFailures().past();
 
     Comparison comparison = Comparison.of(past, null, Told.spec("threshold: 2", "threshold: 3"));
 
@@ -105,7 +105,7 @@ class ReplayedPastTest {
 
   @Test
   void aSmallerThresholdMovesAtTheFirstFailureAndSparesTheSecond() {
-    Past past = twoFailures().past();
+    RecordedHistory past = twoFailures().past();
 
     Replayed replayed = Replay.run(past, Told.spec("threshold: 2", "threshold: 1"));
 
@@ -119,7 +119,7 @@ class ReplayedPastTest {
 
   @Test
   void aShorterTimeoutMovesEarlier() {
-    Past past = silence().past();
+    RecordedHistory past = silence().past();
 
     Instant then = decided(Replay.run(past, Told.spec()));
     Instant now = decided(Replay.run(past, Told.spec("timeout: 8s", "timeout: 4s")));
@@ -129,15 +129,15 @@ class ReplayedPastTest {
 
   @Test
   void aLongerTimeoutWaitsForANodeThatComesBack() {
-    Told told =
+    Told reported =
         new Told()
             .created()
-            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
             .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
-            .tell(FIRST.plusSeconds(11), new ClusterEvent.NodeReturned("node-a"));
+            .emit(FIRST.plusSeconds(11), new ClusterEvent.NodeReturned("node-a"));
     ClusterSpec patient = Told.spec("timeout: 8s", "timeout: 60s");
 
-    Comparison comparison = Comparison.of(told.past(), null, patient);
+    Comparison comparison = Comparison.of(reported.past(), null, patient);
 
     assertEquals(0, comparison.changed().moves());
     assertEquals(Duration.ofSeconds(20), comparison.changed().allUnserved());
@@ -146,7 +146,7 @@ class ReplayedPastTest {
 
   @Test
   void stickinessPreventsFailback() {
-    Past past = silence().past();
+    RecordedHistory past = silence().past();
 
     assertEquals(
         List.of("null -> node-a", "node-a -> node-b"), moves(Replay.run(past, Told.spec())));
@@ -157,7 +157,7 @@ class ReplayedPastTest {
 
   @Test
   void aGroupBeginsWhereItWasWhenTheJournalBegins() {
-    Past past =
+    RecordedHistory past =
         new Told()
             .fails(FIRST, "node-b", 1)
             .recovers(FIRST.plusSeconds(1), "node-b", 1)
@@ -173,7 +173,7 @@ class ReplayedPastTest {
 
   @Test
   void differentInitialPlacementIsReported() {
-    Past past = new Told().fails(FIRST, "node-b", 1).past();
+    RecordedHistory past = new Told().fails(FIRST, "node-b", 1).past();
 
     Replayed replayed = Replay.run(past, Told.spec("stickiness: 200", "stickiness: 0"));
 
@@ -188,7 +188,7 @@ class ReplayedPastTest {
   @Test
   void commandsAreGivenAgainAndMayBeRefused() {
     OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
             .asked(FIRST, move)
@@ -213,17 +213,17 @@ class ReplayedPastTest {
   @Test
   void aServiceThatDidNotStartDoesNotStartAgain() {
     Cause failed = new Cause.ServiceFailed("httpd", "node-a", 2, 2);
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
             .fails(FIRST, "node-a", 1)
             .recovers(FIRST.plusSeconds(1), "node-a", 1)
-            .tell(SECOND, new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "503"))
-            .tell(SECOND, new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 20, failed))
-            .tell(
+            .emit(SECOND, new ClusterEvent.ResourceFailed("httpd", "node-a", 2, 2, "503"))
+            .emit(SECOND, new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 20, failed))
+            .emit(
                 SECOND.plusSeconds(2),
                 new ClusterEvent.ResourceFailed("httpd", "node-b", 1_000_000, 2, "exited with 1"))
-            .tell(
+            .emit(
                 SECOND.plusSeconds(2),
                 new ClusterEvent.StartFailed("web", "node-b", 20, "no start"))
             .past();
@@ -241,14 +241,14 @@ class ReplayedPastTest {
 
   @Test
   void everyReplayIsTheSame() {
-    Past past = silence().past();
+    RecordedHistory past = silence().past();
 
     assertEquals(Replay.run(past, Told.spec()), Replay.run(past, Told.spec()));
   }
 
   @Test
   void aQuietYearTakesNoTime() {
-    Past past =
+    RecordedHistory past =
         twoFailures().asked(Duration.ofDays(365), new OperatorCommand.Cleanup("web", null)).past();
 
     Comparison comparison = Comparison.of(past, Told.spec(), Told.spec());
@@ -259,10 +259,10 @@ class ReplayedPastTest {
 
   @Test
   void aGroupThatNobodyMayRunIsDownUntilTheEnd() {
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
-            .tell(FIRST, new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(9)))
+            .emit(FIRST, new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(9)))
             .fails(SECOND, "node-a", 1)
             .recovers(SECOND.plusSeconds(1), "node-a", 1)
             .asked(LATER, new OperatorCommand.Online("node-b"))
@@ -279,7 +279,7 @@ class ReplayedPastTest {
   @Test
   void doesNotSkipTimeBeforeMaintenanceExpires() {
     Duration lifetime = Duration.ofDays(3);
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
             .asked(FIRST, new OperatorCommand.Maintenance(true, Lifetime.of(lifetime)))

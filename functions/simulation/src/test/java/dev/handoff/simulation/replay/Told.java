@@ -69,18 +69,18 @@ final class Told {
 
   /** The cluster is created, its nodes come, and the group starts on the first of them. */
   Told created() {
-    tell(Duration.ZERO, ClusterEvent.SpecApplied.creation(null));
-    tell(Duration.ofSeconds(4), new ClusterEvent.NodeReturned("node-a"));
-    tell(Duration.ofSeconds(5), new ClusterEvent.NodeReturned("node-b"));
+    emit(Duration.ZERO, ClusterEvent.SpecApplied.creation(null));
+    emit(Duration.ofSeconds(4), new ClusterEvent.NodeReturned("node-a"));
+    emit(Duration.ofSeconds(5), new ClusterEvent.NodeReturned("node-b"));
     return changed(Duration.ofSeconds(6), null, "node-a", new Cause.FirstStart());
   }
 
   Told fails(Duration at, String node, int count) {
-    return tell(at, new ClusterEvent.ResourceFailed("httpd", node, count, 2, "connection refused"));
+    return emit(at, new ClusterEvent.ResourceFailed("httpd", node, count, 2, "connection refused"));
   }
 
   Told recovers(Duration at, String node, int count) {
-    return tell(
+    return emit(
         at, new ClusterEvent.ResourceRecovered("httpd", node, count, 2, Duration.ofSeconds(1)));
   }
 
@@ -88,20 +88,20 @@ final class Told {
   Told changed(
       Duration at, @org.jspecify.annotations.Nullable String from, String to, Cause cause) {
     epoch++;
-    tell(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
+    emit(at, new ClusterEvent.HandoverBegun("web", from, to, epoch, cause));
     Duration second = Duration.ofSeconds(1);
-    return tell(
+    return emit(
         at.plus(second),
         new ClusterEvent.OwnerChanged(
             "web", from, to, epoch, cause, List.of("eipalloc-1"), Duration.ZERO, second, second));
   }
 
   Told asked(Duration at, OperatorCommand command) {
-    return tell(at, new ClusterEvent.OperatorActed(command));
+    return emit(at, new ClusterEvent.OperatorActed(command));
   }
 
-  Told tell(Duration at, ClusterEvent happening) {
-    entries.add(new JournalEntry("shop", entries.size() + 1, after(at), happening));
+  Told emit(Duration at, ClusterEvent event) {
+    entries.add(new JournalEntry("shop", entries.size() + 1, after(at), event));
     return this;
   }
 
@@ -109,7 +109,7 @@ final class Told {
     return entries;
   }
 
-  Past past() {
-    return Past.of(entries, Silence.AUTO);
+  RecordedHistory past() {
+    return RecordedHistory.of(entries, Silence.AUTO);
   }
 }

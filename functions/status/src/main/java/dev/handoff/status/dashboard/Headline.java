@@ -105,17 +105,17 @@ record Headline(Level level, String title, List<String> notes) {
   /** Describes how many more nodes the least redundant group can lose. */
   private static String spare(ClusterView view) {
     long online = view.nodes().stream().filter(Headline::isOnline).count();
-    int least =
+    int min =
         view.groups().stream()
             .filter(group -> group.owner() != null && group.managed())
             .mapToInt(group -> group.standbyCandidates().size())
             .min()
             .orElse(0);
     String more =
-        switch (least) {
+        switch (min) {
           case 0 -> ""; // Health already names the groups that cannot fail over.
           case 1 -> "; one more may fail";
-          default -> "; " + least + " more may fail";
+          default -> "; " + min + " more may fail";
         };
     return "%d of %d nodes are online%s.".formatted(online, view.nodes().size(), more);
   }

@@ -114,8 +114,8 @@ public final class SampleViews {
     List<JournalEntry> entries = new ArrayList<>();
     for (int i = 0; i < momentsAndHappenings.length; i += 2) {
       Instant at = NOON.minusSeconds((int) momentsAndHappenings[i]);
-      ClusterEvent happening = (ClusterEvent) momentsAndHappenings[i + 1];
-      entries.add(new JournalEntry("shop", entries.size() + 1, at, happening));
+      ClusterEvent event = (ClusterEvent) momentsAndHappenings[i + 1];
+      entries.add(new JournalEntry("shop", entries.size() + 1, at, event));
     }
     return entries;
   }

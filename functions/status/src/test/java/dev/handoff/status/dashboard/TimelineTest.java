@@ -155,7 +155,7 @@ final class TimelineTest {
       ago = Math.max(0, ago - random.nextInt(5_000) + (random.nextInt(8) == 0 ? 10 : 0));
       String node = random.nextBoolean() ? "a" : "b";
       Hold hold = new Hold.MoveLimitReached(3, NOON);
-      ClusterEvent happening =
+      ClusterEvent event =
           switch (random.nextInt(10)) {
             case 0 -> begun("a", node, number);
             case 1 -> changed("a", node, number);
@@ -170,7 +170,7 @@ final class TimelineTest {
             case 8 -> new ClusterEvent.GroupStopped("web", number, new Cause.StopAll(), List.of());
             default -> failed(node);
           };
-      entries.add(new JournalEntry("shop", number, NOON.minusSeconds(ago), happening));
+      entries.add(new JournalEntry("shop", number, NOON.minusSeconds(ago), event));
     }
     return entries;
   }

@@ -45,7 +45,7 @@ final class ReportPageTest {
   void showsCauseTimingNodesDecisionAndAlerts() {
     String html = ReportPage.html(report(JOURNAL));
 
-    for (String said :
+    for (String output :
         List.of(
             "web: moved a → b in 900 ms (httpd failed 2 of 2)",
             "It had noticed the fault within 40 ms. The cloud moved 52.198.1.2 there after 600 ms.",
@@ -57,7 +57,7 @@ final class ReportPageTest {
             "<summary>shop/web: failing over a -&gt; b (httpd failed 2 of 2)</summary>",
             "<summary>shop/web: 52.198.1.2 moved a -&gt; b in 0.9 s",
             "<summary>shop: a is unreachable")) {
-      assertTrue(html.contains(said), () -> said + " is not in\n" + html);
+      assertTrue(html.contains(output), () -> output + " is not in\n" + html);
     }
   }
 

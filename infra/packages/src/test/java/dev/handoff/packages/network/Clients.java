@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 /** Requests {@code http://VIP/} every 20 ms on a new connection, regardless of earlier requests. */
 final class Clients implements AutoCloseable {
 
-  private static final int PACE_MILLIS = 20;
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final int POLL_MILLIS = 20;
+  private static final int TIMEOUT_MILLIS = 1_000;
   private static final String REQUEST = "GET / HTTP/1.0\r\nHost: vip\r\n\r\n";
 
   /**
@@ -36,13 +36,13 @@ final class Clients implements AutoCloseable {
 
   private final ScheduledFuture<?> asking =
       clock.scheduleAtFixedRate(
-          () -> Thread.startVirtualThread(this::ask), 0, PACE_MILLIS, TimeUnit.MILLISECONDS);
+          () -> Thread.startVirtualThread(this::ask), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
 
   private void ask() {
     long asked = System.nanoTime();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(Wires.VIP, 80), PATIENCE_MILLIS);
-      socket.setSoTimeout(PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(Wires.VIP, 80), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
       OutputStream out = socket.getOutputStream();
       out.write(REQUEST.getBytes(StandardCharsets.US_ASCII));
       InputStream in = socket.getInputStream();

@@ -44,7 +44,7 @@ final class Control implements AutoCloseable {
   private final EmbeddedCloud cloud;
   private final Ports ports;
   private final Evaluations evaluations;
-  private final List<String> troubles = new CopyOnWriteArrayList<>();
+  private final List<String> problems = new CopyOnWriteArrayList<>();
 
   /**
    * Opens the store; no spec is there yet.
@@ -63,7 +63,7 @@ final class Control implements AutoCloseable {
     server = LocalHttpServer.open(wires.store());
     cloud = new EmbeddedCloud(server, alert -> {}, this::urgent, fenced);
     ports = cloud.ports().with(new Fabric(cloud.ports().addresses(), wires, machines));
-    evaluations = new Evaluations(new Evaluation(ports), ports.store(), troubles::add);
+    evaluations = new Evaluations(new Evaluation(ports), ports.store(), problems::add);
   }
 
   private void urgent(Beat beat) {
@@ -162,8 +162,8 @@ final class Control implements AutoCloseable {
         .toList();
   }
 
-  List<String> troubles() {
-    return List.copyOf(troubles);
+  List<String> problems() {
+    return List.copyOf(problems);
   }
 
   @Override

@@ -46,212 +46,212 @@ class NetworkNamespacesTest {
 
   @Test
   void aServerThatCrashesIsRestartedInPlace() throws Exception {
-    Scene scene = stage.scene("crash");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("crash");
+    Node node = scenario.holder();
     long before = node.web();
 
-    scene.recordAction("SIGKILL to nginx");
+    scenario.recordAction("SIGKILL to nginx");
     node.killWeb();
 
-    stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.assertNotMoved();
+    stage.await("the restart", () -> scenario.failures() == 1 && isBack(node, before));
+    scenario.assertNotMoved();
   }
 
   @Test
   void aServerThatCrashesAgainLosesTheGroup() throws Exception {
-    Scene scene = stage.scene("crash, twice (threshold 2)");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("crash, twice (threshold 2)");
+    Node node = scenario.holder();
     long before = node.web();
 
-    scene.recordAction("SIGKILL to nginx");
+    scenario.recordAction("SIGKILL to nginx");
     node.killWeb();
-    stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.recordAction("SIGKILL to nginx");
+    stage.await("the restart", () -> scenario.failures() == 1 && isBack(node, before));
+    scenario.recordAction("SIGKILL to nginx");
     node.killWeb();
 
-    stage.await("the move", scene::hasMoved);
-    scene.assertMoved();
+    stage.await("the move", scenario::hasMoved);
+    scenario.assertMoved();
   }
 
   @Test
   void aServerThatHangsIsRestartedInPlace() throws Exception {
-    Scene scene = stage.scene("hang");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("hang");
+    Node node = scenario.holder();
     long before = node.web();
 
-    scene.recordAction("SIGSTOP to nginx and its workers");
+    scenario.recordAction("SIGSTOP to nginx and its workers");
     node.hangWeb();
 
-    stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.assertNotMoved();
+    stage.await("the restart", () -> scenario.failures() == 1 && isBack(node, before));
+    scenario.assertNotMoved();
   }
 
   @Test
   void aServerThatAnswersWronglyLosesTheGroup() throws Exception {
-    Scene scene = stage.scene("wrong status");
-    stage.await("an answer", () -> scene.answered().contains(scene.holder().name()));
+    Scene scenario = stage.scene("wrong status");
+    stage.await("an answer", () -> scenario.answered().contains(scenario.holder().name()));
 
-    scene.recordAction("nginx answers 503 from now on");
-    scene.holder().failWeb();
+    scenario.recordAction("nginx answers 503 from now on");
+    scenario.holder().failWeb();
 
-    stage.await("the move", scene::hasMoved);
-    scene.assertMoved();
-    assertTrue(detail(scene).startsWith("answered status 503 at http"), detail(scene));
+    stage.await("the move", scenario::hasMoved);
+    scenario.assertMoved();
+    assertTrue(detail(scenario).startsWith("answered status 503 at http"), detail(scenario));
   }
 
   @Test
   void aServerThatRefusesItsPortLosesTheGroup() throws Exception {
-    Scene scene = stage.scene("refused port");
+    Scene scenario = stage.scene("refused port");
 
-    scene.recordAction("nginx is reloaded to listen on another port");
-    scene.holder().misconfigureWeb();
+    scenario.recordAction("nginx is reloaded to listen on another port");
+    scenario.holder().misconfigureWeb();
 
-    stage.await("the move", scene::hasMoved);
-    scene.assertMoved();
-    assertTrue(detail(scene).contains("Connection refused"), detail(scene));
+    stage.await("the move", scenario::hasMoved);
+    scenario.assertMoved();
+    assertTrue(detail(scenario).contains("Connection refused"), detail(scenario));
   }
 
   @Test
   void aServerWhosePidFileIsDeletedIsRestartedInPlace() throws Exception {
-    Scene scene = stage.scene("deleted pid file");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("deleted pid file");
+    Node node = scenario.holder();
     long before = node.web();
 
-    scene.recordAction("nginx's pid file is removed");
+    scenario.recordAction("nginx's pid file is removed");
     node.deletePidFile();
 
-    stage.await("the restart", () -> scene.failures() == 1 && isBack(node, before));
-    scene.assertNotMoved();
-    assertEquals("there is no /mnt/web.pid", detail(scene));
+    stage.await("the restart", () -> scenario.failures() == 1 && isBack(node, before));
+    scenario.assertNotMoved();
+    assertEquals("there is no /mnt/web.pid", detail(scenario));
   }
 
   @Test
   void anAddressThatAnotherProgramRemovesIsPutBackUncounted() throws Exception {
-    Scene scene = stage.scene("address removed by another program");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("address removed by another program");
+    Node node = scenario.holder();
     long before = node.web();
 
-    scene.recordAction("ip addr del");
+    scenario.recordAction("ip addr del");
     node.removeAddress();
 
-    stage.await("the address", () -> scene.path().size() == 3);
+    stage.await("the address", () -> scenario.path().size() == 3);
     stage.await("the group", () -> stage.control().isUp(node.name()));
-    scene.assertRestored();
+    scenario.assertRestored();
     assertEquals(before, node.web());
   }
 
   @Test
   void aUnitThatIsStoppedIsStartedAgain() throws Exception {
-    Scene scene = stage.scene("unit stop");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("unit stop");
+    Node node = scenario.holder();
     String before = node.unit();
 
-    scene.recordAction("systemctl stop admin");
+    scenario.recordAction("systemctl stop admin");
     node.stopUnit();
 
-    stage.await("the restart", () -> scene.failures() == 1 && stage.control().isUp(node.name()));
-    scene.assertNotMoved();
+    stage.await("the restart", () -> scenario.failures() == 1 && stage.control().isUp(node.name()));
+    scenario.assertNotMoved();
     assertNotEquals(before, node.unit());
   }
 
   @Test
   void aUnitThatIsStoppedAgainLosesTheGroup() throws Exception {
-    Scene scene = stage.scene("unit stop, twice (threshold 2)");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("unit stop, twice (threshold 2)");
+    Node node = scenario.holder();
 
-    scene.recordAction("systemctl stop admin");
+    scenario.recordAction("systemctl stop admin");
     node.stopUnit();
-    stage.await("the restart", () -> scene.failures() == 1 && stage.control().isUp(node.name()));
-    scene.recordAction("systemctl stop admin");
+    stage.await("the restart", () -> scenario.failures() == 1 && stage.control().isUp(node.name()));
+    scenario.recordAction("systemctl stop admin");
     node.stopUnit();
 
-    stage.await("the move", scene::hasMoved);
-    scene.assertMoved();
+    stage.await("the move", scenario::hasMoved);
+    scenario.assertMoved();
   }
 
   @Test
   void aNodeThatLosesTheGatewayLosesTheGroup() throws Exception {
-    Scene scene = stage.scene("gateway loss");
+    Scene scenario = stage.scene("gateway loss");
 
-    scene.recordAction("the gateway answers this node no more");
-    scene.holder().loseGateway();
+    scenario.recordAction("the gateway answers this node no more");
+    scenario.holder().loseGateway();
 
-    stage.await("the move", scene::hasMoved);
-    scene.assertMoved();
+    stage.await("the move", scenario::hasMoved);
+    scenario.assertMoved();
   }
 
   @Test
   void aBeaconThatIsKilledAndStartedAgainChangesNothing() throws Exception {
-    Scene scene = stage.scene("kill of the beacon, started again after 0.5 s");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("kill of the beacon, started again after 0.5 s");
+    Node node = scenario.holder();
     long before = node.web();
     String unit = node.unit();
     long last = sequence(node);
 
-    scene.recordAction("SIGKILL to the beacon");
+    scenario.recordAction("SIGKILL to the beacon");
     node.killBeacon();
     Thread.sleep(RESTART);
-    scene.recordAction("the beacon is started again, as its unit says");
+    scenario.recordAction("the beacon is started again, as its unit says");
     node.startBeacon();
 
     stage.await("beats of the new beacon", () -> sequence(node) > last);
     Thread.sleep(MORE_THAN_TIMEOUT);
-    scene.assertNotMoved();
+    scenario.assertNotMoved();
     assertEquals(before, node.web());
     assertEquals(unit, node.unit());
     assertTrue(
-        scene.happenings().stream().noneMatch(ClusterEvent.NodeSilent.class::isInstance),
-        scene::seen);
+        scenario.events().stream().noneMatch(ClusterEvent.NodeSilent.class::isInstance),
+        scenario::seen);
   }
 
   @Test
   void aBeaconThatStaysDeadLosesTheAddressBeforeAnotherHasIt() throws Exception {
-    Scene scene = stage.scene("kill of the beacon, not started again; `fence: none`");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("kill of the beacon, not started again; `fence: none`");
+    Node node = scenario.holder();
 
-    scene.recordAction("SIGKILL to the beacon");
+    scenario.recordAction("SIGKILL to the beacon");
     node.killBeacon();
-    stage.await("the move", scene::hasMoved);
-    scene.recordAction("the beacon is started again");
+    stage.await("the move", scenario::hasMoved);
+    scenario.recordAction("the beacon is started again");
     node.startBeacon();
 
     stage.await("one server", () -> !node.serves());
     stage.await("the node's return", stage.control()::isSettled);
-    scene.assertMoved();
+    scenario.assertMoved();
   }
 
   @Test
   void pausedBeaconLosesAddressAndCatchesUp() throws Exception {
-    Scene scene = stage.scene("freeze of the beacon; `fence: none`");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("freeze of the beacon; `fence: none`");
+    Node node = scenario.holder();
 
-    scene.recordAction("SIGSTOP to the beacon");
+    scenario.recordAction("SIGSTOP to the beacon");
     node.signalBeacon("STOP");
-    stage.await("the move", scene::hasMoved);
-    scene.recordAction("SIGCONT to the beacon");
+    stage.await("the move", scenario::hasMoved);
+    scenario.recordAction("SIGCONT to the beacon");
     node.signalBeacon("CONT");
 
     stage.await("one server", () -> !node.serves());
     stage.await("the node's return", stage.control()::isSettled);
-    scene.assertMoved();
+    scenario.assertMoved();
   }
 
   @Test
   void pausedBeaconIsFencedBeforeTakeover() throws Exception {
     stage.control().apply("stop");
     try {
-      Scene scene = stage.scene("freeze of the beacon; `fence: stop`");
-      Node node = scene.holder();
+      Scene scenario = stage.scene("freeze of the beacon; `fence: stop`");
+      Node node = scenario.holder();
 
-      scene.recordAction("SIGSTOP to the beacon");
+      scenario.recordAction("SIGSTOP to the beacon");
       node.signalBeacon("STOP");
 
-      stage.await("the move", scene::hasMoved);
-      assertFalse(node.serves(), scene::seen);
-      scene.recordAction("the node boots");
+      stage.await("the move", scenario::hasMoved);
+      assertFalse(node.serves(), scenario::seen);
+      scenario.recordAction("the node boots");
       node.boot();
       stage.await("the node's return", stage.control()::isSettled);
-      scene.assertMoved();
+      scenario.assertMoved();
     } finally {
       stage.control().apply("none");
     }
@@ -259,22 +259,22 @@ class NetworkNamespacesTest {
 
   @Test
   void aNodeThatIsCutFromTheStoreStopsBeforeAnotherStarts() throws Exception {
-    Scene scene = stage.scene("cut of the path to the store");
-    Node node = scene.holder();
+    Scene scenario = stage.scene("cut of the path to the store");
+    Node node = scenario.holder();
 
-    scene.recordAction("the interface to the store goes down; clients reach the node as before");
+    scenario.recordAction("the interface to the store goes down; clients reach the node as before");
     node.connectStore(false);
     long cut = System.nanoTime();
 
-    stage.await("the move", scene::hasMoved);
-    assertFalse(node.serves(), scene::seen);
+    stage.await("the move", scenario::hasMoved);
+    assertFalse(node.serves(), scenario::seen);
     assertTrue(
         stage.clients().since(cut).stream().anyMatch(a -> a.node().equals(node.name())),
         "no client reached the node after the cut");
-    scene.recordAction("the interface comes up again");
+    scenario.recordAction("the interface comes up again");
     node.connectStore(true);
     stage.await("the node's return", stage.control()::isSettled);
-    scene.assertMoved();
+    scenario.assertMoved();
   }
 
   /** Returns whether a new process is serving. */
@@ -286,8 +286,8 @@ class NetworkNamespacesTest {
     return stage.control().beat(node.name()).map(Beat::sequence).orElse(0L);
   }
 
-  private static String detail(Scene scene) {
-    return scene.happenings().stream()
+  private static String detail(Scene scenario) {
+    return scenario.events().stream()
         .filter(ClusterEvent.ResourceFailed.class::isInstance)
         .map(ClusterEvent.ResourceFailed.class::cast)
         .map(failed -> String.valueOf(failed.detail()))

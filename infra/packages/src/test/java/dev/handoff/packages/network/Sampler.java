@@ -13,7 +13,7 @@ final class Sampler {
   static final int NONE = 0;
   static final int BOTH = 3;
 
-  private static final long PACE = 10_000_000;
+  private static final long POLL_INTERVAL = 10_000_000;
   private static final String LOCAL = "|-- " + Wires.VIP + "\n";
 
   /**
@@ -44,7 +44,7 @@ final class Sampler {
           on |= Files.readString(machines.get(i)).contains(LOCAL) ? 1 << i : 0;
         }
         add(new Sample(System.nanoTime(), on));
-        next = Math.max(next + PACE, System.nanoTime());
+        next = Math.max(next + POLL_INTERVAL, System.nanoTime());
         LockSupport.parkNanos(next - System.nanoTime());
       }
     } catch (IOException e) {

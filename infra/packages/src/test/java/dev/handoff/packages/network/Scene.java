@@ -23,7 +23,7 @@ final class Scene {
   private final long began = System.nanoTime();
   private final long firstEntry;
   private final long epoch;
-  private final List<String> deeds = new ArrayList<>();
+  private final List<String> actions = new ArrayList<>();
 
   Scene(Stage stage, String title, Node holder, Node other) {
     this.stage = stage;
@@ -45,14 +45,14 @@ final class Scene {
 
   /** Records the next action. */
   void recordAction(String description) {
-    deeds.add("%6.0f ms  ".formatted((System.nanoTime() - began) / MILLI) + description);
+    actions.add("%6.0f ms  ".formatted((System.nanoTime() - began) / MILLI) + description);
   }
 
   long failures() {
-    return happenings().stream().filter(ClusterEvent.ResourceFailed.class::isInstance).count();
+    return events().stream().filter(ClusterEvent.ResourceFailed.class::isInstance).count();
   }
 
-  List<ClusterEvent> happenings() {
+  List<ClusterEvent> events() {
     return stage.control().journalFrom(firstEntry).stream().map(JournalEntry::happening).toList();
   }
 
@@ -77,7 +77,7 @@ final class Scene {
     assertEquals(List.of(stage.bit(holder)), path(), this::seen);
     assertEquals(epoch, stage.control().assignment().epoch(), this::seen);
     assertTrue(
-        happenings().stream().noneMatch(ClusterEvent.HandoverBegun.class::isInstance), this::seen);
+        events().stream().noneMatch(ClusterEvent.HandoverBegun.class::isInstance), this::seen);
     assertEquals(List.of(holder.name()), answered(), this::seen);
   }
 
@@ -169,8 +169,8 @@ final class Scene {
   String seen() {
     List<String> lines = new ArrayList<>();
     lines.add("== " + title + ", served by " + holder.name());
-    deeds.forEach(recordAction -> lines.add("   done " + recordAction));
-    happenings().forEach(happening -> lines.add("   told " + happening));
+    actions.forEach(recordAction -> lines.add("   done " + recordAction));
+    events().forEach(event -> lines.add("   told " + event));
     lines.add("   seen the address on " + stage.names(path()));
     lines.add("   seen answers of " + String.join(", then ", answered()));
     lines.add("   " + row());

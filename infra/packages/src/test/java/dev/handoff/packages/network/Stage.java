@@ -144,7 +144,7 @@ final class Stage {
     all.append(control.record()).append('\n');
     all.append("the address is on ").append(names(List.of(sampler.now()))).append('\n');
     control.journalFrom(0).forEach(entry -> all.append(entry).append('\n'));
-    control.troubles().forEach(trouble -> all.append(trouble).append('\n'));
+    control.problems().forEach(problem -> all.append(problem).append('\n'));
     nodes.forEach(node -> all.append(node.name()).append(":\n").append(node.log()));
     return all.toString();
   }

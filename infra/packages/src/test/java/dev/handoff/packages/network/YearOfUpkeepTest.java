@@ -141,7 +141,7 @@ class YearOfUpkeepTest {
       if (i % 2 == 0) {
         withoutFailover("standby: " + kind, () -> reboot(standby, hard));
       } else {
-        play("owner: " + kind, () -> reboot(owner, hard));
+        advance("owner: " + kind, () -> reboot(owner, hard));
       }
     }
     System.out.println(samples + " samples of " + controlGroups.size() + " services");
@@ -168,14 +168,14 @@ class YearOfUpkeepTest {
     String owner = control.owner();
     long epoch = control.assignment().epoch();
 
-    List<Clients.Answer> answers = play(what, event);
+    List<Clients.Answer> answers = advance(what, event);
 
     assertEquals(epoch, control.assignment().epoch(), () -> what + ": " + control.record());
     assertEquals(
         List.of(owner), answers.stream().map(Clients.Answer::node).distinct().toList(), what);
   }
 
-  private List<Clients.Answer> play(String what, Event event) throws Exception {
+  private List<Clients.Answer> advance(String what, Event event) throws Exception {
     long last = System.nanoTime();
     event.happen();
     awaitHealth(what);

@@ -74,7 +74,7 @@ class RecordedRequestsTest {
           .find(request)
           .filter(operation -> !operation.action().equals(FREE))
           .map(operation -> AUTHORIZATION.of(request, operation))
-          .ifPresent(question -> questions.add(new Question(request.role(), question)));
+          .ifPresent(query -> questions.add(new Question(request.role(), query)));
     }
   }
 
@@ -98,9 +98,9 @@ class RecordedRequestsTest {
 
   @Test
   void policiesAllowEveryRecordedRequest() {
-    for (Question question : questions) {
-      List<String> policies = ROLES.getOrDefault(question.role(), List.of());
-      Questions.keep(policies.stream().map(Policies::document).toList(), question.request(), true);
+    for (Question query : questions) {
+      List<String> policies = ROLES.getOrDefault(query.role(), List.of());
+      Questions.keep(policies.stream().map(Policies::document).toList(), query.request(), true);
     }
 
     assertEquals(Set.of(), refused(SHIPPED));
@@ -109,11 +109,11 @@ class RecordedRequestsTest {
   /** Returns the requests that these policies deny. */
   private static Set<Question> refused(Map<String, Policy> policies) {
     Set<Question> refused = new LinkedHashSet<>(questions);
-    refused.removeIf(question ->
-        ROLES.getOrDefault(question.role(), List.of()).stream()
+    refused.removeIf(query ->
+        ROLES.getOrDefault(query.role(), List.of()).stream()
             .map(policies::get)
             .reduce(new Policy(List.of()), Policy::and)
-            .allows(question.request()));
+            .allows(query.request()));
     return refused;
   }
 

@@ -61,15 +61,15 @@ public record Policy(List<Statement> statements) {
   /** Whether the whole request is allowed and no part is denied. */
   public boolean allows(Request request) {
     return request.resources().stream()
-        .allMatch(resource -> says(true, request, resource) && !says(false, request, resource));
+        .allMatch(resource -> prints(true, request, resource) && !prints(false, request, resource));
   }
 
   /** Whether any part of the request is explicitly denied. */
   public boolean denies(Request request) {
-    return request.resources().stream().anyMatch(resource -> says(false, request, resource));
+    return request.resources().stream().anyMatch(resource -> prints(false, request, resource));
   }
 
-  private boolean says(boolean allow, Request request, Resource resource) {
+  private boolean prints(boolean allow, Request request, Resource resource) {
     Map<String, List<String>> context = new HashMap<>(request.context());
     context.putAll(resource.context());
     return statements.stream()

@@ -30,17 +30,16 @@ public final class Questions {
   public static synchronized void keep(
       List<JsonObject> policies, Request request, boolean allowed) {
     Gson gson = new Gson();
-    JsonObject question = gson.toJsonTree(request).getAsJsonObject();
-    question.add("policies", gson.toJsonTree(policies));
-    question.addProperty("allowed", allowed);
+    JsonObject query = gson.toJsonTree(request).getAsJsonObject();
+    query.add("policies", gson.toJsonTree(policies));
+    query.addProperty("allowed", allowed);
     try {
       if (!started) {
         Files.createDirectories(FILE.getParent());
         Files.deleteIfExists(FILE);
         started = true;
       }
-      Files.writeString(
-          FILE, question + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(FILE, query + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException("a question cannot be kept", e);
     }

@@ -36,8 +36,8 @@ final class ImageRecipeTest {
   }
 
   private static List<String> entry() throws IOException {
-    JsonArray words = JsonParser.parseString(find("^ENTRYPOINT (\\[.+])$")).getAsJsonArray();
-    return StreamSupport.stream(words.spliterator(), false).map(JsonElement::getAsString).toList();
+    JsonArray text = JsonParser.parseString(find("^ENTRYPOINT (\\[.+])$")).getAsJsonArray();
+    return StreamSupport.stream(text.spliterator(), false).map(JsonElement::getAsString).toList();
   }
 
   @Test
@@ -81,15 +81,15 @@ final class ImageRecipeTest {
 
   @Test
   void theRehearsalCompiles() {
-    ByteArrayOutputStream told = new ByteArrayOutputStream();
+    ByteArrayOutputStream reported = new ByteArrayOutputStream();
     String source = FOLDER.resolve("Rehearsal.java").toString();
     String out = folder.toString();
 
     int code =
         ToolProvider.getSystemJavaCompiler()
-            .run(null, told, told, "-Xlint:all", "-Werror", "-cp", out, "-d", out, source);
+            .run(null, reported, reported, "-Xlint:all", "-Werror", "-cp", out, "-d", out, source);
 
-    assertEquals(0, code, told.toString(StandardCharsets.UTF_8));
+    assertEquals(0, code, reported.toString(StandardCharsets.UTF_8));
   }
 
   @Test

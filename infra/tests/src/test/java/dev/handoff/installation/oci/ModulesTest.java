@@ -79,10 +79,11 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise("examples/oci-private-ip");
 
-    String told = terraform("examples/oci-private-ip", "test", "-verbose", "-no-color").output();
+    String reported =
+        terraform("examples/oci-private-ip", "test", "-verbose", "-no-color").output();
 
-    Matcher spec = Pattern.compile("(?ms)^spec *= <<-EOT$(.*?)^EOT$").matcher(told);
-    assertTrue(spec.find(), told);
+    Matcher spec = Pattern.compile("(?ms)^spec *= <<-EOT$(.*?)^EOT$").matcher(reported);
+    assertTrue(spec.find(), reported);
     SpecResult read = SpecReader.read("cluster.yaml", spec.group(1).stripIndent());
     assertInstanceOf(SpecResult.Valid.class, read, spec.group(1) + read);
   }
@@ -123,9 +124,9 @@ final class ModulesTest {
 
     Result flush = terraform("examples/oci-private-ip", "validate", "-no-color");
 
-    String told = flush.output().replaceAll("[\\s│]+", " ");
-    assertNotEquals(0, flush.code(), told);
-    assertTrue(told.contains(complaint), told);
+    String reported = flush.output().replaceAll("[\\s│]+", " ");
+    assertNotEquals(0, flush.code(), reported);
+    assertTrue(reported.contains(complaint), reported);
   }
 
   @Test
@@ -175,10 +176,10 @@ final class ModulesTest {
     assertEquals(0, flush.code(), flush::output);
   }
 
-  private Result terraform(String module, String... words) throws IOException {
-    String[] all = new String[words.length + 1];
+  private Result terraform(String module, String... args) throws IOException {
+    String[] all = new String[args.length + 1];
     all[0] = "-chdir=" + folder.resolve("terraform").resolve(module);
-    System.arraycopy(words, 0, all, 1, words.length);
+    System.arraycopy(args, 0, all, 1, args.length);
     Path configuration = folder.resolve("terraformrc");
     Files.writeString(configuration, "disable_checkpoint = true\n");
     return Program.require("terraform", all)

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.handoff.beacon.transport.HttpCall;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.StoreUnavailable;
@@ -58,7 +58,7 @@ final class DynamoDbCall {
       where = operation + " at " + base;
       URI url = base.getPath().isEmpty() ? base.resolve("/") : base;
       String body = input.toString();
-      Answer answer = post(url, operation, body);
+      Response answer = post(url, operation, body);
       boolean clockWasWrong = clock.adjust(answer.header("date"));
       if (!answer.isOk() && clockWasWrong) {
         answer = post(url, operation, body);
@@ -75,7 +75,7 @@ final class DynamoDbCall {
     }
   }
 
-  private Answer post(URI url, String operation, String body) throws IOException {
+  private Response post(URI url, String operation, String body) throws IOException {
     Map<String, List<String>> signed =
         signature.headers(url, PROTOCOL + operation, body, credentials.get(), clock.instant());
     return http.send("POST", url, signed, body);

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport.aws;
 
 import dev.handoff.beacon.transport.HttpCall;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
@@ -135,7 +135,7 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
     }
   }
 
-  private String body(Answer answer, String path) throws IOException {
+  private String body(Response answer, String path) throws IOException {
     if (!answer.isOk()) {
       throw new IOException(base + path + " answered " + answer.status());
     }

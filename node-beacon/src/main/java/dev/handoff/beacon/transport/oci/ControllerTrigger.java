@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport.oci;
 
 import com.google.gson.JsonObject;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import java.io.IOException;
 import java.net.URI;
@@ -74,7 +74,7 @@ final class ControllerTrigger {
       }
       inFlight = true;
     }
-    host.aside().execute(this::catchUp);
+    host.background().execute(this::catchUp);
   }
 
   /**
@@ -89,7 +89,7 @@ final class ControllerTrigger {
 
   private void send(OciRequest request) throws StoreUnavailable {
     try {
-      Answer answer = call.send(request, TIMEOUT);
+      Response answer = call.send(request, TIMEOUT);
       if (answer.status() != ACCEPTED && !answer.isOk()) {
         throw new StoreUnavailable("the function was not called: " + OciCall.refusal(answer));
       }

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * Dependencies on the host.
  *
  * @param nanos a monotonic clock
- * @param aside runs slow work in the background
+ * @param background runs slow work in the background
  * @param log receives errors and recoveries, from many threads
  */
-record HostEnvironment(LongSupplier nanos, Executor aside, Consumer<String> log) {}
+record HostEnvironment(LongSupplier nanos, Executor background, Consumer<String> log) {}

@@ -1,7 +1,7 @@
 package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.transport.HttpCall;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -63,7 +63,7 @@ record InstanceCertificate(String certificate, String intermediate, SigningKey k
 
   private static String fetch(URI folder, String name) throws IOException {
     URI url = folder.resolve(name);
-    Answer answer = HttpCall.send("GET", url, AUTHORIZATION, "", TIMEOUT);
+    Response answer = HttpCall.send("GET", url, AUTHORIZATION, "", TIMEOUT);
     if (!answer.isOk()) {
       throw new IOException(url + " answered " + answer.status());
     }

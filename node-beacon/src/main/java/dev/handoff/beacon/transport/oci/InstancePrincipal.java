@@ -2,7 +2,7 @@ package dev.handoff.beacon.transport.oci;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class InstancePrincipal implements OciCredentials {
   InstancePrincipal(Sources sources, ServerClock clock, HostEnvironment host) {
     this.sources = sources;
     this.clock = clock;
-    this.executor = host.aside();
+    this.executor = host.background();
     this.log = host.log();
   }
 
@@ -207,7 +207,7 @@ final class InstancePrincipal implements OciCredentials {
         OciRequest.post(
             URI.create(sources.federation + "/v1/x509"), requestBody(certificate, keys));
     OciCall call = new OciCall(sources.http, OciCredentials.fixed(certificate.key()), clock);
-    Answer answer = call.send(request);
+    Response answer = call.send(request);
     if (!answer.isOk()) {
       throw new IOException(
           "the identity service gave no token: " + request.url() + ": " + OciCall.refusal(answer));

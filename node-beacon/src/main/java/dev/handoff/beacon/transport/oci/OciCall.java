@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class OciCall {
    *
    * @throws IOException if no complete response arrived, or no key is available
    */
-  Answer send(OciRequest request) throws IOException {
+  Response send(OciRequest request) throws IOException {
     return send(
         key -> http.send(request.method(), request.url(), signed(request, key), request.body()));
   }
@@ -53,7 +53,7 @@ final class OciCall {
    *
    * @param timeout connect and read timeout
    */
-  Answer send(OciRequest request, Duration timeout) throws IOException {
+  Response send(OciRequest request, Duration timeout) throws IOException {
     return send(key ->
         http.send(request.method(), request.url(), signed(request, key), request.body(), timeout));
   }
@@ -64,26 +64,26 @@ final class OciCall {
    * @param headers sent but not signed
    * @throws IOException if no complete response arrived, or no key is available
    */
-  Answer sendCached(CachedSignatureGet query, Map<String, String> headers) throws IOException {
+  Response sendCached(CachedSignatureGet query, Map<String, String> headers) throws IOException {
     return send(key -> {
       if (!repeatable) {
         query.invalidate();
       }
       CachedSignatureGet.Signed before = query.last();
       CachedSignatureGet.Signed used = query.signed(key, clock.instant());
-      Answer answer = get(query, used, headers);
+      Response answer = get(query, used, headers);
       if (answer.status() != NOT_AUTHENTICATED || !used.equals(before)) {
         return answer;
       }
       query.invalidate();
-      Answer second = get(query, query.signed(key, clock.instant()), headers);
+      Response second = get(query, query.signed(key, clock.instant()), headers);
       repeatable = second.status() == NOT_AUTHENTICATED;
       return second;
     });
   }
 
   /** Formats a service error, for example {@code 404 BucketNotFound: there is no bucket 'b'}. */
-  static String refusal(Answer answer) {
+  static String refusal(Response answer) {
     String id = answer.header("opc-request-id");
     String code = code(answer);
     return answer.status()
@@ -92,17 +92,17 @@ final class OciCall {
   }
 
   /** The error's name, for example {@code ObjectNotFound}; empty: it has none. */
-  static String code(Answer answer) {
+  static String code(Response answer) {
     return text(answer, "code");
   }
 
   private interface Attempt {
-    Answer by(SigningKey key) throws IOException;
+    Response by(SigningKey key) throws IOException;
   }
 
-  private Answer send(Attempt attempt) throws IOException {
+  private Response send(Attempt attempt) throws IOException {
     SigningKey key = credentials.get();
-    Answer answer = attempt.by(key);
+    Response answer = attempt.by(key);
     boolean wasWrong = clock.adjust(answer.header("date"));
     if (answer.status() == NOT_AUTHENTICATED && (wasWrong || credentials.refused(key))) {
       return attempt.by(credentials.get());
@@ -110,7 +110,7 @@ final class OciCall {
     return answer;
   }
 
-  private Answer get(
+  private Response get(
       CachedSignatureGet query, CachedSignatureGet.Signed signed, Map<String, String> unsigned)
       throws IOException {
     return http.send("GET", query.request().url(), all(signed.headers(), unsigned), "");
@@ -127,7 +127,7 @@ final class OciCall {
     return headers;
   }
 
-  private static String text(Answer answer, String name) {
+  private static String text(Response answer, String name) {
     try {
       JsonElement body = JsonParser.parseString(answer.body());
       JsonElement value = body instanceof JsonObject object ? object.get(name) : null;

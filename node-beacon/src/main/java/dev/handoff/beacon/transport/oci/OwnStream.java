@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
@@ -42,7 +42,7 @@ final class OwnStream {
     JsonObject input = new JsonObject();
     input.add("messages", messages);
     try {
-      Answer answer = call.send(OciRequest.post(url, input.toString()));
+      Response answer = call.send(OciRequest.post(url, input.toString()));
       if (!answer.isOk()) {
         throw new StoreUnavailable("PutMessages was refused: " + OciCall.refusal(answer));
       }

@@ -6,7 +6,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.HttpCall;
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
@@ -71,7 +71,7 @@ final class PeerStream {
   /**
    * The read position.
    *
-   * @param question the next request; null: no cursor
+   * @param request the next request; null: no cursor
    * @param since when the cursor was created or advanced, in nanoseconds
    * @param offset of the latest message; -1: none yet
    * @param beat of that message; null: unreadable
@@ -154,15 +154,15 @@ final class PeerStream {
     Position now = old ? from.withoutCursor() : from;
     boolean fresh = false;
     for (int i = 0; i < MAX_CALLS; i++) {
-      CachedSignatureGet question = now.question;
-      if (question == null) {
-        question = cursor(now);
+      CachedSignatureGet request = now.question;
+      if (request == null) {
+        request = cursor(now);
         fresh = true;
-        now = now.at(question, nanos.getAsLong());
+        now = now.at(request, nanos.getAsLong());
       }
-      Answer answer;
+      Response answer;
       try {
-        answer = call.sendCached(question, Map.of());
+        answer = call.sendCached(request, Map.of());
       } catch (HttpCall.TooLarge _) {
         return now.at(cursor("LATEST", null, null), nanos.getAsLong());
       }
@@ -187,7 +187,7 @@ final class PeerStream {
   }
 
   /** Returns whether a new cursor may help. Status 400 is usual but not guaranteed. */
-  private static boolean mayBeExpired(Answer answer) {
+  private static boolean mayBeExpired(Response answer) {
     int status = answer.status();
     return status >= BAD_REQUEST && status < 500 && status != 401 && status != 429;
   }
@@ -218,15 +218,15 @@ final class PeerStream {
     if (time != null) {
       input.addProperty("time", time.toString());
     }
-    Answer answer = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
+    Response answer = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
     if (answer.status() == BAD_REQUEST && offset != null) {
       return cursor("LATEST", null, null); // That message is past the retention period.
     }
     JsonObject output = JsonParser.parseString(checked(answer)).getAsJsonObject();
-    return question(output.get("value").getAsString());
+    return request(output.get("value").getAsString());
   }
 
-  private CachedSignatureGet question(String cursor) {
+  private CachedSignatureGet request(String cursor) {
     String value = URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     return new CachedSignatureGet(
         URI.create(url + "/messages?cursor=" + value + "&limit=" + MAX_MESSAGES));
@@ -247,7 +247,7 @@ final class PeerStream {
     long now = nanos.getAsLong();
     boolean stays =
         messages.size() < READ_AGAIN && now - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
-    return stays || next == null ? after : after.at(question(next), now);
+    return stays || next == null ? after : after.at(request(next), now);
   }
 
   private @Nullable PeerBeat beat(String value) {
@@ -260,7 +260,7 @@ final class PeerStream {
     }
   }
 
-  private String checked(Answer answer) throws StoreUnavailable, Inaccessible {
+  private String checked(Response answer) throws StoreUnavailable, Inaccessible {
     if (answer.isOk()) {
       return answer.body();
     }

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport.oci;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
@@ -49,7 +49,7 @@ final class StoredObject<T> {
     Map<String, String> condition =
         before.tag == null ? Map.of() : Map.of("If-None-Match", before.tag);
     try {
-      Answer answer = call.sendCached(query, condition);
+      Response answer = call.sendCached(query, condition);
       if (answer.isOk()) {
         T value = Json.read(answer.body(), type);
         return end(new Cached<>(before.reading, answer.header("etag"), value));

@@ -27,7 +27,7 @@ final class FakeIdentity implements AutoCloseable {
   private final InstanceKeys keys;
   private final Supplier<Instant> end;
   private final List<String> tokens = new ArrayList<>();
-  private JsonObject question = new JsonObject();
+  private JsonObject request = new JsonObject();
   private String keyId = "";
   private boolean broken;
   private boolean refusing;
@@ -71,8 +71,8 @@ final class FakeIdentity implements AutoCloseable {
     return tokens().getLast();
   }
 
-  synchronized JsonObject question() {
-    return question;
+  synchronized JsonObject request() {
+    return request;
   }
 
   synchronized String keyId() {
@@ -96,7 +96,7 @@ final class FakeIdentity implements AutoCloseable {
           reply(exchange, 401, "{\"code\": \"NotAuthenticated\", \"message\": \"who are you\"}");
           return;
         }
-        question = JsonParser.parseString(body).getAsJsonObject();
+        request = JsonParser.parseString(body).getAsJsonObject();
         Matcher matcher = KEY.matcher(authorization);
         keyId = matcher.find() ? matcher.group(1) : "";
         reply(exchange, 200, fixed == null ? token() : fixed);

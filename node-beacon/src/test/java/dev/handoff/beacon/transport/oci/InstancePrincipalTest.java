@@ -75,18 +75,17 @@ class InstancePrincipalTest {
     SigningKey key = principal.get();
 
     assertEquals("ST$" + identity.tokens().getLast(), key.id());
-    PublicKey told =
+    PublicKey reported =
         KeyFactory.getInstance("RSA")
             .generatePublic(
                 new X509EncodedKeySpec(
-                    Base64.getDecoder()
-                        .decode(identity.question().get("publicKey").getAsString())));
+                    Base64.getDecoder().decode(identity.request().get("publicKey").getAsString())));
     byte[] text = {1, 2, 3};
     Signature signature = Signature.getInstance("SHA256withRSA");
     signature.initSign(key.key());
     signature.update(text);
     byte[] signed = signature.sign();
-    signature.initVerify(told);
+    signature.initVerify(reported);
     signature.update(text);
     assertTrue(signature.verify(signed));
   }
@@ -95,12 +94,12 @@ class InstancePrincipalTest {
   void sendsValidTokenRequest() throws Exception {
     principal.get();
 
-    assertEquals(keys.certificate(), identity.question().get("certificate").getAsString());
+    assertEquals(keys.certificate(), identity.request().get("certificate").getAsString());
     assertEquals(
         keys.intermediate(),
-        identity.question().getAsJsonArray("intermediateCertificates").get(0).getAsString());
-    assertEquals("DEFAULT", identity.question().get("purpose").getAsString());
-    assertEquals("SHA256", identity.question().get("fingerprintAlgorithm").getAsString());
+        identity.request().getAsJsonArray("intermediateCertificates").get(0).getAsString());
+    assertEquals("DEFAULT", identity.request().get("purpose").getAsString());
+    assertEquals("SHA256", identity.request().get("fingerprintAlgorithm").getAsString());
     assertEquals(InstanceKeys.TENANCY + "/fed-x509-sha256/" + keys.fingerprint(), identity.keyId());
   }
 

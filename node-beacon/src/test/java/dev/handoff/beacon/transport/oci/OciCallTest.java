@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.transport.HttpCall.Answer;
+import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.oci.FakeOci.Call;
@@ -27,13 +27,13 @@ class OciCallTest {
   private static final String MESSAGE = "{\"messages\": [{\"value\": \"\"}]}";
 
   private FakeOci oci;
-  private CachedSignatureGet question;
+  private CachedSignatureGet request;
 
   @BeforeEach
   void opensTheCloud() throws IOException {
     oci = new FakeOci();
     oci.put("nodes/web/a/orders", "content");
-    question = new CachedSignatureGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
+    request = new CachedSignatureGet(oci.object("nodes%2Fweb%2Fa%2Forders"));
   }
 
   @AfterEach
@@ -45,8 +45,8 @@ class OciCallTest {
   void signsRepeatedRequestOnce() throws Exception {
     OciCall call = oci.call();
 
-    call.sendCached(question, Map.of());
-    call.sendCached(question, Map.of());
+    call.sendCached(request, Map.of());
+    call.sendCached(request, Map.of());
 
     assertEquals(1, signatures().distinct().count());
     assertEquals(2, signatures().count());
@@ -56,11 +56,11 @@ class OciCallTest {
   void signsAgainAfterTtl() throws Exception {
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.sendCached(question, Map.of());
+    call.sendCached(request, Map.of());
     // The response sets the clock, so only elapsed time matters.
     now[0] = now[0].plus(CachedSignatureGet.SIGNATURE_TTL);
 
-    call.sendCached(question, Map.of());
+    call.sendCached(request, Map.of());
 
     assertEquals(2, signatures().distinct().count());
   }
@@ -70,15 +70,15 @@ class OciCallTest {
     oci.requireFreshSignatures();
     Instant[] now = {Instant.now()};
     OciCall call = oci.call(() -> now[0]);
-    call.sendCached(question, Map.of());
+    call.sendCached(request, Map.of());
     now[0] =
         now[0].plusSeconds(1); // Dates have whole seconds, and RSA signatures are deterministic.
 
-    assertEquals(200, call.sendCached(question, Map.of()).status());
+    assertEquals(200, call.sendCached(request, Map.of()).status());
     assertEquals(3, oci.calls("GET", "/o/nodes").size());
     now[0] = now[0].plusSeconds(1);
 
-    assertEquals(200, call.sendCached(question, Map.of()).status());
+    assertEquals(200, call.sendCached(request, Map.of()).status());
     assertEquals(4, oci.calls("GET", "/o/nodes").size());
   }
 
@@ -88,7 +88,8 @@ class OciCallTest {
     oci.fault(1, call -> true, Reply.error(401, "NotAuthenticated"));
     OciCall call = oci.call(wrong);
 
-    Answer answer = call.send(OciRequest.post(oci.stream("ocid1.stream.oc1.a/messages"), MESSAGE));
+    Response answer =
+        call.send(OciRequest.post(oci.stream("ocid1.stream.oc1.a/messages"), MESSAGE));
 
     assertEquals(200, answer.status());
     List<Call> calls = oci.calls("POST", "messages");
@@ -121,7 +122,7 @@ class OciCallTest {
         new OciCall(new StoreHttp(List.of()), credentials, new ServerClock(InstantSource.system()));
 
     assertEquals(200, call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders"))).status());
-    assertEquals(200, call.sendCached(question, Map.of()).status());
+    assertEquals(200, call.sendCached(request, Map.of()).status());
   }
 
   @Test
@@ -136,8 +137,8 @@ class OciCallTest {
     oci.fault(1, call -> true, new Reply(502, "<html>bad gateway</html>", Map.of()));
     OciCall call = oci.call();
 
-    Answer throttled = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
-    Answer proxy = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
+    Response throttled = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
+    Response proxy = call.send(OciRequest.get(oci.object("nodes%2Fweb%2Fa%2Forders")));
 
     assertEquals(
         "429 TooManyRequests: slow down (opc-request-id 4711)", OciCall.refusal(throttled));

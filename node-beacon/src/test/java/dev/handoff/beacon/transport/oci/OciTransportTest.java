@@ -163,8 +163,8 @@ class OciTransportTest {
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, true)));
 
-    String said = String.valueOf(log.poll(30, TimeUnit.SECONDS));
-    assertTrue(said.startsWith("the function was not called: 503"), said);
+    String output = String.valueOf(log.poll(30, TimeUnit.SECONDS));
+    assertTrue(output.startsWith("the function was not called: 503"), output);
   }
 
   @Test

@@ -69,7 +69,7 @@ class PeerStreamTest {
     }
 
     assertEquals(12, oci.calls("GET", "/messages").size());
-    assertEquals(12 / PeerStream.READ_AGAIN, questions());
+    assertEquals(12 / PeerStream.READ_AGAIN, requests());
   }
 
   @Test
@@ -83,7 +83,7 @@ class PeerStreamTest {
     peer.newest();
     peer.newest();
 
-    assertEquals(2, questions());
+    assertEquals(2, requests());
     assertEquals(beat(1), peer.newest());
   }
 
@@ -260,7 +260,7 @@ class PeerStreamTest {
         oci.call(InstantSource.system()), oci.stream(STREAM), STREAM, () -> nanos);
   }
 
-  private long questions() {
+  private long requests() {
     return oci.calls("GET", "/messages").stream().map(FakeOci.Call::target).distinct().count();
   }
 

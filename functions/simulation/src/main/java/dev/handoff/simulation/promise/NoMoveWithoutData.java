@@ -5,33 +5,33 @@ import dev.handoff.controller.record.ClusterRecord;
 import java.util.Map;
 
 /** Promise 5: no call while the state is unknown, or while the committed record is on hold. */
-final class StillWhenBlind implements Invariant {
+final class NoMoveWithoutData implements Invariant {
 
   @Override
   public String name() {
-    return "still-when-blind";
+    return "no-move-without-data";
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
-    if (!(fact instanceof Fact.Asked asked)) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
     }
     ClusterRecord record = asked.view().record();
     if (record == null) {
-      verdicts.broken(asked.line() + ", but the record could not be read");
+      violations.report(asked.line() + ", but the record could not be read");
       return;
     }
     Map<String, NodeReading> readings = asked.view().readings();
     if (readings.values().stream().noneMatch(NodeReading.Heard.class::isInstance)) {
-      verdicts.broken(asked.line() + ", but no node could be read");
+      violations.report(asked.line() + ", but no node could be read");
     }
     if (record.hold() != null) {
-      verdicts.broken(asked.line() + ", but the cluster is held: " + record.hold().describe());
+      violations.report(asked.line() + ", but the cluster is held: " + record.hold().describe());
     }
     if (record.spec().nodes().stream()
         .allMatch(node -> truth.wasKnownToBeSilent(node.name(), asked.view()))) {
-      verdicts.broken(asked.line() + ", but all nodes were known to be unreachable");
+      violations.report(asked.line() + ", but all nodes were known to be unreachable");
     }
   }
 }

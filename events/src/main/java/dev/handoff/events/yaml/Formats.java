@@ -3,7 +3,7 @@ package dev.handoff.events.yaml;
 import java.util.regex.Pattern;
 
 /** The forms that texts of a spec may have. The JSON Schema has the same patterns. */
-public enum Forms {
+public enum Formats {
   CLUSTER_NAME("[A-Za-z0-9][A-Za-z0-9-]{0,62}", "letters, digits and '-', at most 63"),
   NODE_NAME("[A-Za-z0-9][A-Za-z0-9._-]{0,62}", "letters, digits, '-', '_' and '.', at most 63"),
   NAME("[A-Za-z0-9][A-Za-z0-9_-]{0,62}", "letters, digits, '-' and '_', at most 63"),
@@ -32,7 +32,7 @@ public enum Forms {
   private final Pattern pattern;
   private final String allowed;
 
-  Forms(String regex, String allowed) {
+  Formats(String regex, String allowed) {
     this.pattern = Pattern.compile(regex);
     this.allowed = allowed;
   }

@@ -12,13 +12,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The real state of one cluster, and since when the controller could have known it. */
-public final class Truth {
+public final class GroundTruth {
 
   /** For the evaluation that notices a silence, beyond the timeout. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
   private final ClusterSpec spec;
-  private final Map<String, NodeTruth> nodes = new HashMap<>();
+  private final Map<String, NodeGroundTruth> nodes = new HashMap<>();
   private final Map<String, Seen> seen = new HashMap<>();
   private final Map<String, Long> strayed = new HashMap<>();
   private long clocksWrong = Long.MIN_VALUE / 2;
@@ -28,9 +28,9 @@ public final class Truth {
   private long graceBegan;
 
   /** A node's last beat, and when it was first committed. */
-  private record Seen(LastBeat sighting, long at) {}
+  private record Seen(LastBeat beat, long at) {}
 
-  public Truth(ClusterSpec spec) {
+  public GroundTruth(ClusterSpec spec) {
     this.spec = spec;
   }
 
@@ -39,8 +39,9 @@ public final class Truth {
     return spec;
   }
 
-  public NodeTruth node(String name) {
-    return nodes.computeIfAbsent(name, n -> new NodeTruth(spec.beat().timeout().toNanos() / 2));
+  public NodeGroundTruth node(String name) {
+    return nodes.computeIfAbsent(
+        name, n -> new NodeGroundTruth(spec.beat().timeout().toNanos() / 2));
   }
 
   /** The record as it is committed; null: there is none. */
@@ -56,7 +57,7 @@ public final class Truth {
     record = next;
     if (next == null) {
       seen.clear();
-      nodes.values().forEach(NodeTruth::forget);
+      nodes.values().forEach(NodeGroundTruth::forget);
       return;
     }
     next.nodes()
@@ -72,7 +73,7 @@ public final class Truth {
 
   /** The record was restored from a backup. */
   void restored() {
-    nodes.values().forEach(NodeTruth::restored);
+    nodes.values().forEach(NodeGroundTruth::restored);
   }
 
   /** Notes that function clocks were wrong at this time. That may only cause delays. */
@@ -85,7 +86,7 @@ public final class Truth {
    * that is still the newest, and has done so for more than the timeout. Every node has that time
    * again after a hold. Functions whose clocks are wrong are excused.
    */
-  boolean wasKnownToBeSilent(String node, View view) {
+  boolean wasKnownToBeSilent(String node, FunctionView view) {
     Seen known = seen.get(node);
     if (view.record() == null || known == null || !isNewest(node, known)) {
       return false;
@@ -101,10 +102,10 @@ public final class Truth {
    * that mistakes a dead node for a live one may record a later beat than was ever sent.
    */
   private boolean isNewest(String node, @Nullable Seen known) {
-    NodeTruth truth = node(node);
+    NodeGroundTruth truth = node(node);
     return known != null
-        && known.sighting.boot().equals(truth.boot())
-        && known.sighting.sequence() >= truth.sequence()
+        && known.beat.boot().equals(truth.boot())
+        && known.beat.sequence() >= truth.sequence()
         && truth.lastArrival() <= known.at;
   }
 

@@ -3,7 +3,7 @@ package dev.handoff.controller.operation;
 import dev.handoff.controller.record.ClusterRecord;
 
 /** The decision on an operator's command. */
-public sealed interface Ruling {
+public sealed interface OperationResult {
 
   /**
    * The command is accepted.
@@ -11,11 +11,11 @@ public sealed interface Ruling {
    * @param next the record to commit
    * @param message for the operator
    */
-  record Granted(ClusterRecord next, String message) implements Ruling {}
+  record Granted(ClusterRecord next, String message) implements OperationResult {}
 
   /** Everything is already as the command asks. */
-  record Unchanged(String message) implements Ruling {}
+  record Unchanged(String message) implements OperationResult {}
 
   /** The command is refused. The text says why, and what would help. */
-  record Refused(String why) implements Ruling {}
+  record Refused(String why) implements OperationResult {}
 }

@@ -5,21 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.simulation.chaos.Scenes;
+import dev.handoff.simulation.chaos.ScenarioGenerator;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class NoRunningInCirclesTest {
+class NoDecisionLoopTest {
 
   private static final ClusterEvent FAILED =
       new ClusterEvent.StartFailed("web", "node-a", 3, "died");
 
-  private final ClusterSpec spec = Scenes.draw(1).specs().getFirst();
-  private final Truth truth = new Truth(spec);
-  private final NoRunningInCircles checker = new NoRunningInCircles();
+  private final ClusterSpec spec = ScenarioGenerator.draw(1).specs().getFirst();
+  private final GroundTruth truth = new GroundTruth(spec);
+  private final NoDecisionLoop checker = new NoDecisionLoop();
   private final List<String> broken = new ArrayList<>();
 
   @Test
@@ -55,10 +55,10 @@ class NoRunningInCirclesTest {
     assertEquals(List.of(), broken);
   }
 
-  private void commits(long function, ClusterEvent happening, int times) {
+  private void commits(long function, ClusterEvent event, int times) {
     for (int i = 0; i < times; i++) {
       ClusterRecord before = record();
-      ClusterRecord after = before.withEvent(Instant.EPOCH, happening);
+      ClusterRecord after = before.withEvent(Instant.EPOCH, event);
       checker.observe(
           new Fact.Committed(spec.cluster(), 2, before, after, function), truth, new Noted(broken));
     }

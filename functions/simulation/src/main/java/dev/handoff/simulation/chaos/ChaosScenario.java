@@ -16,7 +16,7 @@ import java.util.Set;
  * @param lost nodes that never come back, as {@code cluster/node}
  * @param repaired whether, when faults have stopped, an operator also cleans up after them
  */
-public record Scene(
+public record ChaosScenario(
     long seed,
     Provider provider,
     List<ClusterSpec> specs,
@@ -25,33 +25,33 @@ public record Scene(
     Set<String> lost,
     boolean repaired) {
 
-  public Scene {
+  public ChaosScenario {
     specs = List.copyOf(specs);
     faults = List.copyOf(faults);
   }
 
   /** Returns a copy with other faults. */
-  Scene with(List<Fault> others) {
-    return new Scene(seed, provider, specs, others, safety, lost, repaired);
+  ChaosScenario with(List<Fault> others) {
+    return new ChaosScenario(seed, provider, specs, others, safety, lost, repaired);
   }
 
   /** Returns a copy with other clusters. */
-  Scene of(List<ClusterSpec> others) {
-    return new Scene(seed, provider, others, faults, safety, lost, repaired);
+  ChaosScenario of(List<ClusterSpec> others) {
+    return new ChaosScenario(seed, provider, others, faults, safety, lost, repaired);
   }
 
   /** Returns a copy with other permanently lost nodes. */
-  Scene losing(Set<String> others) {
-    return new Scene(seed, provider, specs, faults, safety, others, repaired);
+  ChaosScenario losing(Set<String> others) {
+    return new ChaosScenario(seed, provider, specs, faults, safety, others, repaired);
   }
 
   /** Returns a copy with another length of the safety phase. */
-  Scene lasting(long nanos) {
-    return new Scene(seed, provider, specs, faults, nanos, lost, repaired);
+  ChaosScenario lasting(long nanos) {
+    return new ChaosScenario(seed, provider, specs, faults, nanos, lost, repaired);
   }
 
   /** Returns a copy with or without an operator who cleans up. */
-  Scene repairing(boolean byOperator) {
-    return new Scene(seed, provider, specs, faults, safety, lost, byOperator);
+  ChaosScenario repairing(boolean byOperator) {
+    return new ChaosScenario(seed, provider, specs, faults, safety, lost, byOperator);
   }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The real state of one machine. Times are nanoseconds of virtual time. */
-public final class NodeTruth {
+public final class NodeGroundTruth {
 
   /** So many long silences are remembered. */
   private static final int MAX_SILENCES = 16;
@@ -37,7 +37,7 @@ public final class NodeTruth {
   private long lastUnresponsive = Long.MIN_VALUE / 2;
 
   /** Silences shorter than {@code worthNoting} are not remembered. */
-  NodeTruth(long minSilence) {
+  NodeGroundTruth(long minSilence) {
     this.minSilence = minSilence;
   }
 

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * Checks that the durations of a spec are consistent, and that its nodes meet its requirements. A
  * zero duration could not be parsed, and is not reported again here.
  */
-final class Coherence {
+final class ConsistencyChecks {
 
   private final Problems problems;
   private final Names names;
@@ -27,7 +27,7 @@ final class Coherence {
   /**
    * @param places where a key of the spec is
    */
-  Coherence(Problems problems, Names names, Function<String, Place> places) {
+  ConsistencyChecks(Problems problems, Names names, Function<String, Place> places) {
     this.problems = problems;
     this.names = names;
     this.places = places;
@@ -83,7 +83,7 @@ final class Coherence {
     if (isolation.lease(beat.timeout()).isEmpty()) {
       spec.groups().stream()
           .flatMap(group -> group.addresses().stream())
-          .filter(Coherence::isLeased)
+          .filter(ConsistencyChecks::isLeased)
           .findFirst()
           .ifPresent(address -> warnNoLease(address, isolation, beat.timeout()));
     }
@@ -134,7 +134,7 @@ final class Coherence {
     problems.add(
         names.placeOfNode(node.name()),
         "node " + Problems.quoted(node.name()) + " has no 'instance', which 'fence: stop' needs",
-        Forms.INSTANCE.allowed());
+        Formats.INSTANCE.allowed());
   }
 
   private void checkAttributeClash(Probe probe, NodeSpec node) {

@@ -3,7 +3,7 @@ package dev.handoff.controller.alert;
 import static dev.handoff.controller.alert.Phrases.place;
 import static dev.handoff.controller.alert.Phrases.span;
 
-import dev.handoff.controller.alert.News.Command;
+import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
@@ -16,15 +16,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about where a group runs. */
-final class GroupNews {
+final class GroupAlerts {
 
-  private GroupNews() {}
+  private GroupAlerts() {}
 
   /**
    * Reports the start of a failover, unless its cause has its own alert: an unreachable node, a
    * failed start, or a failure that needs an operator.
    */
-  static @Nullable News begun(JournalEntry entry, ClusterEvent.HandoverBegun begun) {
+  static @Nullable AlertContent begun(JournalEntry entry, ClusterEvent.HandoverBegun begun) {
     boolean needsAlert =
         switch (begun.cause()) {
           case Cause.NodeLeft _, Cause.NodeRebooted _ -> true;
@@ -37,7 +37,7 @@ final class GroupNews {
     }
     String way = begun.from() + " -> " + begun.to();
     String why = " (" + begun.cause().describe() + ")";
-    return News.of(
+    return AlertContent.of(
             Severity.WARNING,
             place(entry, begun.group()) + ": failing over " + way + why,
             """
@@ -51,7 +51,7 @@ final class GroupNews {
         .because(List.of(cause(begun.cause())));
   }
 
-  static @Nullable News moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+  static @Nullable AlertContent moved(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     Incident incident = entry.incident();
     if (changed.cause() instanceof Cause.Drift && incident != null && !incident.shouldAlert()) {
       return null;
@@ -66,7 +66,7 @@ final class GroupNews {
     String way = way(changed) + span(total(entry, changed));
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
-    return News.of(
+    return AlertContent.of(
             unplanned ? Severity.WARNING : Severity.INFO,
             place(entry, group) + ":" + what + way + why,
             summary(changed),
@@ -161,12 +161,12 @@ final class GroupNews {
         : new Command[] {explain};
   }
 
-  static News stopped(JournalEntry entry, ClusterEvent.GroupStopped stopped) {
+  static AlertContent stopped(JournalEntry entry, ClusterEvent.GroupStopped stopped) {
     String group = stopped.group();
     String why = " (" + stopped.cause().describe() + ")";
     String subject = place(entry, group) + ": stopped" + why;
     if (stopped.cause().isWantedStop()) {
-      return News.of(
+      return AlertContent.of(
               Severity.INFO,
               subject,
               "The stop was requested: " + stopped.cause().describe() + ".",
@@ -176,7 +176,7 @@ final class GroupNews {
     List<String> reasons =
         stopped.reasons().isEmpty() ? List.of("no node may run it") : stopped.reasons();
     String noNodeSubject = place(entry, group) + ": stopped, no node may run it" + why;
-    return News.of(
+    return AlertContent.of(
             Severity.CRITICAL,
             stopped.cause() instanceof Cause.NoEligibleNode ? subject : noNodeSubject,
             """
@@ -191,7 +191,7 @@ final class GroupNews {
         .because(bulleted(reasons));
   }
 
-  static News incomplete(JournalEntry entry, ClusterEvent.GroupPartiallyActive incomplete) {
+  static AlertContent incomplete(JournalEntry entry, ClusterEvent.GroupPartiallyActive incomplete) {
     String group = incomplete.group();
     boolean wanted = incomplete.cause() instanceof Cause.TargetRoleStopped;
     String parts =
@@ -201,13 +201,13 @@ final class GroupNews {
                 incomplete.node(),
                 String.join(", ", incomplete.stopped()));
     String why = " (" + incomplete.cause().describe() + ")";
-    News news =
+    AlertContent content =
         wanted
-            ? News.of(
+            ? AlertContent.of(
                 Severity.INFO,
                 place(entry, group) + ": " + parts + why,
                 "Its target-role in the spec is stopped.")
-            : News.of(
+            : AlertContent.of(
                 Severity.CRITICAL,
                 place(entry, group) + ": " + parts + why,
                 """
@@ -217,7 +217,8 @@ final class GroupNews {
                     .formatted(group),
                 new Command("cleanup " + group, "after the fix: clears its failures"),
                 new Command("explain " + group, "shows what else would help"));
-    return news.orShorter(group + ": " + parts + why, group + ": not served" + why)
+    return content
+        .orShorter(group + ": " + parts + why, group + ": not served" + why)
         .about(group, incomplete.node())
         .because(bulleted(incomplete.reasons()));
   }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Promise 10: an evaluation does not decide the same thing again and again. */
-final class NoRunningInCircles implements Invariant {
+final class NoDecisionLoop implements Invariant {
 
   /** An action may be undone externally during one evaluation, but not this often. */
   private static final int REPEAT_LIMIT = 4;
@@ -16,11 +16,11 @@ final class NoRunningInCircles implements Invariant {
 
   @Override
   public String name() {
-    return "no-running-in-circles";
+    return "no-decision-loop";
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
     // The entries of a restored backup are not new decisions.
     if (!(fact instanceof Fact.Committed committed) || committed.isRestore()) {
       return;
@@ -31,7 +31,7 @@ final class NoRunningInCircles implements Invariant {
     }
     for (JournalEntry entry : committed.entries()) {
       if (counts.merge(entry.happening(), 1, Integer::sum) == REPEAT_LIMIT) {
-        verdicts.broken(
+        violations.report(
             "function %d decided %d times: %s"
                 .formatted(function, REPEAT_LIMIT, entry.happening()));
       }

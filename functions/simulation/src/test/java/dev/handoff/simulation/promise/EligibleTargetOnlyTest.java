@@ -15,12 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The address is moved to node-b, by a record in which node-b is fit, or is not. */
-class OnlyToTheFitTest {
+class EligibleTargetOnlyTest {
 
   private static final String CALL = "call   by function 1: eip to node-b";
   private static final NodeRecord PRESENT = NodeRecord.UNSEEN.present(Presence.PRESENT);
 
-  private final CheckedCluster cluster = new CheckedCluster(new OnlyToTheFit());
+  private final CheckedCluster cluster = new CheckedCluster(new EligibleTargetOnly());
 
   @Test
   void healthyTargetIsAccepted() {
@@ -68,7 +68,7 @@ class OnlyToTheFitTest {
   void aNodeThatTheSpecForbidsIsReported() {
     String forbidden =
         "constraints: [{type: location, group: web, node: node-b, score: -INFINITY}]\n";
-    CheckedCluster bound = new CheckedCluster(new OnlyToTheFit(), forbidden);
+    CheckedCluster bound = new CheckedCluster(new EligibleTargetOnly(), forbidden);
 
     bound.asksFor("node-b");
 

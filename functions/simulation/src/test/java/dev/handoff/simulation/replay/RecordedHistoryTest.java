@@ -17,15 +17,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The events that are extracted from a journal. */
-class PastTest {
+class RecordedHistoryTest {
 
   private static final Duration FIRST = Duration.ofMinutes(10);
   private static final Duration SECOND = Duration.ofMinutes(20);
 
   @Test
   void aNodeIsGoneFromTheBeginningOfItsSilence() {
-    Past past =
-        new Told().tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9))).past();
+    RecordedHistory past =
+        new Told().emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9))).past();
 
     assertEquals(
         List.of(new Occurrence.NodeGoes(Told.after(FIRST.minusSeconds(9)), "node-a", Absence.OFF)),
@@ -34,27 +34,27 @@ class PastTest {
 
   @Test
   void shortSilenceIsANetworkCutByDefault() {
-    Told told =
+    Told reported =
         new Told()
-            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
-            .tell(FIRST.plusSeconds(20), new ClusterEvent.NodeReturned("node-a"));
+            .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .emit(FIRST.plusSeconds(20), new ClusterEvent.NodeReturned("node-a"));
 
-    assertEquals(Absence.CUT, absence(Past.of(told.entries(), Silence.AUTO)));
-    assertEquals(Absence.OFF, absence(Past.of(told.entries(), Silence.OFF)));
+    assertEquals(Absence.CUT, absence(RecordedHistory.of(reported.entries(), Silence.AUTO)));
+    assertEquals(Absence.OFF, absence(RecordedHistory.of(reported.entries(), Silence.OFF)));
   }
 
   @Test
   void longSilenceIsAPowerLossByDefault() {
-    Told told =
+    Told reported =
         new Told()
-            .tell(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
-            .tell(SECOND, new ClusterEvent.NodeReturned("node-a"));
+            .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .emit(SECOND, new ClusterEvent.NodeReturned("node-a"));
 
-    assertEquals(Absence.OFF, absence(Past.of(told.entries(), Silence.AUTO)));
-    assertEquals(Absence.CUT, absence(Past.of(told.entries(), Silence.CUT)));
+    assertEquals(Absence.OFF, absence(RecordedHistory.of(reported.entries(), Silence.AUTO)));
+    assertEquals(Absence.CUT, absence(RecordedHistory.of(reported.entries(), Silence.CUT)));
   }
 
-  private static Absence absence(Past past) {
+  private static Absence absence(RecordedHistory past) {
     return past.occurrences().stream()
         .filter(Occurrence.NodeGoes.class::isInstance)
         .map(Occurrence.NodeGoes.class::cast)
@@ -65,7 +65,8 @@ class PastTest {
 
   @Test
   void aNodeThatReturnsWithoutHavingGoneHasRebooted() {
-    Past past = new Told().created().tell(FIRST, new ClusterEvent.NodeReturned("node-a")).past();
+    RecordedHistory past =
+        new Told().created().emit(FIRST, new ClusterEvent.NodeReturned("node-a")).past();
 
     assertEquals(
         new Occurrence.NodeReboots(Told.after(FIRST), "node-a"), past.occurrences().getLast());
@@ -73,7 +74,7 @@ class PastTest {
 
   @Test
   void controllerActionsAreNotOccurrences() {
-    Past past =
+    RecordedHistory past =
         new Told().changed(FIRST, "node-b", "node-a", new Cause.BetterNode("node-a")).past();
 
     assertEquals(List.of(), past.occurrences());
@@ -83,10 +84,10 @@ class PastTest {
   @Test
   void commandsAreOccurrencesButASpecIsNot() {
     OperatorCommand standby = new OperatorCommand.Standby("node-a");
-    Past past =
+    RecordedHistory past =
         new Told()
             .asked(FIRST, standby)
-            .tell(SECOND, new ClusterEvent.SpecApplied(List.of("group web changed")))
+            .emit(SECOND, new ClusterEvent.SpecApplied(List.of("group web changed")))
             .past();
 
     assertEquals(List.of(new Occurrence.Commanded(Told.after(FIRST), standby)), past.occurrences());
@@ -95,13 +96,13 @@ class PastTest {
 
   @Test
   void failedStartCountsOnceAndLastsUntilTheCleanup() {
-    Past past =
+    RecordedHistory past =
         new Told()
-            .tell(
+            .emit(
                 FIRST,
                 new ClusterEvent.ResourceFailed(
                     "httpd", "node-b", (int) ResourceReport.FATAL, 2, "exited with 1"))
-            .tell(
+            .emit(
                 FIRST.plusSeconds(1), new ClusterEvent.StartFailed("web", "node-b", 3, "no start"))
             .asked(SECOND, new OperatorCommand.Cleanup("web", "node-b"))
             .past();
@@ -115,12 +116,12 @@ class PastTest {
 
   @Test
   void onlyEntriesSinceTheLastCreationAreReplayed() {
-    Past past =
+    RecordedHistory past =
         new Told()
             .created()
-            .tell(
+            .emit(
                 FIRST, new ClusterEvent.ClusterDestroyed(new DeletionPolicy.Keep(), Map.of(), null))
-            .tell(SECOND, ClusterEvent.SpecApplied.creation(null))
+            .emit(SECOND, ClusterEvent.SpecApplied.creation(null))
             .past();
 
     assertEquals(1, past.entries().size());
@@ -130,19 +131,20 @@ class PastTest {
 
   @Test
   void aFilteredJournalIsNoticed() {
-    Told told = new Told().created();
-    told.entries().remove(1);
+    Told reported = new Told().created();
+    reported.entries().remove(1);
 
     assertTrue(
-        told.past()
+        reported
+            .past()
             .gaps()
             .contains("entries 2 to 2 of the journal are missing: was it exported with a filter?"),
-        told.past().gaps()::toString);
+        reported.past().gaps()::toString);
   }
 
   @Test
   void failuresFromBeforeTheJournalAreNotMadeUp() {
-    Past past = new Told().fails(FIRST, "node-a", 2).past();
+    RecordedHistory past = new Told().fails(FIRST, "node-a", 2).past();
 
     assertEquals(1, past.occurrences().size());
     assertTrue(
@@ -152,13 +154,13 @@ class PastTest {
 
   @Test
   void nodesOfANewClusterAreOffUntilTheyReport() {
-    Past past = new Told().created().past();
+    RecordedHistory past = new Told().created().past();
 
     assertEquals(Set.of("node-a", "node-b"), past.absent());
   }
 
   @Test
   void emptyJournalIsRefused() {
-    assertThrows(IllegalArgumentException.class, () -> Past.of(List.of(), Silence.AUTO));
+    assertThrows(IllegalArgumentException.class, () -> RecordedHistory.of(List.of(), Silence.AUTO));
   }
 }

@@ -16,9 +16,10 @@ import java.util.TreeSet;
  *     lost, or it was taken away, until it was served again. Groups without downtime are omitted
  * @param down groups that are not served at the end
  */
-public record Balance(int moves, int restarts, Map<String, Duration> unserved, Set<String> down) {
+public record ReplayTotals(
+    int moves, int restarts, Map<String, Duration> unserved, Set<String> down) {
 
-  public Balance {
+  public ReplayTotals {
     unserved = SortedCopy.of(unserved);
     down = Collections.unmodifiableSortedSet(new TreeSet<>(down));
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the events with their times, one per line; empty: only the alert's time
  * @param next the suggested commands
  */
-record News(
+record AlertContent(
     Severity severity,
     @Nullable String group,
     @Nullable String node,
@@ -26,7 +26,7 @@ record News(
     List<String> timeline,
     List<Command> next) {
 
-  News {
+  AlertContent {
     subjects = List.copyOf(subjects);
     why = List.copyOf(why);
     timeline = List.copyOf(timeline);
@@ -42,27 +42,28 @@ record News(
   record Command(String line, String does) {}
 
   /** Creates content with one subject and no timeline. */
-  static News of(Severity severity, String subject, String summary, Command... next) {
-    return new News(
+  static AlertContent of(Severity severity, String subject, String summary, Command... next) {
+    return new AlertContent(
         severity, null, null, List.of(subject), summary, List.of(), List.of(), List.of(next));
   }
 
-  News about(@Nullable String otherGroup, @Nullable String otherNode) {
-    return new News(severity, otherGroup, otherNode, subjects, summary, why, timeline, next);
+  AlertContent about(@Nullable String otherGroup, @Nullable String otherNode) {
+    return new AlertContent(
+        severity, otherGroup, otherNode, subjects, summary, why, timeline, next);
   }
 
-  News because(List<String> lines) {
-    return new News(severity, group, node, subjects, summary, lines, timeline, next);
+  AlertContent because(List<String> lines) {
+    return new AlertContent(severity, group, node, subjects, summary, lines, timeline, next);
   }
 
-  News when(List<String> lines) {
-    return new News(severity, group, node, subjects, summary, why, lines, next);
+  AlertContent when(List<String> lines) {
+    return new AlertContent(severity, group, node, subjects, summary, why, lines, next);
   }
 
   /** Returns a copy with shorter alternative subjects, for long names. */
-  News orShorter(String... shorter) {
+  AlertContent orShorter(String... shorter) {
     List<String> all = new ArrayList<>(subjects);
     all.addAll(List.of(shorter));
-    return new News(severity, group, node, all, summary, why, timeline, next);
+    return new AlertContent(severity, group, node, all, summary, why, timeline, next);
   }
 }

@@ -3,7 +3,7 @@ package dev.handoff.events.json;
 import com.google.gson.JsonParseException;
 
 /** An error in a JSON text, with its path. */
-final class Misread extends JsonParseException {
+final class JsonMismatch extends JsonParseException {
 
   private static final long serialVersionUID = 1L;
 
@@ -15,29 +15,29 @@ final class Misread extends JsonParseException {
    *
    * @param path a JSONPath, beginning with {@code $}
    */
-  Misread(String path, String what) {
+  JsonMismatch(String path, String what) {
     super(what + " at " + path);
     this.path = path;
     this.what = what;
   }
 
-  Misread(String path, String what, Throwable cause) {
+  JsonMismatch(String path, String what, Throwable cause) {
     super(what + " at " + path, cause);
     this.path = path;
     this.what = what;
   }
 
   /** Returns the inner error with its path relative to the enclosing document. */
-  static Misread within(String outer, RuntimeException inner) {
-    return inner instanceof Misread misread
-        ? new Misread(outer + misread.path.substring(1), misread.what, inner)
-        : new Misread(outer, reason(inner), inner);
+  static JsonMismatch within(String outer, RuntimeException inner) {
+    return inner instanceof JsonMismatch misread
+        ? new JsonMismatch(outer + misread.path.substring(1), misread.what, inner)
+        : new JsonMismatch(outer, reason(inner), inner);
   }
 
   /** Returns the innermost message, because Gson wraps the exceptions of a record's constructor. */
   static String reason(Throwable thrown) {
     Throwable innermost = thrown;
-    while (!(innermost instanceof Misread) && innermost.getCause() != null) {
+    while (!(innermost instanceof JsonMismatch) && innermost.getCause() != null) {
       innermost = innermost.getCause();
     }
     String message = innermost.getMessage();

@@ -13,5 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param record that it last read or committed; null: the store did not answer
  * @param readings of the nodes, as it last read them
  */
-public record View(
+public record FunctionView(
     long function, long begun, @Nullable ClusterRecord record, Map<String, NodeReading> readings) {}

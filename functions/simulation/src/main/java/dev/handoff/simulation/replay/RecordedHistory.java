@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param occurrences the external events, in time order
  * @param gaps descriptions of what the journal lacks
  */
-public record Past(
+public record RecordedHistory(
     List<JournalEntry> entries,
     boolean created,
     Map<String, String> owners,
@@ -31,7 +31,7 @@ public record Past(
     List<Occurrence> occurrences,
     List<String> gaps) {
 
-  public Past {
+  public RecordedHistory {
     entries = List.copyOf(entries);
     owners = SortedCopy.of(owners);
     users = SortedCopy.of(users);
@@ -49,8 +49,8 @@ public record Past(
    * @param journal at least one entry that is no {@code cluster-destroyed}
    * @throws IllegalArgumentException if there is none
    */
-  public static Past of(List<JournalEntry> journal, Silence silence) {
-    return new PastReader(silence).read(journal);
+  public static RecordedHistory of(List<JournalEntry> journal, Silence silence) {
+    return new HistoryReader(silence).read(journal);
   }
 
   /** Returns the time of the earliest entry or event. */

@@ -13,11 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A function moves the address, with or without a view of the cluster. */
-class StillWhenBlindTest {
+class NoMoveWithoutDataTest {
 
   private static final String CALL = "call   by function 1: eip to node-b";
 
-  private final CheckedCluster cluster = new CheckedCluster(new StillWhenBlind());
+  private final CheckedCluster cluster = new CheckedCluster(new NoMoveWithoutData());
 
   @Test
   void aFunctionThatReadsRecordAndNodesMayCall() {

@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /** Counts the events of a simulation. */
-public final class Tally {
+public final class RunStatistics {
 
   private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
   private long evaluations;
@@ -28,13 +28,13 @@ public final class Tally {
                 .filter(e -> e.happening() instanceof ClusterEvent.OwnerChanged)
                 .count();
       }
-      case Fact.Asked _ -> calls++;
+      case Fact.MoveRequested _ -> calls++;
       case Fact.Received _ -> alerts++;
       case Fact.FaultEnded _,
           Fact.Healed _,
           Fact.Led _,
           Fact.ServiceChanged _,
-          Fact.MachineSaid _,
+          Fact.MachineLogged _,
           Fact.Appended _,
           Fact.Commanded _,
           Fact.Answered _ -> {}
@@ -42,7 +42,7 @@ public final class Tally {
   }
 
   /** Adds the counts of another tally. */
-  public void add(Tally other) {
+  public void add(RunStatistics other) {
     other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
     evaluations += other.evaluations;
     killed += other.killed;

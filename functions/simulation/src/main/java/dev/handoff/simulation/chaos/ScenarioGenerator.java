@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * Generates a scenario from a seed. Each uses only some kinds of faults, but more often: with all
  * kinds together, faults would mask each other's effects.
  */
-public final class Scenes {
+public final class ScenarioGenerator {
 
   private static final Duration MAX_DURATION = Duration.ofHours(24);
 
@@ -42,20 +42,20 @@ public final class Scenes {
   private final Provider provider;
   private final SeededRandom random;
 
-  private Scenes(long seed, Provider provider) {
+  private ScenarioGenerator(long seed, Provider provider) {
     this.seed = seed;
     this.provider = provider;
     this.random = new SeededRandom(seed).fork("scene");
   }
 
   /** Returns the scenario of a seed on AWS. */
-  public static Scene draw(long seed) {
+  public static ChaosScenario draw(long seed) {
     return draw(seed, Provider.AWS);
   }
 
   /** Returns the scenario of a seed. */
-  public static Scene draw(long seed, Provider provider) {
-    Scenes scenes = new Scenes(seed, provider);
+  public static ChaosScenario draw(long seed, Provider provider) {
+    ScenarioGenerator scenes = new ScenarioGenerator(seed, provider);
     if (isCrowded(seed)) {
       return scenes.crowded();
     }
@@ -88,7 +88,7 @@ public final class Scenes {
     return new SeededRandom(seed).fork("crowd").chance(CROWDED);
   }
 
-  private Scene calm() {
+  private ChaosScenario calm() {
     List<ClusterSpec> specs =
         List.of(linked(Specs.calm("cluster1", provider, new SeededRandom(seed).fork("spec1"))));
     long safety = random.between(MIN_CALM, MAX_CALM).toNanos();
@@ -96,7 +96,7 @@ public final class Scenes {
     return scene(specs, safety, meanGap, true);
   }
 
-  private Scene crowded() {
+  private ChaosScenario crowded() {
     List<ClusterSpec> specs =
         IntStream.rangeClosed(1, CROWD)
             .mapToObj(
@@ -107,7 +107,7 @@ public final class Scenes {
     return scene(specs, safety, meanGap, true);
   }
 
-  private Scene dense() {
+  private ChaosScenario dense() {
     int clusters = random.pick(List.of(1, 1, 1, 1, 1, 1, 1, 2, 3, 9));
     List<ClusterSpec> specs =
         IntStream.rangeClosed(1, clusters)
@@ -127,12 +127,13 @@ public final class Scenes {
     long meanGap = random.between(Duration.ofSeconds(20), Duration.ofMinutes(6)).toNanos();
     List<Fault> faults = faults(specs, safety, meanGap);
     Set<String> lost = lost(specs);
-    return new Scene(seed, provider, specs, faults, safety, lost, random.chance(0.6));
+    return new ChaosScenario(seed, provider, specs, faults, safety, lost, random.chance(0.6));
   }
 
-  private Scene scene(List<ClusterSpec> specs, long safety, long meanGap, boolean repaired) {
+  private ChaosScenario scene(
+      List<ClusterSpec> specs, long safety, long meanGap, boolean repaired) {
     List<Fault> faults = faults(specs, safety, meanGap);
-    return new Scene(seed, provider, specs, faults, safety, lost(specs), repaired);
+    return new ChaosScenario(seed, provider, specs, faults, safety, lost(specs), repaired);
   }
 
   /** Below the threshold of self-preservation. */

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * a settled cluster waits until the simulated cluster has settled too: simulated calls may take
  * seconds longer than the recorded ones, and a service cannot be killed before it has started.
  */
-final class Director {
+final class ReplayDriver {
 
   /** Skipped time ends this long before the next event. */
   private static final Duration AHEAD = Duration.ofMinutes(1);
@@ -21,14 +21,14 @@ final class Director {
   private static final int SETTLED_POLLS = 4;
   private static final int MAX_POLLS = 120;
 
-  private record Cue(Instant at, boolean waits, Runnable what) {}
+  private record ScheduledStep(Instant at, boolean waits, Runnable what) {}
 
-  private final Past past;
-  private final ReplayCluster stage;
+  private final RecordedHistory past;
+  private final ReplayCluster cluster;
   private final Calendar calendar;
   private final Duration quiet;
   private final Consumer<Instant> progress;
-  private final List<Cue> cues = new ArrayList<>();
+  private final List<ScheduledStep> cues = new ArrayList<>();
 
   /** When the last event was injected. It takes a moment until that is reported. */
   private long lastEventAt = Long.MIN_VALUE / 2;
@@ -39,14 +39,14 @@ final class Director {
    * @param quiet the time after which an event has no further effects
    * @param progress receives the time of each scheduled event when it is reached
    */
-  Director(
-      Past past,
-      ReplayCluster stage,
+  ReplayDriver(
+      RecordedHistory past,
+      ReplayCluster cluster,
       Calendar calendar,
       Duration quiet,
       Consumer<Instant> progress) {
     this.past = past;
-    this.stage = stage;
+    this.cluster = cluster;
     this.calendar = calendar;
     this.quiet = quiet;
     this.progress = progress;
@@ -58,14 +58,14 @@ final class Director {
    * @param waits whether it waits for the simulation to settle, if the recorded cluster had
    */
   void cue(Instant at, boolean waits, Runnable what) {
-    cues.add(new Cue(at, waits, what));
+    cues.add(new ScheduledStep(at, waits, what));
   }
 
   /** Runs all events, up to the end of the journal plus the given time. */
   void runAll(Duration after) {
-    cues.sort(Comparator.comparing(Cue::at));
+    cues.sort(Comparator.comparing(ScheduledStep::at));
     Instant before = past.from();
-    for (Cue cue : cues) {
+    for (ScheduledStep cue : cues) {
       goTo(before, cue.at);
       if (cue.waits && wasSettled(cue.at)) {
         await(cue.at);
@@ -73,33 +73,33 @@ final class Director {
       progress.accept(cue.at);
       cue.what.run();
       if (cue.waits) {
-        lastEventAt = stage.eventQueue().now();
+        lastEventAt = cluster.eventQueue().now();
       }
       before = cue.at;
     }
     goTo(before, past.to());
-    stage.eventQueue().runUntil(stage.eventQueue().now() + after.toNanos());
+    cluster.eventQueue().runUntil(cluster.eventQueue().now() + after.toNanos());
   }
 
   private void goTo(Instant from, Instant to) {
     if (Duration.between(from, to).compareTo(quiet.plus(AHEAD)) > 0) {
-      stage.eventQueue().runUntil(calendar.virtualTime(from.plus(quiet)));
-      calendar.set(stage.eventQueue().now(), to.minus(AHEAD));
+      cluster.eventQueue().runUntil(calendar.virtualTime(from.plus(quiet)));
+      calendar.set(cluster.eventQueue().now(), to.minus(AHEAD));
     }
-    stage.eventQueue().runUntil(Math.max(stage.eventQueue().now(), calendar.virtualTime(to)));
+    cluster.eventQueue().runUntil(Math.max(cluster.eventQueue().now(), calendar.virtualTime(to)));
   }
 
   private void await(Instant recorded) {
-    long since = stage.eventQueue().now() - lastEventAt;
-    if (since >= POLL_INTERVAL * SETTLED_POLLS && stage.isSettled()) {
+    long since = cluster.eventQueue().now() - lastEventAt;
+    if (since >= POLL_INTERVAL * SETTLED_POLLS && cluster.isSettled()) {
       return;
     }
     int settledPolls = 0;
     for (int poll = 0; poll < MAX_POLLS && settledPolls < SETTLED_POLLS; poll++) {
-      stage.eventQueue().runUntil(stage.eventQueue().now() + POLL_INTERVAL);
-      settledPolls = stage.isSettled() ? settledPolls + 1 : 0;
+      cluster.eventQueue().runUntil(cluster.eventQueue().now() + POLL_INTERVAL);
+      settledPolls = cluster.isSettled() ? settledPolls + 1 : 0;
     }
-    calendar.set(stage.eventQueue().now(), recorded);
+    calendar.set(cluster.eventQueue().now(), recorded);
   }
 
   /** Whether every handover and every failure in the journal had ended by then. */

@@ -17,9 +17,9 @@ import dev.handoff.simulation.port.RecordStore;
 import dev.handoff.simulation.promise.Bounds;
 import dev.handoff.simulation.promise.Convergence;
 import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.promise.GroundTruth;
 import dev.handoff.simulation.promise.History;
 import dev.handoff.simulation.promise.Invariants;
-import dev.handoff.simulation.promise.Truth;
 import dev.handoff.simulation.promise.Violation;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
@@ -36,7 +36,7 @@ import java.util.TreeSet;
  * The simulation of one scenario: the clusters start, faults are injected, the faults stop, and the
  * clusters must converge within the bound of their spec. Not reusable.
  */
-final class World {
+final class Simulation {
 
   private static final Duration STARTS_WITHIN = Duration.ofSeconds(20);
   private static final Duration OPERATOR_RETRY = Duration.ofSeconds(5);
@@ -51,7 +51,7 @@ final class World {
 
   private static final Duration STABLE_FOR = Duration.ofMinutes(3);
 
-  private final Scene scene;
+  private final ChaosScenario scenario;
   private final EventQueue queue = new EventQueue();
   private final ActiveFaults faults = new ActiveFaults();
   private final History history;
@@ -61,32 +61,32 @@ final class World {
   private final FaultInjector injector;
   private final SeededRandom random;
 
-  private World(Scene scene, boolean recording, PlantedBugs bugs) {
-    this.scene = scene;
-    this.random = new SeededRandom(scene.seed()).fork("world");
+  private Simulation(ChaosScenario scenario, boolean recording, PlantedBugs bugs) {
+    this.scenario = scenario;
+    this.random = new SeededRandom(scenario.seed()).fork("world");
     this.history = new History(queue, recording, Invariants::all);
     this.cloud =
         new Cloud(
-            scene.provider(),
+            scenario.provider(),
             queue,
             faults,
             history,
-            new PowerSwitch(machines, queue, random.fork("power"), scene.lost()),
+            new PowerSwitch(machines, queue, random.fork("power"), scenario.lost()),
             bugs.has(PlantedBug.BLIND_SWAPS));
     this.functions = new Functions(cloud, random.fork("functions"), bugs::tamper);
-    this.injector = new FaultInjector(scene, cloud, machines, functions);
+    this.injector = new FaultInjector(scenario, cloud, machines, functions);
   }
 
   /** Runs a scenario from beginning to end. */
-  static Result run(Scene scene, boolean recording, Set<PlantedBug> bugs) {
-    World world = new World(scene, recording, new PlantedBugs(bugs));
+  static Result run(ChaosScenario scenario, boolean recording, Set<PlantedBug> bugs) {
+    Simulation world = new Simulation(scenario, recording, new PlantedBugs(bugs));
     world.begin();
-    world.queue.runUntil(scene.safety());
+    world.queue.runUntil(scenario.safety());
     world.heal();
     world.checkConvergence();
     world.functions.end();
     return new Result(
-        scene,
+        scenario,
         world.queue.now(),
         world.queue.digest(),
         world.history.violations(),
@@ -95,8 +95,8 @@ final class World {
   }
 
   private void begin() {
-    for (ClusterSpec spec : scene.specs()) {
-      history.add(new Truth(spec));
+    for (ClusterSpec spec : scenario.specs()) {
+      history.add(new GroundTruth(spec));
       spec.addresses().forEach(cloud.addresses()::create);
       Map<String, Machine> ofCluster = new TreeMap<>();
       machines.put(spec.cluster(), ofCluster);
@@ -120,7 +120,7 @@ final class World {
 
   /** Without a schedule, nodes call the function, and an alarm does so if a node is silent. */
   private void schedule(ClusterSpec spec, Map<String, Machine> ofCluster) {
-    switch (scene.provider()) {
+    switch (scenario.provider()) {
       case AWS -> functions.schedule(spec.cluster());
       case OCI ->
           functions.alarm(
@@ -155,20 +155,20 @@ final class World {
     injector.end();
     machines.forEach((cluster, nodes) ->
         nodes.forEach((name, machine) -> {
-          if (scene.lost().contains(cluster + "/" + name)) {
+          if (scenario.lost().contains(cluster + "/" + name)) {
             machine.lose();
           } else {
             machine.powerOn();
           }
         }));
-    for (ClusterSpec spec : scene.specs()) {
+    for (ClusterSpec spec : scenario.specs()) {
       history.emit(
           new Fact.Healed(
               spec.cluster(),
               "faults have stopped; lost for good: "
-                  + scene.lost()
-                  + (scene.repaired() ? "; an operator cleans up" : "")));
-      runWithRetry(spec.cluster(), new ArrayDeque<>(Operators.repairs(spec, scene.repaired())));
+                  + scenario.lost()
+                  + (scenario.repaired() ? "; an operator cleans up" : "")));
+      runWithRetry(spec.cluster(), new ArrayDeque<>(Operators.repairs(spec, scenario.repaired())));
     }
   }
 
@@ -176,12 +176,12 @@ final class World {
   private void checkConvergence() {
     long healed = queue.now();
     Set<String> open = new TreeSet<>();
-    scene.specs().forEach(spec -> open.add(spec.cluster()));
+    scenario.specs().forEach(spec -> open.add(spec.cluster()));
     Set<String> undecided = new TreeSet<>();
     while (!open.isEmpty()) {
       queue.runUntil(queue.now() + Bounds.SCHEDULE.toNanos());
       Duration passed = Duration.ofNanos(queue.now() - healed);
-      for (ClusterSpec spec : scene.specs()) {
+      for (ClusterSpec spec : scenario.specs()) {
         if (open.contains(spec.cluster())) {
           if (!isInForce(spec)) {
             // An earlier destroy or wrong spec landed late. The operator applies the spec again.
@@ -203,7 +203,7 @@ final class World {
       }
     }
     queue.runUntil(queue.now() + STABLE_FOR.toNanos());
-    for (ClusterSpec spec : scene.specs()) {
+    for (ClusterSpec spec : scenario.specs()) {
       if (!isInForce(spec) && mayComeLate()) {
         // A command landed after the cluster had converged. The operator applies the spec again.
         runWithRetry(spec.cluster(), new ArrayDeque<>(List.of(new OperatorCommand.Apply(spec))));
@@ -233,7 +233,7 @@ final class World {
 
   /** A paused function may carry out a command minutes after it was given. */
   private boolean mayComeLate() {
-    return scene.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_FROZEN);
+    return scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_FROZEN);
   }
 
   /**
@@ -271,7 +271,7 @@ final class World {
 
   private Duration bound(ClusterSpec spec) {
     boolean skewed =
-        scene.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_CLOCK);
+        scenario.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.FUNCTION_CLOCK);
     Duration bound = BOOT.plus(Bounds.convergence(spec));
     return skewed ? bound.plus(MAX_SKEW) : bound;
   }
@@ -288,7 +288,7 @@ final class World {
   }
 
   private boolean isAlive(ClusterSpec spec, String node) {
-    return !scene.lost().contains(spec.cluster() + "/" + node);
+    return !scenario.lost().contains(spec.cluster() + "/" + node);
   }
 
   private Place place(ClusterSpec spec, Address address) {

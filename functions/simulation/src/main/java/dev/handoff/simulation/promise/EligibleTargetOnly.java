@@ -13,30 +13,30 @@ import java.util.Optional;
  * Promise 2: at every call to the cloud the target is judged by the record that was committed for
  * it, and by what was truly known of its beats then.
  */
-final class OnlyToTheFit implements Invariant {
+final class EligibleTargetOnly implements Invariant {
 
   @Override
   public String name() {
-    return "only-to-the-fit";
+    return "eligible-target-only";
   }
 
   @Override
-  public void observe(Fact fact, Truth truth, Verdicts verdicts) {
-    if (!(fact instanceof Fact.Asked asked)) {
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
     }
     ClusterRecord record = asked.view().record();
     if (record == null) {
-      verdicts.broken("function " + asked.view().function() + " calls without a record");
+      violations.report("function " + asked.view().function() + " calls without a record");
       return;
     }
     Optional<String> unfit =
         isPinned(record, asked.group(), asked.node())
             ? Optional.empty()
             : unfit(record, asked.group(), asked.node(), asked.address());
-    unfit.ifPresent(why -> verdicts.broken(asked.line() + ", but " + why));
+    unfit.ifPresent(why -> violations.report(asked.line() + ", but " + why));
     if (unfit.isEmpty() && truth.wasKnownToBeSilent(asked.node(), asked.view())) {
-      verdicts.broken(asked.line() + ", but that node was known to be unreachable");
+      violations.report(asked.line() + ", but that node was known to be unreachable");
     }
   }
 

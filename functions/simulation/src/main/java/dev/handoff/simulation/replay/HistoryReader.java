@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the external events from a journal. Not reusable. */
-final class PastReader {
+final class HistoryReader {
 
   /** Entries within this time of each other belong to the same failed start. */
   private static final Duration ONE_START = Duration.ofMinutes(10);
@@ -46,11 +46,11 @@ final class PastReader {
 
   private List<JournalEntry> entries = List.of();
 
-  PastReader(Silence silence) {
+  HistoryReader(Silence silence) {
     this.silence = silence;
   }
 
-  Past read(List<JournalEntry> journal) {
+  RecordedHistory read(List<JournalEntry> journal) {
     entries = lastIncarnation(journal);
     if (entries.isEmpty()) {
       throw new IllegalArgumentException("the journal has no entries to replay");
@@ -63,7 +63,8 @@ final class PastReader {
       take(i, entries.get(i), created);
     }
     occurrences.sort(Comparator.comparing(Occurrence::at));
-    return new Past(entries, created, owners, users, absent, occurrences, gaps.messages());
+    return new RecordedHistory(
+        entries, created, owners, users, absent, occurrences, gaps.messages());
   }
 
   /** Returns the entries after the last destroy, or those before it if there are none. */
@@ -229,8 +230,8 @@ final class PastReader {
     occurrences.add(new Occurrence.StartFails(begun.minusMillis(1), target, node, until));
   }
 
-  private static boolean canStart(ClusterEvent happening, String target, String node) {
-    return switch (happening) {
+  private static boolean canStart(ClusterEvent event, String target, String node) {
+    return switch (event) {
       case ClusterEvent.OperatorActed(OperatorCommand.Cleanup cleanup, String _) ->
           cleanup.node() == null || cleanup.node().equals(node);
       case ClusterEvent.ResourceRecovered h -> h.resource().equals(target) && h.node().equals(node);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Simulates a node and its store in virtual time. Runs the loop's actions on fake services and
  * records them.
  */
-final class World {
+final class LoopHarness {
 
   static final String BOOT = "boot-1";
 
@@ -70,24 +70,24 @@ final class World {
   /** An action and when it was requested. */
   record Done(long at, Action action) {}
 
-  private record Due(long at, long order, Consumer<World> what) {}
+  private record Due(long at, long order, Consumer<LoopHarness> what) {}
 
-  World() {
+  LoopHarness() {
     loop = new BeaconLoop(SELF, disk, now);
     meter = new Meter(SELF, disk, now);
   }
 
   /** Returns a settled node with a plan and active orders of epoch 1. */
-  static World active(Plan plan) {
-    World world = standby(plan);
+  static LoopHarness active(Plan plan) {
+    LoopHarness world = standby(plan);
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(3));
     return world;
   }
 
   /** Returns a node with a plan and standby orders of epoch 0. */
-  static World standby(Plan plan) {
-    World world = new World();
+  static LoopHarness standby(Plan plan) {
+    LoopHarness world = new LoopHarness();
     world.plan = plan;
     world.order(0, Role.STANDBY);
     world.run(Duration.ofSeconds(3));
@@ -212,7 +212,7 @@ final class World {
     return due == null ? loop.nextWake() : Math.min(due.at, loop.nextWake());
   }
 
-  private void after(Duration delay, Consumer<World> what) {
+  private void after(Duration delay, Consumer<LoopHarness> what) {
     queue.add(new Due(now + delay.toNanos(), order++, what));
   }
 

@@ -3,7 +3,7 @@ package dev.handoff.controller.alert;
 import static dev.handoff.controller.alert.Phrases.place;
 import static dev.handoff.controller.alert.Phrases.span;
 
-import dev.handoff.controller.alert.News.Command;
+import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
@@ -13,15 +13,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about failed services and misplaced addresses. */
-final class FailureNews {
+final class FailureAlerts {
 
   private static final String MAY_RUN_TWICE =
       "It may keep running there, even if another node takes or has its group. ";
 
-  private FailureNews() {}
+  private FailureAlerts() {}
 
-  static News startFailed(JournalEntry entry, ClusterEvent.StartFailed failed) {
-    return News.of(
+  static AlertContent startFailed(JournalEntry entry, ClusterEvent.StartFailed failed) {
+    return AlertContent.of(
             Severity.WARNING,
             "%s: did not start on %s".formatted(place(entry, failed.group()), failed.node()),
             """
@@ -36,8 +36,8 @@ final class FailureNews {
         .because(List.of(failed.detail()));
   }
 
-  static News stuck(JournalEntry entry, ClusterEvent.AddressMoveRefused stuck) {
-    return News.of(
+  static AlertContent stuck(JournalEntry entry, ClusterEvent.AddressMoveRefused stuck) {
+    return AlertContent.of(
             Severity.CRITICAL,
             "%s: %s cannot be moved".formatted(place(entry, stuck.group()), stuck.address()),
             """
@@ -50,13 +50,13 @@ final class FailureNews {
         .because(List.of("Cloud error: " + stuck.detail()));
   }
 
-  static @Nullable News drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
+  static @Nullable AlertContent drifted(JournalEntry entry, ClusterEvent.DriftFound drift) {
     Incident incident = entry.incident();
     if (incident != null && !incident.shouldAlert()) {
       return null;
     }
     String place = drift.foundAt() == null ? "nothing" : drift.foundAt();
-    return News.of(
+    return AlertContent.of(
             Severity.WARNING,
             "%s: %s was found away from its owner"
                 .formatted(place(entry, drift.group()), drift.address()),
@@ -71,7 +71,7 @@ final class FailureNews {
   }
 
   /** Reports a failure that needs an operator. One that causes a restart is not alerted yet. */
-  static @Nullable News failed(JournalEntry entry, ClusterEvent.ResourceFailed failed) {
+  static @Nullable AlertContent failed(JournalEntry entry, ClusterEvent.ResourceFailed failed) {
     OnFail onFail = failed.onFail();
     if (onFail == null) {
       return null;
@@ -83,7 +83,7 @@ final class FailureNews {
           case BLOCK -> "is left as it is";
           case RESTART, IGNORE -> "has failed";
         };
-    return News.of(
+    return AlertContent.of(
             Severity.CRITICAL,
             "%s: %s failed on %s and %s"
                 .formatted(entry.cluster(), failed.resource(), failed.node(), consequence),
@@ -96,7 +96,8 @@ final class FailureNews {
         .because(List.of(failed.detail() == null ? "The node gave no reason." : failed.detail()));
   }
 
-  static @Nullable News recovered(JournalEntry entry, ClusterEvent.ResourceRecovered recovered) {
+  static @Nullable AlertContent recovered(
+      JournalEntry entry, ClusterEvent.ResourceRecovered recovered) {
     Incident incident = entry.incident();
     if (incident != null && !incident.shouldAlert()) {
       return null;
@@ -104,7 +105,7 @@ final class FailureNews {
     String after = recovered.lasted().isZero() ? "at once" : "after " + span(recovered.lasted());
     String what = entry.cluster() + ": " + recovered.resource();
     if (recovered.failCount() == 0) {
-      return News.of(
+      return AlertContent.of(
               Severity.INFO,
               what + " runs again on " + recovered.node() + " " + after + " (forgiven)",
               "Resolved: no failure counts against the node any more.",
@@ -113,7 +114,7 @@ final class FailureNews {
     }
     String failed = what + " failed on " + recovered.node() + " and runs again " + after;
     String counts = Counts.bare(recovered.failCount(), recovered.threshold());
-    return News.of(
+    return AlertContent.of(
             Severity.INFO,
             failed + " (" + counts + ")",
             Counts.isFinite(recovered.threshold())

@@ -1,53 +1,53 @@
 package dev.handoff.controller.alert;
 
-import dev.handoff.controller.alert.News.Command;
+import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Warning;
 import java.util.List;
 
 /** The alerts of warnings. Each says what the condition means and what ends it. */
-final class WarningNews {
+final class WarningAlerts {
 
   private static final Command STATUS = new Command("status", "shows whether it still holds");
   private static final Command OFF = new Command("maintenance off", "ends maintenance now");
 
-  private WarningNews() {}
+  private WarningAlerts() {}
 
-  static News raised(JournalEntry entry, ClusterEvent.WarningRaised raised) {
+  static AlertContent raised(JournalEntry entry, ClusterEvent.WarningRaised raised) {
     Warning w = raised.warning();
     String lasted =
         raised.lasted().isPositive() ? " (for " + Phrases.span(raised.lasted()) + ")" : "";
     String subject = Phrases.place(entry, w.group()) + ": " + w.title() + lasted;
-    News news =
+    AlertContent content =
         switch (w.kind()) {
           case CHECK_UNAVAILABLE ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
                   "A failure of this service may go unnoticed. Fix the check, in the spec or on the node.",
                   STATUS);
           case PLAN_REFUSED ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
                   "The node keeps its previous plan. Fix the spec, or 'allow' in its beacon.yaml.",
                   STATUS);
           case CANNOT_START ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
                   "The group does not move to this node. Fix the node; it checks again by itself.",
                   STATUS);
           case FAILURE_NOT_HANDLED ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
                   "Handoff does not act on this. If it is not intended, restart the service by hand.",
                   new Command("maintenance off", "lets Handoff act, if maintenance is the reason"),
                   STATUS);
           case FAILSAFE ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
 """
@@ -56,7 +56,7 @@ any change fails them over. Check its route to the store and its permissions.\
 """,
                   STATUS);
           case LINK_DOWN ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
 """
@@ -65,13 +65,13 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
 """,
                   STATUS);
           case GROUP_DOWN ->
-              News.of(
+              AlertContent.of(
                   Severity.CRITICAL,
                   subject,
                   "Some or all of its resources do not run. This alert is repeated daily.",
                   new Command("explain " + w.group(), "shows what would start it"));
           case ADDRESS_CONTESTED ->
-              News.of(
+              AlertContent.of(
                   Severity.CRITICAL,
                   subject,
                   """
@@ -81,35 +81,36 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
                   new Command("status --all", "lists the other clusters of this installation"),
                   new Command("history --kind drift-found", "lists where it was found"));
           case MAINTENANCE ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING, subject, "Nothing is restarted, and nothing fails over.", OFF);
           case MAINTENANCE_ENDING ->
-              News.of(
+              AlertContent.of(
                   Severity.WARNING,
                   subject,
                   "After that, Handoff starts, stops and moves services again.",
                   new Command("maintenance on --lifetime 1h", "extends it"),
                   OFF);
           case STANDBY ->
-              News.of(
+              AlertContent.of(
                   Severity.INFO,
                   subject,
                   "No group can fail over to this node.",
                   new Command("online " + w.node(), "ends the standby"));
           case BAN ->
-              News.of(
+              AlertContent.of(
                   Severity.INFO,
                   subject,
                   "The group cannot fail over to this node.",
                   new Command("clear " + w.group() + " " + w.node(), "ends the ban"));
         };
-    return news.about(w.group(), w.node())
+    return content
+        .about(w.group(), w.node())
         .because(w.detail().isEmpty() ? List.of() : List.of(w.detail()));
   }
 
-  static News cleared(JournalEntry entry, ClusterEvent.WarningCleared cleared) {
+  static AlertContent cleared(JournalEntry entry, ClusterEvent.WarningCleared cleared) {
     Warning w = cleared.warning();
-    return News.of(
+    return AlertContent.of(
             Severity.INFO,
             Phrases.place(entry, w.group()) + ": warning cleared (" + w.title() + ")",
             "This condition no longer holds.",

@@ -3,7 +3,7 @@ package dev.handoff.controller.alert;
 import static dev.handoff.controller.alert.Phrases.place;
 import static dev.handoff.controller.alert.Phrases.span;
 
-import dev.handoff.controller.alert.News.Command;
+import dev.handoff.controller.alert.AlertContent.Command;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
@@ -14,19 +14,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts about nodes, holds, and the whole cluster. */
-final class ClusterNews {
+final class ClusterAlerts {
 
   private static final Command STATUS = new Command("status", "shows which node serves each group");
 
-  private ClusterNews() {}
+  private ClusterAlerts() {}
 
   /** The alert about a silent node is not repeated after a hold has ended. */
-  static @Nullable News silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
+  static @Nullable AlertContent silent(JournalEntry entry, ClusterEvent.NodeSilent silent) {
     Incident incident = entry.incident();
     if (incident != null && !(incident.id().equals(entry.id()) && incident.shouldAlert())) {
       return null;
     }
-    return News.of(
+    return AlertContent.of(
             Severity.WARNING,
             "%s: %s is unreachable, no beat for %s"
                 .formatted(entry.cluster(), silent.node(), span(silent.silentFor())),
@@ -40,13 +40,13 @@ final class ClusterNews {
   }
 
   /** The return of a node is alerted only if its silence was. */
-  static @Nullable News returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
+  static @Nullable AlertContent returned(JournalEntry entry, ClusterEvent.NodeReturned returned) {
     Incident incident = entry.incident();
     if (incident == null || !incident.shouldAlert()) {
       return null;
     }
     Duration away = Duration.between(incident.since(), entry.at());
-    return News.of(
+    return AlertContent.of(
             Severity.INFO,
             "%s: %s is back after %s".formatted(entry.cluster(), returned.node(), span(away)),
             "Resolved: the node is reachable again and can run groups if its services are"
@@ -55,14 +55,14 @@ final class ClusterNews {
         .about(null, returned.node());
   }
 
-  static @Nullable News held(JournalEntry entry, ClusterEvent.Held held) {
+  static @Nullable AlertContent held(JournalEntry entry, ClusterEvent.Held held) {
     if (isRepeated(entry, held.group())) {
       return null;
     }
     String place = place(entry, held.group());
     Hold hold = held.hold();
     if (hold instanceof Hold.MoveLimitReached) {
-      return News.of(
+      return AlertContent.of(
               Severity.WARNING,
               place + ": " + summarize(hold),
               held.group() + " stays on its node for as long as that node can run it.",
@@ -70,7 +70,7 @@ final class ClusterNews {
           .because(List.of(hold.describe()))
           .about(held.group(), null);
     }
-    return News.of(
+    return AlertContent.of(
             Severity.CRITICAL,
             place + ": on hold, " + summarize(hold),
             held.group() == null
@@ -83,14 +83,14 @@ final class ClusterNews {
         .about(held.group(), null);
   }
 
-  static @Nullable News holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended) {
+  static @Nullable AlertContent holdEnded(JournalEntry entry, ClusterEvent.HoldEnded ended) {
     if (isRepeated(entry, ended.group())) {
       return null;
     }
     Incident incident = entry.incident();
     String after =
         incident == null ? "" : " after " + span(Duration.between(incident.since(), entry.at()));
-    return News.of(
+    return AlertContent.of(
             Severity.INFO,
             place(entry, ended.group()) + ": hold ended" + after,
             "The hold has ended: groups can move again. See below for what is served.",
@@ -148,7 +148,7 @@ final class ClusterNews {
     };
   }
 
-  static News expires(JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
+  static AlertContent expires(JournalEntry entry, ClusterEvent.ConstraintExpiring expiring) {
     String place = place(entry, expiring.group());
     String left = span(Duration.between(entry.at(), expiring.until()));
     String then =
@@ -157,7 +157,7 @@ final class ClusterNews {
             : "it goes to " + expiring.goesTo() + " then";
     String what = expiring.ban() ? "ban from " + expiring.node() : "move to " + expiring.node();
     String verb = expiring.ban() ? "ban " : "move ";
-    return News.of(
+    return AlertContent.of(
             expiring.goesTo() == null ? Severity.INFO : Severity.WARNING,
             "%s: %s ends in %s, %s".formatted(place, what, left, then),
             """
@@ -177,10 +177,10 @@ final class ClusterNews {
         .about(expiring.group(), expiring.node());
   }
 
-  static News destroyed(JournalEntry entry, ClusterEvent.ClusterDestroyed destroyed) {
+  static AlertContent destroyed(JournalEntry entry, ClusterEvent.ClusterDestroyed destroyed) {
     List<String> addresses = new ArrayList<>();
     destroyed.addresses().forEach((shown, where) -> addresses.add("- " + shown + ": " + where));
-    return News.of(
+    return AlertContent.of(
             Severity.WARNING,
             entry.cluster() + ": destroyed, no longer monitored",
             "%s requested it: %s."
