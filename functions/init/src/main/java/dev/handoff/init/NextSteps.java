@@ -25,7 +25,7 @@ final class NextSteps {
 
     1. Install the controller. If the output 'todo' lists commands, run them, too.
          terraform init && terraform apply &&
-           terraform output -raw alerts >> cluster.yaml &&
+           (grep -q ^alerts: cluster.yaml || terraform output -raw alerts >> cluster.yaml) &&
            terraform output -json deployment > %6$s
 
     2. Start the beacons. Each node needs the handoff-beacon package first.

@@ -31,6 +31,8 @@ class LoopArchitectureTest {
         .resideInAnyPackage(
             LOOP,
             "dev.handoff.events",
+            "dev.handoff.events.link",
+            "dev.handoff.events.text",
             "dev.handoff.events.spec",
             "java.lang",
             "java.lang.invoke",
