@@ -110,12 +110,12 @@ class RemovedAddressTest {
   }
 
   @Test
-  void aRemovalADayIsNeverAFailure() {
+  void rareRemovalsAreNeverAFailure() {
     LoopHarness world = active();
 
     for (int i = 0; i < 3 * FailureTracker.MAX_REMOVALS; i++) {
       world.remove("vip");
-      world.run(Duration.ofDays(1));
+      world.run(RestartBackoff.STABLE.multipliedBy(2));
     }
 
     assertEquals(0, world.remembered("vip").failures());

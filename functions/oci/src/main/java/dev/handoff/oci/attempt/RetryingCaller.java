@@ -6,6 +6,8 @@ import dev.handoff.controller.port.Time;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetryingCaller {
 
-  private static final int MAX_ATTEMPTS = 5;
+  /** Their pauses add up to more than a second, the window in which Streaming throttles reads. */
+  private static final int MAX_ATTEMPTS = 6;
 
   /** No retry starts after this time, because a blocked evaluation cannot fail over. */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(4);
@@ -33,7 +36,7 @@ public final class RetryingCaller {
    *
    * @param what describes the call in error messages: "reading the object x"
    * @throws CloudUnavailable if the call was refused or got no response; in the latter case it may
-   *     have been applied
+   *     have been applied. Its cause is the SDK's last error
    */
   public <T> T make(String what, Supplier<T> call) {
     return unless(refusal -> false, what, call)
@@ -47,6 +50,7 @@ public final class RetryingCaller {
    */
   public <T> Optional<T> unless(Predicate<BmcException> expected, String what, Supplier<T> call) {
     RetryScope scope = new RetryScope(time, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
+    List<BmcException> errors = new ArrayList<>();
     Supplier<Optional<T>> attempt =
         () -> {
           try {
@@ -55,12 +59,16 @@ public final class RetryingCaller {
             if (expected.test(e)) {
               return Optional.empty();
             }
+            errors.add(e);
             throw e;
           }
         };
     return switch (scope.read(what, attempt)) {
       case OciResult.Done<Optional<T>> done -> done.value();
-      case OciResult.Failed<Optional<T>> failed -> throw new CloudUnavailable(failed.detail());
+      case OciResult.Failed<Optional<T>> failed ->
+          throw errors.isEmpty()
+              ? new CloudUnavailable(failed.detail())
+              : new CloudUnavailable(failed.detail(), errors.getLast());
     };
   }
 

@@ -152,7 +152,7 @@ class BucketTest {
     assertTrue(message.contains("x in the bucket handoff"), message);
     assertTrue(message.contains("TooManyRequests"), message);
     assertTrue(message.contains("status 429, request "), message);
-    assertEquals(5, test.oci.faults().calls(request -> true).size());
+    assertEquals(6, test.oci.faults().calls(request -> true).size());
     assertTrue(test.time.nanos() - before < Duration.ofSeconds(4).toNanos());
   }
 
