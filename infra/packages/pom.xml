@@ -49,6 +49,20 @@
       <artifactId>lab</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Runs these tests after the console's. Both have real timeouts, and need the processors. -->
+      <groupId>dev.handoff</groupId>
+      <artifactId>console</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

@@ -49,7 +49,7 @@ data "aws_subnet" "first" {
 # Opens the peer link between the nodes. They keep their other security groups. If another Terraform configuration
 # lists those groups, add this one there. Otherwise it removes the group, and the link goes down.
 resource "aws_network_interface_sg_attachment" "link" {
-  for_each = { for name, node in local.spec.nodes : name => node.interface if local.linked }
+  for_each = { for name, node in data.aws_instance.node : name => node.network_interface_id if local.linked }
 
   network_interface_id = each.value
   security_group_id    = module.node.link_security_group

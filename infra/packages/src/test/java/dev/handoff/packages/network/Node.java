@@ -135,7 +135,17 @@ final class Node implements EmbeddedFence.Machine {
   /** Starts the packaged beacon as the unit does. */
   void startBeacon() throws IOException {
     Files.writeString(folder.resolve("beacon.yaml"), config + "boot: boot-" + boots + "\n");
-    beacon = start("beacon.log", "/usr/bin/handoff-beacon", "run", "--config", "/mnt/beacon.yaml");
+    // A real node does not share its processors with a build.
+    beacon =
+        start(
+            "beacon.log",
+            "nice",
+            "-n",
+            "-15",
+            "/usr/bin/handoff-beacon",
+            "run",
+            "--config",
+            "/mnt/beacon.yaml");
   }
 
   private Process start(String log, String... command) throws IOException {

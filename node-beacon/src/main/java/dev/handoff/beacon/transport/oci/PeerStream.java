@@ -78,7 +78,7 @@ final class PeerStream {
    * @param searched the number of start positions tried
    */
   private record Position(
-      @Nullable CachedSignatureGet question,
+      @Nullable CachedSignatureGet request,
       long since,
       long offset,
       @Nullable PeerBeat beat,
@@ -99,7 +99,7 @@ final class PeerStream {
     /** Nothing was found that far back. */
     Position searchedFurther() {
       boolean last = searched >= DOUBLINGS;
-      return new Position(last ? question : null, since, offset, beat, searched + 1);
+      return new Position(last ? request : null, since, offset, beat, searched + 1);
     }
 
     boolean isSearched() {
@@ -154,7 +154,7 @@ final class PeerStream {
     Position now = old ? from.withoutCursor() : from;
     boolean fresh = false;
     for (int i = 0; i < MAX_CALLS; i++) {
-      CachedSignatureGet request = now.question;
+      CachedSignatureGet request = now.request;
       if (request == null) {
         request = cursor(now);
         fresh = true;
@@ -243,7 +243,7 @@ final class PeerStream {
         beat = beat(newest.get("value").getAsString());
       }
     }
-    Position after = new Position(before.question, before.since, offset, beat, before.searched);
+    Position after = new Position(before.request, before.since, offset, beat, before.searched);
     long now = nanos.getAsLong();
     boolean stays =
         messages.size() < READ_AGAIN && now - before.since < CURSOR_REFRESH_INTERVAL.toNanos();
