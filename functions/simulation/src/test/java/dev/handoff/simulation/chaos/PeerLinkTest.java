@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -132,12 +133,12 @@ class PeerLinkTest extends ScriptedCluster {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void ownerWithoutTheStoreStopsInTimeWhenAnyPeerDies(boolean three) {
+  @CsvSource({"false, b", "true, b", "true, c"})
+  void ownerWithoutTheStoreStopsInTimeWhenAnyPeerDies(boolean three, String peer) {
     start(three ? THREE_NODES : SPEC);
     machines.keySet().forEach(node -> begin(node, FaultKind.CUT));
     assertServedByAFor(Duration.ofMinutes(1));
-    begin("b", FaultKind.NODE_CRASH);
+    begin(peer, FaultKind.NODE_CRASH);
     assertBetween(3_000, 5_000, millisUntil(() -> !runs("a")));
   }
 
