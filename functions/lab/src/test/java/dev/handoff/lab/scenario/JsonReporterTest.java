@@ -65,7 +65,7 @@ final class JsonReporterTest {
   }
 
   @ParameterizedTest
-  @MethodSource("happenings")
+  @MethodSource("events")
   void writesEventsWithTimestamps(ClusterEvent event, String members) {
     lines.onEvent(new JournalEntry("web", 7, Samples.NOON, event));
 

@@ -61,7 +61,7 @@ final class FaultCommandParserTest {
   }
 
   @ParameterizedTest
-  @MethodSource("deeds")
+  @MethodSource("actions")
   void parsesFaultCommands(String line, ScenarioStep.Action expected) throws NotUnderstood {
     assertEquals(expected, lines.read(List.of(line.split(" ", -1))));
   }
