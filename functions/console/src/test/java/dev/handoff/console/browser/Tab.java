@@ -118,8 +118,7 @@ public final class Tab {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (!evaluate("Boolean(" + script + ")").getAsBoolean()) {
       assertTrue(
-          System.nanoTime() < end,
-          () -> script + " did not come about; " + errors + "\n" + text("body"));
+          System.nanoTime() < end, () -> script + " timed out; " + errors + "\n" + text("body"));
       LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
     }
   }

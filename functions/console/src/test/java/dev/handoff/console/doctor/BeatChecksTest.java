@@ -76,7 +76,7 @@ final class BeatChecksTest {
   private static void prints(Outcome outcome, String text, Check check) {
     assertEquals(outcome, check.outcome(), check::toString);
     assertTrue(check.found().contains(text), check::toString);
-    assertEquals(outcome == Outcome.OK, check.fix() == null, "what is not well can be mended");
+    assertEquals(outcome == Outcome.OK, check.fix() == null, "each problem has a suggested fix");
   }
 
   @Test

@@ -162,7 +162,7 @@ class DrillTest {
         assertThrows(ClusterClientException.class, () -> drill.move(exercise, WITHIN));
 
     assertTrue(String.valueOf(failure.getMessage()).contains("within 60 s"));
-    assertTrue(failure.isRefused(), "it did not come about: exit code 1");
+    assertTrue(failure.isRefused(), "a failed drill exits with 1");
   }
 
   @Test
@@ -176,7 +176,7 @@ class DrillTest {
     String output = String.valueOf(failure.getMessage());
     assertTrue(output.startsWith("web did not start on b: httpd died"), output);
     assertTrue(output.contains("'handoff cleanup web b' lets it try again"), output);
-    assertTrue(failure.isRefused(), "it did not come about: exit code 1");
+    assertTrue(failure.isRefused(), "a failed drill exits with 1");
     assertEquals(SampleViews.NOON, time.now(), "nothing was waited for");
   }
 

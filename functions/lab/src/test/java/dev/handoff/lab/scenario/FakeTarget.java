@@ -104,7 +104,7 @@ final class FakeTarget implements ScenarioTarget {
   public void perform(ScenarioStep.Action action) throws ActionFailed {
     live();
     if (action instanceof ScenarioStep.Heal) {
-      throw new ActionFailed("it cannot be mended");
+      throw new ActionFailed("it cannot be healed");
     }
     actions.add(action);
   }

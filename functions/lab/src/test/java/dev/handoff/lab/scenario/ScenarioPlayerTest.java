@@ -194,7 +194,7 @@ final class ScenarioPlayerTest {
   void failedActionEndsTheScenario() {
     assertFalse(
         advance(new ScenarioStep.Heal("n1", "httpd"), new ScenarioStep.Kill("n1", "httpd")));
-    assertEquals(List.of("1 no: it cannot be mended"), reported.steps);
+    assertEquals(List.of("1 no: it cannot be healed"), reported.steps);
   }
 
   private boolean advance(Expectation expectation) {
