@@ -2,10 +2,10 @@ package dev.handoff.events;
 
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.SortedCopy;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,7 +140,7 @@ public record Beat(
     Map<String, String> plain = new TreeMap<>();
     attributes.forEach((name, value) ->
         plain.put(PlainText.line(name, MAX_LENGTH), PlainText.line(value, MAX_LENGTH)));
-    return Collections.unmodifiableMap(plain);
+    return SortedCopy.of(plain);
   }
 
   private static void checkSize(String what, int size, int max) {
@@ -178,10 +178,20 @@ public record Beat(
   }
 
   public Optional<GroupReport> group(String name) {
-    return groups.stream().filter(report -> report.group().equals(name)).findFirst();
+    for (GroupReport report : groups) {
+      if (report.group().equals(name)) {
+        return Optional.of(report);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<ResourceReport> resource(String name) {
-    return resources.stream().filter(report -> report.resource().equals(name)).findFirst();
+    for (ResourceReport report : resources) {
+      if (report.resource().equals(name)) {
+        return Optional.of(report);
+      }
+    }
+    return Optional.empty();
   }
 }

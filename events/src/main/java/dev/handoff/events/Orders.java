@@ -40,7 +40,12 @@ public record Orders(
   }
 
   public Optional<Order> of(String group) {
-    return orders.stream().filter(order -> order.group().equals(group)).findFirst();
+    for (Order order : orders) {
+      if (order.group().equals(group)) {
+        return Optional.of(order);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a copy with another revision. */

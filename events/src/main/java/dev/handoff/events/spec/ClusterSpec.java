@@ -148,7 +148,12 @@ public record ClusterSpec(
   }
 
   public Optional<NodeSpec> node(String name) {
-    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+    for (NodeSpec node : nodes) {
+      if (node.name().equals(name)) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<GroupSpec> group(String name) {

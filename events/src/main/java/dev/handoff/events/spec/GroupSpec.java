@@ -1,11 +1,11 @@
 package dev.handoff.events.spec;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Resources kept together on one node, started in order and stopped in reverse. A lone resource is
@@ -75,24 +75,32 @@ public record GroupSpec(
   }
 
   public List<Address> addresses() {
-    return resources.stream().filter(Address.class::isInstance).map(Address.class::cast).toList();
+    List<Address> addresses = new ArrayList<>(resources.size());
+    for (Resource resource : resources) {
+      if (resource instanceof Address address) {
+        addresses.add(address);
+      }
+    }
+    return addresses;
   }
 
   /** Returns the services in start order, including addresses that nodes add to an interface. */
   public List<Service> services() {
-    return resources.stream().flatMap(GroupSpec::service).toList();
-  }
-
-  private static Stream<Service> service(Resource resource) {
-    return switch (resource) {
-      case Service service -> Stream.of(service);
-      case Address address -> address.onMachine().stream();
-    };
+    List<Service> services = new ArrayList<>(resources.size());
+    for (Resource resource : resources) {
+      switch (resource) {
+        case Service service -> services.add(service);
+        case Address address -> address.onMachine().ifPresent(services::add);
+      }
+    }
+    return services;
   }
 
   /** The services that this group's owner starts, and that stop when it loses the group. */
   public List<Service> exclusiveServices() {
-    return services().stream().filter(s -> s.runs() == Service.Runs.ACTIVE).toList();
+    List<Service> services = services();
+    services.removeIf(service -> service.runs() != Service.Runs.ACTIVE);
+    return services;
   }
 
   /** Returns the exclusive services that nodes start and stop: neither external nor unmanaged. */

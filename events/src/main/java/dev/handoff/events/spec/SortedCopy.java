@@ -1,19 +1,94 @@
 package dev.handoff.events.spec;
 
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable copies of maps, sorted by key. {@code Map.copyOf} iterates in another order in each
+ * An immutable copy of a map, sorted by key. {@code Map.copyOf} iterates in another order in each
  * JVM; here the same value must always have the same JSON, so that a run can be replayed.
  */
-public final class SortedCopy {
+public final class SortedCopy<V> extends AbstractMap<String, V> {
 
-  private SortedCopy() {}
+  private final List<Entry<String, V>> entries;
 
-  public static <V> SortedMap<String, V> of(Map<String, V> map) {
-    return Collections.unmodifiableSortedMap(new TreeMap<>(map));
+  private SortedCopy(List<Entry<String, V>> entries) {
+    this.entries = entries;
+  }
+
+  /**
+   * Returns a copy. Like {@code Map.copyOf}, it does not copy a copy again.
+   *
+   * @throws NullPointerException if a key or a value is null
+   */
+  public static <V> Map<String, V> of(Map<String, V> map) {
+    if (map instanceof SortedCopy) {
+      return map;
+    }
+    if (map.isEmpty()) {
+      return Collections.emptyMap();
+    }
+    List<Entry<String, V>> entries = new ArrayList<>(map.size());
+    map.forEach((key, value) -> entries.add(Map.entry(key, value)));
+    entries.sort(Entry.comparingByKey());
+    return new SortedCopy<>(List.copyOf(entries));
+  }
+
+  @Override
+  public @Nullable V get(Object key) {
+    int low = 0;
+    int high = entries.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      Entry<String, V> entry = entries.get(middle);
+      int order = entry.getKey().compareTo((String) key);
+      if (order == 0) {
+        return entry.getValue();
+      } else if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public boolean containsKey(Object key) {
+    return get(key) != null;
+  }
+
+  @Override
+  public int size() {
+    return entries.size();
+  }
+
+  @Override
+  public void forEach(BiConsumer<? super String, ? super V> action) {
+    for (Entry<String, V> entry : entries) {
+      action.accept(entry.getKey(), entry.getValue());
+    }
+  }
+
+  @Override
+  public Set<Entry<String, V>> entrySet() {
+    return new AbstractSet<>() {
+      @Override
+      public Iterator<Entry<String, V>> iterator() {
+        return entries.iterator();
+      }
+
+      @Override
+      public int size() {
+        return entries.size();
+      }
+    };
   }
 }

@@ -17,7 +17,7 @@ public final class Kebab {
   }
 
   public static String of(Enum<?> constant) {
-    return of(constant.name());
+    return constant.name().replace('_', '-').toLowerCase(Locale.ROOT);
   }
 
   public static String of(Class<?> variant) {

@@ -42,6 +42,9 @@ public final class PlainText {
   }
 
   private static boolean isVisible(int c) {
+    if (c >= ' ' && c <= '~') {
+      return true;
+    }
     return switch (Character.getType(c)) {
       case Character.CONTROL,
           Character.FORMAT,

@@ -129,6 +129,6 @@ final class OutboxFlush {
   }
 
   private Outcome evaluated(ClusterRecord record, Decision decision) {
-    return new Outcome.Evaluated(record, decision, problems, relay.service(record));
+    return new Outcome.Evaluated(record, decision, problems, relay.serving(record));
   }
 }

@@ -5,13 +5,12 @@ import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +63,11 @@ final class OutboxRelay {
     seen = snapshot;
   }
 
-  /** Returns whether each group is served, according to the latest snapshot. */
-  Map<String, ServiceStatus> service(ClusterRecord record) {
-    return seen == null
-        ? Map.of()
-        : new Serving(record, seen.evidence().readings(), seen.places(), seen.evidence().now())
-            .all();
+  /** Judges whether groups are served, by the latest snapshot. Requires {@link #observe}. */
+  Serving serving(ClusterRecord record) {
+    Snapshot latest = Objects.requireNonNull(seen);
+    return new Serving(
+        record, latest.evidence().readings(), latest.places(), latest.evidence().now());
   }
 
   void deliver(ClusterRecord record) {
@@ -98,7 +96,7 @@ final class OutboxRelay {
     Optional<Alert> alert =
         !Alerts.needsAlert(entry) || Alerts.isSuperseded(entry, record.outbox())
             ? Optional.empty()
-            : Alerts.of(entry, record, service(record));
+            : Alerts.of(entry, record, serving(record).all());
     if (topic == null || alert.isEmpty()) {
       return true;
     }

@@ -2,11 +2,9 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.DeletionPolicy;
-import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The result of an evaluation. */
@@ -18,17 +16,13 @@ public sealed interface Outcome {
    * @param record the current record
    * @param decision the last decision
    * @param troubles errors for the log; the next evaluation retries these operations
-   * @param service whether each group is served, by name
+   * @param serving judges whether each group is served, by what the last round read
    */
   record Evaluated(
-      ClusterRecord record,
-      @Nullable Decision decision,
-      List<String> troubles,
-      Map<String, ServiceStatus> service)
+      ClusterRecord record, @Nullable Decision decision, List<String> troubles, Serving serving)
       implements Outcome {
     public Evaluated {
       troubles = List.copyOf(troubles);
-      service = SortedCopy.of(service);
     }
   }
 

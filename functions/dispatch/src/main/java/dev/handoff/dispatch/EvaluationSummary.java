@@ -29,7 +29,8 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
 
   /** A group without an owner also counts while it waits for its first start. */
   private static boolean isDown(Outcome.Evaluated cluster, String group) {
-    ServiceStatus status = cluster.service().get(group);
+    ServiceStatus status =
+        cluster.record().spec().group(group).map(cluster.serving()::of).orElse(null);
     boolean stopped = cluster.record().group(group).phase() instanceof Phase.Stopped;
     return status != null && (status.isDown() || (stopped && status.outage() != Outage.INTENDED));
   }

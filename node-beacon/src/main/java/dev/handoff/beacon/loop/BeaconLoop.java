@@ -12,7 +12,6 @@ import dev.handoff.events.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,6 @@ public final class BeaconLoop {
   private final BeatScheduler scheduler;
   private final ShutdownSequence shutdown = new ShutdownSequence();
   private final ProbeSet probes = new ProbeSet();
-  private Map<String, FailureRecord> remembered;
 
   /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
   private long unsureSince = Nanos.NEVER;
@@ -70,7 +68,7 @@ public final class BeaconLoop {
   public BeaconLoop(Identity self, Map<String, FailureRecord> remembered, long nowNanos) {
     this.self = self;
     this.began = nowNanos;
-    this.remembered = Map.copyOf(remembered);
+
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
     isolation = new IsolationGuard(nowNanos);
@@ -99,7 +97,9 @@ public final class BeaconLoop {
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
     Pause pause = pauseDetector.wake(nowNanos);
-    registry.everyMachine(machine -> machine.onPause(pause));
+    if (pause.surely() > 0) {
+      registry.everyMachine(machine -> machine.onPause(pause));
+    }
     boolean paused = pauseDetector.isLongPause(pause);
     if (paused) {
       resume(pause, nowNanos);
@@ -275,7 +275,7 @@ public final class BeaconLoop {
     peers.skipQuiet(link);
     peers.advance(now, out);
     plans.advance(now, out);
-    remember();
+    registry.rememberFailures(out);
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }
@@ -342,21 +342,6 @@ public final class BeaconLoop {
     }
     Order order = orders.of(group);
     return order != null && order.role() == Role.ACTIVE ? TargetState.UP : TargetState.DOWN;
-  }
-
-  private void remember() {
-    Map<String, FailureRecord> records = registry.records();
-    if (!records.equals(remembered)) {
-      new TreeMap<>(records).forEach(this::logIfNew);
-      remembered = records;
-      out.add(new Action.Remember(records));
-    }
-  }
-
-  private void logIfNew(String service, FailureRecord record) {
-    if (!record.equals(remembered.get(service))) {
-      out.log("%s failed: %s".formatted(service, record.last()));
-    }
   }
 
   private void beat(long now) {

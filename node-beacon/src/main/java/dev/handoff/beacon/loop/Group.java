@@ -4,7 +4,6 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Starts a group's services in order and stops them in reverse. It stores no list of steps. On
@@ -95,7 +94,7 @@ final class Group {
     if (anyExclusiveStuck()) {
       return Progress.STOP_FAILED;
     }
-    if (hasGivenUp() || requested().anyMatch(m -> m.faults().hold() == OnFail.STOP)) {
+    if (hasGivenUp() || isStoppedByFailure()) {
       boolean atRest =
           members.stream()
               .filter(m -> !m.isEverywhere())
@@ -164,9 +163,14 @@ final class Group {
         : drive() == TargetState.UP && !hasGivenUp() && !isStoppedAlone(member);
   }
 
-  /** Returns the services to run here when the target is up. */
-  private Stream<ServiceMachine> requested() {
-    return members.stream().filter(member -> !isStoppedAlone(member));
+  /** Returns whether {@code on-fail: stop} has stopped a service that should run here. */
+  private boolean isStoppedByFailure() {
+    for (ServiceMachine member : members) {
+      if (member.faults().hold() == OnFail.STOP && !isStoppedAlone(member)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isStoppedAlone(ServiceMachine member) {

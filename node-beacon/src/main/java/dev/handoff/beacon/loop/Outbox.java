@@ -23,7 +23,10 @@ final class Outbox {
   }
 
   List<Action> take() {
-    List<Action> taken = List.copyOf(actions);
+    if (actions.isEmpty()) {
+      return List.of();
+    }
+    List<Action> taken = actions;
     actions = new ArrayList<>();
     return taken;
   }

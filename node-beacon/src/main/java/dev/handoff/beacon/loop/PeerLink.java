@@ -8,6 +8,7 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.text.Kebab;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerLink {
 
   private final Map<String, LinkSession> sessions = new LinkedHashMap<>();
+  private List<LinkPeer> followed = List.of();
   private @Nullable LinkSpec spec;
   private long beatTimeout = Nanos.of(BeatSpec.DEFAULT.timeout());
   private Action.ConfigureLink configured = new Action.ConfigureLink(0, Map.of());
@@ -43,9 +45,10 @@ final class PeerLink {
   void follow(@Nullable Orders orders, PeerWatch watch, long now, Outbox out) {
 
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
-    if (peers.isEmpty() && sessions.isEmpty()) {
+    if (peers.equals(followed)) {
       return;
     }
+    followed = peers;
     sessions.keySet().retainAll(peers.stream().map(LinkPeer::node).toList());
     for (LinkPeer peer : peers) {
       sessions
@@ -184,7 +187,12 @@ final class PeerLink {
 
   /** Whether there are peers, and each keeps renewing its promise. */
   boolean isHealthy() {
-    return !sessions.isEmpty() && sessions.values().stream().allMatch(LinkSession::isPromising);
+    for (LinkSession session : sessions.values()) {
+      if (!session.isPromising()) {
+        return false;
+      }
+    }
+    return !sessions.isEmpty();
   }
 
   /** Whether a peer writes rarely on purpose. */
@@ -194,9 +202,14 @@ final class PeerLink {
   }
 
   @Nullable LinkReport report() {
-    return endpoint == null && sessions.isEmpty()
-        ? null
-        : new LinkReport(endpoint, sessions.values().stream().map(LinkSession::report).toList());
+    if (endpoint == null && sessions.isEmpty()) {
+      return null;
+    }
+    List<LinkReport.Peer> peers = new ArrayList<>(sessions.size());
+    for (LinkSession session : sessions.values()) {
+      peers.add(session.report());
+    }
+    return new LinkReport(endpoint, peers);
   }
 
   long nextWake() {

@@ -178,6 +178,11 @@ final class PeerWatch {
   }
 
   private static @Nullable PeerBeat beatOf(Plan.Peer peer, List<PeerBeat> beats) {
-    return beats.stream().filter(beat -> beat.key().equals(peer.key())).findFirst().orElse(null);
+    for (PeerBeat beat : beats) {
+      if (beat.key().equals(peer.key())) {
+        return beat;
+      }
+    }
+    return null;
   }
 }

@@ -34,6 +34,9 @@ final class ServiceRegistry {
   /** Services of earlier plans that are not down yet. */
   private List<Group> retired = List.of();
 
+  /** The services of the plan, then the retired ones. */
+  private final List<ServiceMachine> all = new ArrayList<>();
+
   /** All failures of this boot, including those of services that left the plan. */
   private final Map<String, FailureRecord> records;
 
@@ -48,12 +51,20 @@ final class ServiceRegistry {
     List<Group> former = Stream.concat(groups.stream(), retired.stream()).toList();
     machines = new LinkedHashMap<>();
     groups = plan.groups().stream().map(spec -> group(spec, spare, now, out)).toList();
-    everyMachine(machine -> machine.follow(plan));
-    retired =
+    Stream.concat(machines.values().stream(), spare.values().stream())
+        .forEach(machine -> machine.follow(plan));
+    retire(
         former.stream()
             .map(group -> remainder(group, spare))
             .filter(group -> !group.members().isEmpty())
-            .toList();
+            .toList());
+  }
+
+  private void retire(List<Group> remaining) {
+    retired = remaining;
+    all.clear();
+    all.addAll(machines.values());
+    retired.forEach(group -> all.addAll(group.members()));
   }
 
   /** Takes all steps that are possible now. */
@@ -65,14 +76,17 @@ final class ServiceRegistry {
     for (Group group : retired) {
       group.advance(RETIRING, now, out);
     }
-    retired = retired.stream().filter(group -> !allDown(group)).toList();
+    if (!retired.isEmpty()) {
+      retire(retired.stream().filter(group -> !allDown(group)).toList());
+    }
     // New inspections and monitors are due immediately.
     everyMachine(machine -> machine.advance(now, out));
   }
 
   void everyMachine(Consumer<ServiceMachine> action) {
-    machines.values().forEach(action);
-    retired.forEach(group -> group.members().forEach(action));
+    for (ServiceMachine machine : all) {
+      action.accept(machine);
+    }
   }
 
   void forgive(AcceptedOrders orders) {
@@ -98,16 +112,27 @@ final class ServiceRegistry {
     return machines.values().stream().allMatch(machine -> machine.phase().isLearned());
   }
 
-  /** Returns the records of all services that have failed. */
-  Map<String, FailureRecord> records() {
-    everyMachine(machine -> records.put(name(machine), machine.faults().record()));
-    records.values().removeIf(FailureRecord.NONE::equals);
-    return Map.copyOf(records);
+  /** Logs new failures, and writes them to disk. */
+  void rememberFailures(Outbox out) {
+    boolean changed = false;
+    for (ServiceMachine machine : all) {
+      FailureRecord record = machine.faults().record();
+      if (!record.equals(records.getOrDefault(name(machine), FailureRecord.NONE))) {
+        records.put(name(machine), record);
+        out.log("%s failed: %s".formatted(name(machine), record.last()));
+        changed = true;
+      }
+    }
+    if (changed) {
+      out.add(new Action.Remember(Map.copyOf(records)));
+    }
   }
 
   List<ResourceReport> resourceReports() {
     List<ResourceReport> reports = new ArrayList<>(machines.size());
-    machines.values().forEach(machine -> reports.add(machine.report()));
+    for (ServiceMachine machine : machines.values()) {
+      reports.add(machine.report());
+    }
     return reports;
   }
 
@@ -123,14 +148,18 @@ final class ServiceRegistry {
 
   List<GroupReport> groupReports(AcceptedOrders orders) {
     List<GroupReport> reports = new ArrayList<>(groups.size());
-    groups.forEach(group -> reports.add(report(group, orders.of(group.spec().name()))));
+    for (Group group : groups) {
+      reports.add(report(group, orders.of(group.spec().name())));
+    }
     return reports;
   }
 
   long nextWake(long now) {
-    long[] wake = {Nanos.NEVER};
-    everyMachine(machine -> wake[0] = Math.min(wake[0], machine.nextWake(now)));
-    return wake[0];
+    long wake = Nanos.NEVER;
+    for (ServiceMachine machine : all) {
+      wake = Math.min(wake, machine.nextWake(now));
+    }
+    return wake;
   }
 
   private static GroupReport report(Group group, @Nullable Order order) {

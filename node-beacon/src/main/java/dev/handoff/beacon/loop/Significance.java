@@ -97,6 +97,9 @@ record Significance(
 
   /** Returns whether something has failed or become unreachable, so orders are likely. */
   boolean hasNewFailureAfter(Significance reported) {
+    if (equals(reported)) {
+      return false;
+    }
     return failures.entrySet().stream()
             .anyMatch(e -> e.getValue() > reported.failures.getOrDefault(e.getKey(), 0L))
         || hasMore(failedGroups(settled), reported.settled)

@@ -145,15 +145,18 @@ public final class Liveness {
    */
   private static Optional<Duration> peerReport(Evidence evidence, Beat accused) {
     Duration timeout = evidence.record().spec().beat().timeout();
-    return evidence.readings().keySet().stream()
-        .filter(peer -> !peer.equals(accused.node()))
-        .map(evidence::beat)
-        .filter(beat -> beat != null)
-        .flatMap(beat -> beat.missed().stream())
-        .filter(missed -> isAbout(missed, accused))
-        .map(MissedBeat::silentFor)
-        .filter(silent -> silent.compareTo(timeout) >= 0)
-        .max(Duration::compareTo);
+    Duration longest = Duration.ZERO;
+    for (Map.Entry<String, NodeReading> peer : evidence.readings().entrySet()) {
+      if (!peer.getKey().equals(accused.node())
+          && peer.getValue() instanceof NodeReading.Heard(Beat beat, _)) {
+        for (MissedBeat missed : beat.missed()) {
+          if (isAbout(missed, accused) && missed.silentFor().compareTo(longest) > 0) {
+            longest = missed.silentFor();
+          }
+        }
+      }
+    }
+    return longest.compareTo(timeout) >= 0 ? Optional.of(longest) : Optional.empty();
   }
 
   private static boolean isAbout(MissedBeat missed, Beat accused) {

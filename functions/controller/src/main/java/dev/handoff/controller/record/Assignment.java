@@ -3,8 +3,9 @@ package dev.handoff.controller.record;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.SortedCopy;
 import java.time.Instant;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,11 +46,14 @@ public record Assignment(
     moves = List.copyOf(moves);
     inactive = List.copyOf(inactive);
     awaitingProbes = List.copyOf(awaitingProbes);
-    Map<String, Holder> all = new TreeMap<>(holders);
     if (owner != null && phase.ordersStart()) {
-      all.merge(owner, new Holder(epoch, ownerBoot, !inactive.isEmpty()), Holder::merge);
+      Holder ordered = new Holder(epoch, ownerBoot, !inactive.isEmpty());
+      if (!ordered.equals(holders.get(owner))) {
+        holders = new TreeMap<>(holders);
+        holders.merge(owner, ordered, Holder::merge);
+      }
     }
-    holders = Collections.unmodifiableMap(all);
+    holders = SortedCopy.of(holders);
   }
 
   /** Creates the assignment of a whole group that no node but the owner holds. */
@@ -82,19 +86,26 @@ public record Assignment(
 
   /** Whether nodes have orders that this record does not know. The next handover ends that. */
   public boolean isRestored() {
-    return holders.values().stream().anyMatch(h -> h.boot() == null && h.epoch() >= epoch);
+    for (Holder holder : holders.values()) {
+      if (holder.boot() == null && holder.epoch() >= epoch) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the holders except the owner, sorted by name. */
   public List<String> otherHolders() {
-    return holders.keySet().stream().filter(node -> !node.equals(owner)).toList();
+    List<String> others = new ArrayList<>(holders.keySet());
+    others.remove(owner);
+    return others;
   }
 
   /** Returns the addresses that are to point to the owner: the active and managed ones. */
   public List<Address> addresses(GroupSpec group) {
-    return group.addresses().stream()
-        .filter(a -> !inactive.contains(a.name()) && group.options(a.name()).managed())
-        .toList();
+    List<Address> addresses = new ArrayList<>(group.addresses());
+    addresses.removeIf(a -> inactive.contains(a.name()) || !group.options(a.name()).managed());
+    return addresses;
   }
 
   public Assignment in(Phase next) {

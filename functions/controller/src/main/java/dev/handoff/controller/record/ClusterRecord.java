@@ -172,11 +172,19 @@ public record ClusterRecord(
 
   /** Returns the open incident with this key; see {@link Incidents}. */
   public Optional<Incident> incident(String about) {
-    return incidents.stream().filter(i -> i.isOpen() && i.about().equals(about)).findFirst();
+    for (Incident i : incidents) {
+      if (i.isOpen() && i.about().equals(about)) {
+        return Optional.of(i);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a copy without the entries that have reached the journal and the notifier. */
   public ClusterRecord delivered(Set<String> ids) {
+    if (ids.isEmpty()) {
+      return this;
+    }
     List<JournalEntry> left = outbox.stream().filter(entry -> !ids.contains(entry.id())).toList();
     return copyWith(draft -> draft.outbox = left);
   }

@@ -67,7 +67,9 @@ public record NodeRecord(
   }
 
   private List<String> endedBy(@Nullable LastBeat newest) {
-    if (newest == null || newest.isMalformed()) {
+    if (newest == null
+        || newest.isMalformed()
+        || (lastBeat != null && lastBeat.boot().equals(newest.boot()))) {
       return endedBoots;
     }
     Stream<String> last =

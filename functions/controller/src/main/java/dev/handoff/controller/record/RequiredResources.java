@@ -34,9 +34,13 @@ public final class RequiredResources {
 
   /** As in Pacemaker, a stopped resource also stops those after it. */
   private static List<Resource> started(GroupSpec group) {
-    return group.resources().stream()
-        .takeWhile(r -> group.options(r.name()).targetRole() == GroupSpec.TargetRole.STARTED)
-        .toList();
+    List<Resource> all = group.resources();
+    for (int i = 0; i < all.size(); i++) {
+      if (group.options(all.get(i).name()).targetRole() != GroupSpec.TargetRole.STARTED) {
+        return all.stream().limit(i).toList();
+      }
+    }
+    return all;
   }
 
   private static boolean hasService(List<Resource> resources) {

@@ -137,9 +137,12 @@ public final class Functions implements Machine.Controller {
     };
   }
 
-  /** Runs an operator's command. Like any event, it passes through JSON. */
+  /** Runs an operator's command. Like any event, it must survive JSON. */
   public void operate(String cluster, OperatorCommand command, Consumer<Operator.Reply> answer) {
     String text = Json.write(command, OperatorCommand.class);
+    if (!parsed(text).equals(command)) {
+      throw new IllegalStateException("a command changes in a JSON round trip: " + text);
+    }
     cloud
         .history()
         .emit(
@@ -151,7 +154,7 @@ public final class Functions implements Machine.Controller {
         cluster,
         Trigger.OPERATOR,
         ports -> {
-          Operator.Reply reply = new Operator(ports).run(cluster, parsed(text), "somebody");
+          Operator.Reply reply = new Operator(ports).run(cluster, command, "somebody");
           answer.accept(reply);
           return "";
         },

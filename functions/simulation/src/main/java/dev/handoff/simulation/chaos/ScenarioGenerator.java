@@ -142,7 +142,7 @@ public final class ScenarioGenerator {
   /** Some nodes may stay lost permanently, but never a whole cluster, nor in many clusters. */
   private Set<String> lost(List<ClusterSpec> specs) {
     Set<String> lost = new TreeSet<>();
-    for (ClusterSpec spec : specs.subList(0, Math.min(LOSING_CLUSTERS, specs.size()))) {
+    for (ClusterSpec spec : specs.stream().limit(LOSING_CLUSTERS).toList()) {
       List<NodeSpec> nodes = spec.nodes();
       if (nodes.size() > 1 && random.chance(0.4)) {
         int spared = random.below(nodes.size());

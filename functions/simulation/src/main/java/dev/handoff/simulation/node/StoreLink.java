@@ -27,6 +27,7 @@ final class StoreLink {
   private final Cloud cloud;
   private final EventQueue queue;
   private final Uplink uplink;
+  private final Mailbox mailbox;
   private final Machine.Controller controller;
   private final SeededRandom random;
   private final Map<String, PeerBeat> seen = new HashMap<>();
@@ -41,6 +42,7 @@ final class StoreLink {
     this.cloud = cloud;
     this.queue = cloud.queue();
     this.uplink = machine.uplink();
+    this.mailbox = cloud.mailbox(machine.key());
     this.controller = controller;
     this.random = random;
   }
@@ -69,7 +71,7 @@ final class StoreLink {
             }
             return;
           }
-          Mailbox mailbox = cloud.mailbox(machine.key());
+
           mailbox.put(beat);
           machine.truth().arrived(beat.boot(), sequence, beat.leaving(), queue.now());
           acceptedAt = queue.now();
@@ -82,7 +84,7 @@ final class StoreLink {
 
   private void acknowledge(long generation, long sequence) {
     if (uplink.returns()) {
-      Orders orders = cloud.mailbox(machine.key()).orders();
+      Orders orders = mailbox.orders();
       if (orders != null) {
         machine.truth().hasOrders();
         orderedBeacon = generation;
@@ -166,16 +168,14 @@ final class StoreLink {
 
   void pollOrders(Action.PollOrders action) {
     if (uplink.returns()) {
-      answer(
-          machine.beacon(),
-          new Event.OrdersPolled(action.task(), cloud.mailbox(machine.key()).orders()));
+      answer(machine.beacon(), new Event.OrdersPolled(action.task(), mailbox.orders()));
     } else if (uplink.noticesLoss()) {
       answer(machine.beacon(), new Event.OrdersPolled(action.task(), null));
     }
   }
 
   void fetchPlan() {
-    Plan plan = cloud.mailbox(machine.key()).plan();
+    Plan plan = mailbox.plan();
     if (!uplink.returns() || plan == null) {
       answer(machine.beacon(), new Event.PlanUnavailable("simulated: no plan"));
     } else {

@@ -63,7 +63,7 @@ public final class Cloud {
     this.faults = faults;
     this.history = history;
     this.power = power;
-    this.records = new RecordStore(history, queue, swapsBlindly);
+    this.records = new RecordStore(history, swapsBlindly);
     this.addresses = new AddressBook(history, queue);
   }
 

@@ -112,23 +112,23 @@ public final class Invocation {
   /** A suspension point: the request is in transit. */
   void enter(String call, long min, long max) {
     calls++;
-    maybeKillOrPause("before " + call);
+    maybeKillOrPause("before ", call);
     sleep(random.between(min, max) / 2);
   }
 
   /** A suspension point: the reply is in transit. */
   void leave(String call, long min, long max) {
     sleep(random.between(min, max) / 2);
-    maybeKillOrPause("after " + call);
+    maybeKillOrPause("after ", call);
   }
 
   int calls() {
     return calls;
   }
 
-  private void maybeKillOrPause(String where) {
+  private void maybeKillOrPause(String when, String call) {
     if (strikes(FaultKind.FUNCTION_KILLED)) {
-      throw new Killed(where);
+      throw new Killed(when + call);
     }
     if (strikes(FaultKind.FUNCTION_FROZEN)) {
       sleep(random.between(Duration.ofMillis(100), Duration.ofMinutes(3)).toNanos());

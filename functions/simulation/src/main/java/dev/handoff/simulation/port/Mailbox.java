@@ -8,23 +8,15 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.events.spec.ClusterSpec;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the table of nodes stores under one key: the newest beat, the orders and the plan. A beat
- * passes through JSON when the controller reads it. One that is overwritten unread is never
- * serialised, which makes no observable difference.
- */
+/** What the table of nodes stores under one key: the newest beat, the orders and the plan. */
 public final class Mailbox {
 
-  /** One in so many routine beats passes through JSON. */
-  private static final int JSON_SAMPLE_RATE = 16;
+  private final JsonSampler json = new JsonSampler();
 
   private @Nullable Beat beat;
-  private @Nullable Beat parsed;
-  private @Nullable Beat writtenOut;
-  private long routines;
+
   private @Nullable String garbage;
   private long garbled;
   private @Nullable Orders orders;
@@ -33,7 +25,7 @@ public final class Mailbox {
   /** Stores a beat without validation, like the real store. */
   public void put(Beat next) {
     beat = next;
-    parsed = null;
+
     garbage = null;
   }
 
@@ -67,30 +59,10 @@ public final class Mailbox {
     if (beat == null) {
       return new NodeReading.NotHeard();
     }
-    if (parsed == null) {
-      parsed = isRoutine(beat) ? beat : parsed(beat, Beat.class);
-      writtenOut = parsed;
-    }
-    return parsed.cluster().equals(spec.cluster()) && parsed.node().equals(node)
-        ? new NodeReading.Heard(parsed, orders)
-        : new NodeReading.Malformed(
-            Json.write(parsed), "its beat names node " + parsed.node(), orders);
-  }
-
-  /** Whether the beat reports nothing new since the last one that the controller read. */
-  private boolean isRoutine(Beat next) {
-    Beat last = writtenOut;
-    return last != null
-        && ++routines % JSON_SAMPLE_RATE != 0
-        && next.boot().equals(last.boot())
-        && next.urgent() == last.urgent()
-        && next.leaving() == last.leaving()
-        && next.planVersion().equals(last.planVersion())
-        && next.groups().equals(last.groups())
-        && next.resources().equals(last.resources())
-        && next.attributes().equals(last.attributes())
-        && next.missed().equals(last.missed())
-        && Objects.equals(next.link(), last.link());
+    json.sample(beat);
+    return beat.cluster().equals(spec.cluster()) && beat.node().equals(node)
+        ? new NodeReading.Heard(beat, orders)
+        : new NodeReading.Malformed(Json.write(beat), "its beat names node " + beat.node(), orders);
   }
 
   private static NodeReading garbled(String text, @Nullable Orders orders) {
@@ -106,32 +78,21 @@ public final class Mailbox {
     if (orders != null && orders.revision() >= next.revision()) {
       return false;
     }
-    orders = parsed(next, Orders.class);
+    orders = next;
+    json.sample(next);
     return true;
   }
 
   void plan(Plan next) {
-    plan = parsed(next, Plan.class);
+    plan = next;
+    json.sample(next);
   }
 
   void forget() {
     beat = null;
-    parsed = null;
+
     garbage = null;
     orders = null;
     plan = null;
-  }
-
-  private static <T> T parsed(T value, Class<T> type) {
-    try {
-      T read = Json.read(Json.write(value), type);
-      if (!read.equals(value)) {
-        throw new IllegalStateException(
-            type + " changes in a JSON round trip: " + Json.write(value));
-      }
-      return read;
-    } catch (MalformedEvent e) {
-      throw new IllegalStateException("what was written cannot be read: " + Json.write(value), e);
-    }
   }
 }

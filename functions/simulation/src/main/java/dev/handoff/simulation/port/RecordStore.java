@@ -1,18 +1,15 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
 import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.world.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The table of cluster records. A record passes through JSON when it is written. */
+/** The table of cluster records. */
 public final class RecordStore {
 
   /** A record and its version, as the table holds them. */
@@ -21,24 +18,21 @@ public final class RecordStore {
   /** Backups are kept of so many versions. */
   private static final int BACKUPS = 200;
 
-  /** One in so many records that differ only in their last beats passes through JSON. */
-  private static final int JSON_SAMPLE_RATE = 64;
-
   private final Map<String, Row> rows = new TreeMap<>();
   private final Map<String, List<Row>> backups = new TreeMap<>();
   private final History history;
-  private final EventQueue queue;
+
   private final boolean swapsBlindly;
-  private long routines;
+  private final JsonSampler json = new JsonSampler();
 
   /**
    * Creates an empty table.
    *
    * @param swapsBlindly a planted bug: versions are not compared
    */
-  public RecordStore(History history, EventQueue queue, boolean swapsBlindly) {
+  public RecordStore(History history, boolean swapsBlindly) {
     this.history = history;
-    this.queue = queue;
+
     this.swapsBlindly = swapsBlindly;
   }
 
@@ -57,7 +51,8 @@ public final class RecordStore {
     if (!matches && !(swapsBlindly && before != null)) {
       return false;
     }
-    checkJson(next, before == null ? null : before.record);
+    json.sample(next);
+    next.outbox().forEach(entry -> json.sample(entry, entry.happening().getClass()));
     Row row = new Row(version, next);
     rows.put(cluster, row);
     backUp(cluster, row);
@@ -94,34 +89,11 @@ public final class RecordStore {
     history.emit(new Fact.Committed(cluster, old.version, before.record, old.record, 0));
   }
 
-  /** Checks that a record survives its JSON. Parts that repeat are checked only now and then. */
-  private void checkJson(ClusterRecord next, @Nullable ClusterRecord before) {
-    boolean routine = before != null && next.equalsIgnoringBeats(before);
-    if (routine && ++routines % JSON_SAMPLE_RATE != 0) {
-      return;
-    }
-    boolean sameSpec = before != null && before.spec().equals(next.spec());
-    ClusterRecord written = sameSpec ? next.withSpec(next.spec().with(List.of(), List.of())) : next;
-    String text = Json.write(written);
-    queue.note(text.hashCode());
-    if (!parsed(text).equals(written)) {
-      throw new IllegalStateException("a record changes in a JSON round trip: " + text);
-    }
-  }
-
   private void backUp(String cluster, Row row) {
     List<Row> kept = backups.computeIfAbsent(cluster, c -> new ArrayList<>());
     kept.add(row);
     if (kept.size() > BACKUPS) {
       kept.subList(0, BACKUPS / 2).clear();
-    }
-  }
-
-  private static ClusterRecord parsed(String text) {
-    try {
-      return Json.read(text, ClusterRecord.class);
-    } catch (MalformedEvent e) {
-      throw new IllegalStateException("a record that was written cannot be read: " + text, e);
     }
   }
 }

@@ -72,7 +72,7 @@ public sealed interface Fact {
     /** Entries of history that were committed with it. */
     public List<JournalEntry> entries() {
       List<JournalEntry> fresh = new ArrayList<>();
-      if (after != null) {
+      if (after != null && !after.outbox().isEmpty()) {
         long from = before == null ? 0 : before.nextEntry();
         after.outbox().stream().filter(e -> e.number() >= from).forEach(fresh::add);
       }

@@ -73,8 +73,9 @@ public final class History {
   }
 
   private void show(Fact fact, String cluster) {
+    GroundTruth truth = truth(cluster);
     for (Invariant invariant : checkers.getOrDefault(cluster, List.of())) {
-      invariant.observe(fact, truth(cluster), verdicts(invariant.name(), cluster));
+      invariant.observe(fact, truth, verdicts(invariant.name(), cluster));
     }
   }
 
