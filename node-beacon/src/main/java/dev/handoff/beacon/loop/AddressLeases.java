@@ -52,7 +52,7 @@ final class AddressLeases {
         }
       }
     }
-    addresses = List.copyOf(found);
+    addresses = found;
     length = isolation.lease(timeout).map(Nanos::of).orElse(Nanos.NEVER);
     long shortest = Nanos.of(isolation.after().plus(Isolation.KERNEL_SECOND));
     // Renew rarely, but leave time to restart a dead beacon.

@@ -1,15 +1,14 @@
 package dev.handoff.beacon.loop;
 
-import dev.handoff.events.Beat;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkMessage;
-import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +43,7 @@ public final class BeaconLoop {
   private final BeatScheduler scheduler;
   private final ShutdownSequence shutdown = new ShutdownSequence();
   private final ProbeSet probes = new ProbeSet();
+  private final StatusTracker status;
 
   /** When the beacon resumed from a pause; NEVER once its state is confirmed. */
   private long unsureSince = Nanos.NEVER;
@@ -52,10 +52,6 @@ public final class BeaconLoop {
 
   /** When the next work is due. The pause detector may wake the loop earlier. */
   private long due;
-
-  private Status status = new Status("", List.of(), List.of(), Map.of(), List.of(), null);
-  private Status published = status;
-  private Significance significance = Significance.NOTHING;
 
   /** Whether the status has a change that the controller may need to act on. */
   private boolean hasUrgentChange;
@@ -71,6 +67,7 @@ public final class BeaconLoop {
 
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
+    status = new StatusTracker(plans, registry, probes);
     isolation = new IsolationGuard(nowNanos);
     pauseDetector = new PauseDetector(nowNanos);
     scheduler = new BeatScheduler(nowNanos);
@@ -85,7 +82,7 @@ public final class BeaconLoop {
    * @return the actions to run, in order
    */
   public List<Action> handle(Event event, long nowNanos) {
-    return handle(List.of(event), nowNanos);
+    return handle(Collections.singletonList(event), nowNanos);
   }
 
   /**
@@ -97,9 +94,7 @@ public final class BeaconLoop {
    */
   public List<Action> handle(List<Event> events, long nowNanos) {
     Pause pause = pauseDetector.wake(nowNanos);
-    if (pause.surely() > 0) {
-      registry.everyMachine(machine -> machine.onPause(pause));
-    }
+    registry.onPause(pause);
     boolean paused = pauseDetector.isLongPause(pause);
     if (paused) {
       resume(pause, nowNanos);
@@ -279,7 +274,8 @@ public final class BeaconLoop {
     if (shutdown.isUnderWay() && registry.isQuiet()) {
       shutdown.quiet();
     }
-    refreshStatus();
+    status.refresh(orders, peers.missed(), link.report());
+    hasUrgentChange = scheduler.isUrgent(status.significance());
     LinkMessage.Mode mode = mode(now);
     link.mode(mode);
     scheduler.quiet(mode == LinkMessage.Mode.QUIET);
@@ -288,16 +284,16 @@ public final class BeaconLoop {
   }
 
   private LinkMessage.Mode mode(long now) {
-    if (status.link() == null || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
+    if (!status.usesLink() || shutdown.isUnderWay() || isolation.isRecovering(orders)) {
       return LinkMessage.Mode.NORMAL;
     }
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(now)
-              || significance.needsPlacementAfter(scheduler.reported())
+              || status.significance().needsPlacementAfter(scheduler.reported())
           ? LinkMessage.Mode.NORMAL
           : LinkMessage.Mode.FAILSAFE;
     }
-    return link.isHealthy() && status.equals(published)
+    return link.isHealthy() && status.isPublished()
         ? LinkMessage.Mode.QUIET
         : LinkMessage.Mode.NORMAL;
   }
@@ -371,43 +367,13 @@ public final class BeaconLoop {
   }
 
   private long publish(boolean urgent, boolean leaving, long now) {
-    long sequence = scheduler.send(significance, now);
-    published = status;
+    long sequence = scheduler.send(status.significance(), now);
     link.beatSent(sequence);
     Duration uptime = Duration.ofNanos(now);
-    out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, urgent, leaving, status)));
+    out.add(
+        new Action.Publish(
+            new BeatDraft(self, sequence, uptime, urgent, leaving, status.publish())));
     return sequence;
-  }
-
-  /** Refreshes the status to report. */
-  private void refreshStatus() {
-    Status seen =
-        new Status(
-            plans.version(),
-            registry.groupReports(orders),
-            registry.resourceReports(),
-            attributes(),
-            peers.missed(),
-            link.report());
-    if (!seen.equals(status)) {
-      status = seen;
-      Plan plan = plans.held();
-      BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
-      significance = Significance.of(status, registry.serving(), beat.timeout());
-    }
-    hasUrgentChange = scheduler.isUrgent(significance);
-  }
-
-  private Map<String, String> attributes() {
-    Map<String, String> attributes = probes.attributes();
-    if (probes.lacksAFirstResult()) {
-      attributes.put(Beat.MEASURING, "true");
-    }
-    String refusal = plans.refusal();
-    if (refusal != null) {
-      attributes.put(Beat.REFUSED_PLAN, refusal);
-    }
-    return attributes;
   }
 
   /** Returns the earliest time for the first beat. */

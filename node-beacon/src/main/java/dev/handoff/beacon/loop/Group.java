@@ -3,6 +3,7 @@ package dev.handoff.beacon.loop;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,13 +23,15 @@ import java.util.List;
 final class Group {
 
   private final GroupSpec spec;
+  private final boolean managed;
   private final List<ServiceMachine> members;
 
   private Desired desired = new Desired(TargetState.LEFT_ALONE, false, false, List.of());
 
   Group(GroupSpec spec, List<ServiceMachine> members) {
     this.spec = spec;
-    this.members = List.copyOf(members);
+    this.managed = spec.isManaged();
+    this.members = new ArrayList<>(members);
   }
 
   GroupSpec spec() {
@@ -51,7 +54,7 @@ final class Group {
   /** Takes all steps that are possible now. */
   void advance(Desired to, long now, Outbox out) {
     desired = to;
-    if (!spec.isManaged()) {
+    if (!managed) {
       return;
     }
     for (int i = members.size() - 1; i >= 0; i--) {
@@ -69,7 +72,7 @@ final class Group {
 
   /** Returns the node's progress on this group's order. */
   Progress progress() {
-    if (!spec.isManaged() && !exclusiveAllDown()) {
+    if (!managed && !exclusiveAllDown()) {
       return Progress.UNMANAGED;
     }
     return switch (drive()) {

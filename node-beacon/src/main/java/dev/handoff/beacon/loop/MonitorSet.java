@@ -24,15 +24,13 @@ final class MonitorSet {
   /** Result of one run. */
   record Verdict(Monitor monitor, TaskResult outcome) {}
 
-  private List<Round> rounds = List.of();
+  private final List<Round> rounds = new ArrayList<>();
   private boolean proving;
 
   /** Polls a newly started service at a short interval, after any start delay. */
   void beginProving(List<Monitor> monitors, long now) {
-    rounds =
-        monitors.stream()
-            .map(monitor -> new Round(monitor, Nanos.after(now, monitor.delay())))
-            .toList();
+    rounds.clear();
+    monitors.forEach(monitor -> rounds.add(new Round(monitor, Nanos.after(now, monitor.delay()))));
     proving = true;
   }
 
@@ -55,7 +53,7 @@ final class MonitorSet {
   /** Stops watching. */
   void end(Outbox out) {
     rounds.forEach(round -> round.abandon(out));
-    rounds = List.of();
+    rounds.clear();
   }
 
   /** Abandons and repeats the checks after the beacon was paused. */

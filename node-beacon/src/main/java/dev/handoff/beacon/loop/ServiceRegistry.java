@@ -29,7 +29,7 @@ final class ServiceRegistry {
       new Group.Desired(TargetState.DOWN, true, false, List.of());
 
   private SequencedMap<String, ServiceMachine> machines = new LinkedHashMap<>();
-  private List<Group> groups = List.of();
+  private final List<Group> groups = new ArrayList<>();
 
   /** Services of earlier plans that are not down yet. */
   private List<Group> retired = List.of();
@@ -50,7 +50,8 @@ final class ServiceRegistry {
     retired.forEach(group -> group.members().forEach(m -> spare.put(m.spec().name(), m)));
     List<Group> former = Stream.concat(groups.stream(), retired.stream()).toList();
     machines = new LinkedHashMap<>();
-    groups = plan.groups().stream().map(spec -> group(spec, spare, now, out)).toList();
+    groups.clear();
+    plan.groups().forEach(spec -> groups.add(group(spec, spare, now, out)));
     Stream.concat(machines.values().stream(), spare.values().stream())
         .forEach(machine -> machine.follow(plan));
     retire(
@@ -69,7 +70,7 @@ final class ServiceRegistry {
 
   /** Takes all steps that are possible now. */
   void advance(Function<String, Group.Desired> desired, long now, Outbox out) {
-    everyMachine(machine -> machine.advance(now, out));
+    advanceMachines(now, out);
     for (Group group : groups) {
       group.advance(desired.apply(group.spec().name()), now, out);
     }
@@ -80,7 +81,19 @@ final class ServiceRegistry {
       retire(retired.stream().filter(group -> !allDown(group)).toList());
     }
     // New inspections and monitors are due immediately.
-    everyMachine(machine -> machine.advance(now, out));
+    advanceMachines(now, out);
+  }
+
+  private void advanceMachines(long now, Outbox out) {
+    for (ServiceMachine machine : all) {
+      machine.advance(now, out);
+    }
+  }
+
+  void onPause(Pause pause) {
+    for (ServiceMachine machine : all) {
+      machine.onPause(pause);
+    }
   }
 
   void everyMachine(Consumer<ServiceMachine> action) {

@@ -1,0 +1,82 @@
+package dev.handoff.beacon.loop;
+
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.MissedBeat;
+import dev.handoff.events.Plan;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the status that the next beat reports, and tracks whether it has been published. */
+final class StatusTracker {
+
+  private final PlanKeeper plans;
+  private final ServiceRegistry registry;
+  private final ProbeSet probes;
+
+  private Status current = new Status("", List.of(), List.of(), Map.of(), List.of(), null);
+  private Status published = current;
+  private Significance significance = Significance.NOTHING;
+
+  StatusTracker(PlanKeeper plans, ServiceRegistry registry, ProbeSet probes) {
+    this.plans = plans;
+    this.registry = registry;
+    this.probes = probes;
+  }
+
+  void refresh(AcceptedOrders orders, List<MissedBeat> missed, @Nullable LinkReport link) {
+    List<GroupReport> groups = registry.groupReports(orders);
+    List<ResourceReport> resources = registry.resourceReports();
+    Map<String, String> attributes = attributes();
+    boolean same =
+        plans.version().equals(current.planVersion())
+            && groups.equals(current.groups())
+            && resources.equals(current.resources())
+            && attributes.equals(current.attributes())
+            && missed.equals(current.missed())
+            && Objects.equals(link, current.link());
+    if (!same) {
+      current = new Status(plans.version(), groups, resources, attributes, missed, link);
+      Plan plan = plans.held();
+      BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
+      significance = Significance.of(current, registry.serving(), beat.timeout());
+    }
+  }
+
+  /** Returns the part of the status that the controller may need to act on. */
+  Significance significance() {
+    return significance;
+  }
+
+  boolean usesLink() {
+    return current.link() != null;
+  }
+
+  /** Returns the status for a beat that is sent now. */
+  Status publish() {
+    published = current;
+    return current;
+  }
+
+  /** Whether nothing has changed since the last beat was sent. */
+  boolean isPublished() {
+    return current.equals(published);
+  }
+
+  private Map<String, String> attributes() {
+    Map<String, String> attributes = probes.attributes();
+    if (probes.lacksAFirstResult()) {
+      attributes.put(Beat.MEASURING, "true");
+    }
+    String refusal = plans.refusal();
+    if (refusal != null) {
+      attributes.put(Beat.REFUSED_PLAN, refusal);
+    }
+    return attributes;
+  }
+}
