@@ -60,6 +60,11 @@ public final class ChaosCommand extends BaseCommand {
   private boolean dense;
 
   @Option(
+      names = "--link-faults",
+      description = "Run only the simulations with faults of the peer link. That is about a third.")
+  private boolean linkFaults;
+
+  @Option(
       names = "--jobs",
       paramLabel = "J",
       description = "The number of parallel simulations. Default: one per processor.")
@@ -85,6 +90,9 @@ public final class ChaosCommand extends BaseCommand {
     if (calm && dense) {
       throw usageError("--calm and --dense exclude each other");
     }
+    if (linkFaults && selectedSeeds().findAny().isEmpty()) {
+      throw usageError("none of the selected seeds has link faults: raise --seeds");
+    }
     if (selectedSeeds().findAny().isEmpty()) {
       throw usageError(
           dense
@@ -109,7 +117,8 @@ public final class ChaosCommand extends BaseCommand {
   private LongStream selectedSeeds() {
     return LongStream.range(first, first + seeds)
         .filter(seed -> !calm || !ScenarioGenerator.isDense(seed))
-        .filter(seed -> !dense || ScenarioGenerator.isDense(seed));
+        .filter(seed -> !dense || ScenarioGenerator.isDense(seed))
+        .filter(seed -> !linkFaults || ScenarioGenerator.draw(seed, cloud).hasLinkFaults());
   }
 
   private boolean onResult(Result result, ProgressReporter progress) {
