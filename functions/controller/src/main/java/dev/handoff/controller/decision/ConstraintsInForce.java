@@ -113,6 +113,11 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
       return Optional.empty();
     }
     LivenessVerdict verdict = verdicts.get(node);
+    if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
+      String why = "it cannot reach the store, so it cannot read new orders";
+      return Optional.of(
+          new OnNode(why, group.name(), node, Score.MINUS_INFINITY, Origin.CANNOT_START, null));
+    }
     for (ResourceReport report :
         Optional.ofNullable(verdict)
             .flatMap(LivenessVerdict::heard)

@@ -1,6 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
@@ -72,18 +73,21 @@ final class LinkEvidence {
 
   /**
    * An owner without the store keeps its groups while all live peers hear it. That ends when it has
-   * new orders, because it cannot read them.
+   * new orders or still needs an order to start, because it cannot read them.
    */
   private Optional<String> failsafeWitness(String node, Beat beat) {
     NodeReading reading = evidence.readings().get(node);
     Orders orders = reading == null ? null : reading.orders();
+    List<Assignment> owned =
+        record.groups().values().stream().filter(group -> node.equals(group.owner())).toList();
     boolean settledOwner =
         record.node(node).presence() == NodeRecord.Presence.PRESENT
             && orders != null
             && orders.boot().equals(beat.boot())
             && orders.planVersion().equals(beat.planVersion())
             && orders.orders().stream().allMatch(order -> hasCarriedOut(beat, order))
-            && record.groups().values().stream().anyMatch(group -> node.equals(group.owner()));
+            && !owned.isEmpty()
+            && owned.stream().allMatch(group -> group.phase().ordersStart());
     boolean heardByAll = livePeers(node).allMatch(peer -> report(peer).state(node).isUp());
     return livePeers(node)
         .filter(peer -> settledOwner && heardByAll && report(peer).state(node) == State.FAILSAFE)

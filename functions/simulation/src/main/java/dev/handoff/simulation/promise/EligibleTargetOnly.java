@@ -1,8 +1,12 @@
 package dev.handoff.simulation.promise;
 
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor;
@@ -35,7 +39,9 @@ final class EligibleTargetOnly implements Invariant {
             ? Optional.empty()
             : unfit(record, asked.group(), asked.node(), asked.address());
     unfit.ifPresent(why -> violations.report(asked.line() + ", but " + why));
-    if (unfit.isEmpty() && truth.wasKnownToBeSilent(asked.node(), asked.view())) {
+    if (unfit.isEmpty()
+        && truth.wasKnownToBeSilent(asked.node(), asked.view())
+        && !servesInFailsafe(asked)) {
       violations.report(asked.line() + ", but that node was known to be unreachable");
     }
   }
@@ -93,5 +99,22 @@ final class EligibleTargetOnly implements Invariant {
       }
     }
     return Optional.empty();
+  }
+
+  /** An address may return to a node that runs its group, and that a peer hears in failsafe. */
+  private static boolean servesInFailsafe(Fact.MoveRequested asked) {
+    boolean serves = false;
+    boolean heard = false;
+    for (NodeReading reading : asked.view().readings().values()) {
+      if (reading instanceof NodeReading.Heard(Beat beat, _) && beat.link() != null) {
+        heard |= beat.link().state(asked.node()) == LinkReport.State.FAILSAFE;
+        serves |=
+            beat.node().equals(asked.node())
+                && beat.group(asked.group())
+                    .filter(g -> g.progress() == Progress.ACTIVE)
+                    .isPresent();
+      }
+    }
+    return serves && heard;
   }
 }

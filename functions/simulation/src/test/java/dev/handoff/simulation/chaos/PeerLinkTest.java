@@ -225,6 +225,26 @@ class PeerLinkTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("httpd"));
   }
 
+  @Test
+  void ownerInFailsafeGetsNoFurtherGroupAndSoKeepsItsOwn() {
+    start(
+        SPEC.replace(
+                    "groups:\n",
+                    "groups:\n  db: {resources: {sql: {type: process, command: [/bin/sql], stop-timeout: 1s}}}\n")
+                .replace("INFINITY", "0")
+            + "  - {type: location, group: db, node: a, score: 100}\n");
+    functions.operate("c", new OperatorCommand.Ban("db", "a", null), _ -> {});
+    assertEquals(List.of("b"), running("sql"));
+    Runnable end = fault("a", FaultKind.CUT);
+
+    functions.operate("c", new OperatorCommand.Clear("db", null), _ -> {});
+
+    assertServedByAFor(Duration.ofMinutes(3));
+    assertEquals(List.of("b"), running("sql"));
+    end.run();
+    assertEquals(List.of("a"), running("sql"));
+  }
+
   private Runnable begin(String node, FaultKind kind) {
     Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
     history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
