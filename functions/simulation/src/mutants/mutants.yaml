@@ -9,7 +9,7 @@ controller/handover/Handovers:
     was: "if (!unclean.isEmpty()) {"
     becomes: "if (!unclean.isEmpty() && c.cluster().fence() == Fencing.STOP) {"
   - name: does not wait until the old owner has stopped
-    was: "if (!Clearance.holders(c, now, Clearance.STOPPING).isEmpty()) {"
+    was: "if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
   - name: orders the start while another node holds the group
     was: "if (!now.phase().ordersStart() && !now.otherHolders().isEmpty()) {"
@@ -89,7 +89,6 @@ controller/handover/Holders:
   - name: ignores a node that runs the group without an order
     was: "unseen && report.runsGroup()"
     becomes: "false"
-controller/handover/Clearance:
   - name: accepts a report that is older than the standby order
     was: "rebooted || report.epoch() > holder.epoch()"
     becomes: "rebooted || report.epoch() >= holder.epoch()"
@@ -257,14 +256,14 @@ placement/Sum:
   - name: a preference beats a ban
     was: "if (a <= -INFINITY || b <= -INFINITY) {\n      return -INFINITY;"
     becomes: "if ((a <= -INFINITY || b <= -INFINITY) && a < INFINITY && b < INFINITY) {\n      return -INFINITY;"
-placement/BestNode:
+placement/Allocation:
   - name: a score of zero is not enough
     was: "&& table.worth(member, node) >= 0"
     becomes: "&& table.worth(member, node) > 0"
   - name: goes to any node that is as good
     was: "&& table.worth(member, best) > 0"
     becomes: "&& false"
-placement/DependentScores:
+placement/Links:
   - name: what stays draws along what it is only better off beside
     was: "absolute && link.absolute()"
     becomes: "true"

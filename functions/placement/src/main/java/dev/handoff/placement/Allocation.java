@@ -2,7 +2,6 @@ package dev.handoff.placement;
 
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.placement.Recorder.Source;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,7 +15,6 @@ final class Allocation {
 
   private final ScoreTable table;
   private final Links links;
-  private final DependentScores pull;
 
   /** The chosen node, or -1. */
   private final int[] node;
@@ -35,7 +33,6 @@ final class Allocation {
   private Allocation(ScoreTable table, Links links) {
     this.table = table;
     this.links = links;
-    this.pull = new DependentScores(table, links);
     int ends = table.memberCount + table.unitCount();
     node = new int[table.memberCount];
     open = new boolean[ends];
@@ -48,29 +45,13 @@ final class Allocation {
   /** Returns the chosen node of each member, or -1. */
   static int[] of(ScoreTable table, Links links) {
     Allocation allocation = new Allocation(table, links);
-    for (int unit : allocation.inOrder()) {
+    Integer[] units = new Integer[table.unitCount()];
+    Arrays.setAll(units, unit -> unit);
+    Arrays.sort(units, Comparator.comparingInt(unit -> -table.unit(unit).priority()));
+    for (int unit : units) {
       allocation.assign(table.endOf(unit));
     }
     return allocation.node;
-  }
-
-  private int[] inOrder() {
-    int count = table.unitCount();
-    int[] order = new int[count];
-    boolean sorted = true;
-    for (int unit = 0; unit < count; unit++) {
-      order[unit] = unit;
-      sorted &= unit == 0 || table.unit(unit - 1).priority() >= table.unit(unit).priority();
-    }
-    if (sorted) {
-      return order;
-    }
-    List<Integer> units = new ArrayList<>(count);
-    for (int unit : order) {
-      units.add(unit);
-    }
-    units.sort(Comparator.comparingInt((Integer unit) -> -table.unit(unit).priority()));
-    return units.stream().mapToInt(Integer::intValue).toArray();
   }
 
   private void assign(int end) {
@@ -128,7 +109,9 @@ final class Allocation {
       return;
     }
     underWay[group] = true;
-    links.expand(group);
+    if (!links.thisWith(group).isEmpty() || !links.withThis(group).isEmpty()) {
+      links.expand(group);
+    }
     for (int member = table.firstMember(group); member <= table.lastMember(group); member++) {
       assignMember(member);
     }
@@ -150,7 +133,7 @@ final class Allocation {
       assign(link.primary());
       follow(member, link);
     }
-    pull.into(member);
+    links.addDependentScores(member);
     finish(member);
     underWay[member] = false;
   }
@@ -229,14 +212,14 @@ final class Allocation {
 
   private void finish(int member) {
     open[member] = false;
-    if (isToStop(member)) {
+    if (table.members[member].settings().targetRole() == TargetRole.STOPPED) {
       table.addEverywhere(member, -Sum.INFINITY, Source.TARGET_ROLE, table.members[member]);
     }
     table.recorder.decided(member, load);
     if (!table.managed[member]) {
       give(member, table.current[member]);
     } else if (!table.problem.policy().stopAll()) {
-      int best = BestNode.of(table, load, member);
+      int best = bestNode(member);
       boolean keeps =
           preferred >= 0
               && best >= 0
@@ -245,14 +228,52 @@ final class Allocation {
     }
   }
 
-  private boolean isToStop(int member) {
-    return table.members[member].settings().targetRole() == TargetRole.STOPPED;
-  }
-
   private void give(int member, int chosen) {
     node[member] = chosen;
     if (chosen >= 0) {
       load[chosen]++;
     }
+  }
+
+  /**
+   * Returns the best allowed node, or -1: the higher score, then fewer resources given to the node
+   * so far in this pass, then where the member runs, then the name in byte order.
+   */
+  private int bestNode(int member) {
+    int best = -1;
+    for (int node = 0; node < table.nodeCount; node++) {
+      if (table.available[node]
+          && table.worth(member, node) >= 0
+          && (best < 0 || isBetter(member, node, best))) {
+        best = node;
+      }
+    }
+    int current = table.current[member];
+    int head = table.clones.headOf(member);
+    if (best >= 0
+        && table.worth(member, best) > 0
+        && (head < 0 || !table.clones.options(head).unique())
+        && current >= 0
+        && table.available[current]
+        && table.worth(member, current) == table.worth(member, best)) {
+      // Load balancing moves a resource at score 0, but not at a positive score.
+      return current;
+    }
+    return best;
+  }
+
+  private boolean isBetter(int member, int node, int best) {
+    int byScore = Integer.compare(table.worth(member, node), table.worth(member, best));
+    if (byScore != 0) {
+      return byScore > 0;
+    }
+    if (load[node] != load[best]) {
+      return load[node] < load[best];
+    }
+    int current = table.current[member];
+    if (node == current || best == current) {
+      return node == current;
+    }
+    return table.nodes.get(node).compareTo(table.nodes.get(best)) < 0;
   }
 }

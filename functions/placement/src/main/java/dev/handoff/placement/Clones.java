@@ -59,14 +59,4 @@ final class Clones {
         .mapToObj(i -> table.endOf(table.unitOf[end] + i))
         .toList();
   }
-
-  /** Bans a member from a node. The failure of an anonymous instance bans its whole clone. */
-  void ban(int member, int node, Recorder.Source source, Object detail) {
-    int head = headOf(member);
-    boolean whole = head >= 0 && !options(head).unique();
-    int last = whole ? table.lastMember(instances(head).getLast()) : member;
-    for (int banned = whole ? head : member; banned <= last; banned++) {
-      table.add(banned, node, -Sum.INFINITY, source, detail);
-    }
-  }
 }

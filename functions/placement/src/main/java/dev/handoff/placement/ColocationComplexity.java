@@ -50,7 +50,7 @@ final class ColocationComplexity {
     return tooLong || steps > MAX_STEPS;
   }
 
-  /** Visits every dependent of the end, as {@link DependentScores} will. */
+  /** Visits every dependent of the end, as {@link Links#addDependentScores} will. */
   private void follow(int end, int depth) {
     for (Link link : links.withThis(end)) {
       visit(link.dependent(), depth + 1);

@@ -17,6 +17,7 @@ final class Links {
   private final @Nullable List<Link>[] thisWith;
   private final @Nullable List<Link>[] withThis;
   private final List<Link> apart = new ArrayList<>(0);
+  private final boolean[] merging;
 
   @SuppressWarnings({"unchecked", "rawtypes"})
   Links(ScoreTable table) {
@@ -24,6 +25,7 @@ final class Links {
     int ends = table.memberCount + table.unitCount();
     thisWith = new List[ends];
     withThis = new List[ends];
+    merging = new boolean[ends];
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.Colocation colocation) {
         add(colocation);
@@ -112,34 +114,21 @@ final class Links {
   void expand(int group) {
     int first = table.firstMember(group);
     List<Link> own = thisWith(group);
-    if (!own.isEmpty()) {
-      for (Link link : own) {
-        addThisWith(first, link);
-      }
-      boolean unmanaged = !table.managed[first];
-      for (int member = first + 1; member <= table.lastMember(group); member++) {
-        if (unmanaged) {
-          addMandatory(member, own);
+    own.forEach(link -> addThisWith(first, link));
+    boolean unmanaged = !table.managed[first];
+    for (int member = first + 1; member <= table.lastMember(group); member++) {
+      if (unmanaged) {
+        for (Link link : own) {
+          if (link.mandatory()) {
+            addThisWith(member, link);
+          }
         }
-        unmanaged |= !table.managed[member];
       }
-      thisWith[group] = null;
+      unmanaged |= !table.managed[member];
     }
-    List<Link> followers = withThis(group);
-    if (!followers.isEmpty()) {
-      for (Link link : followers) {
-        addWithThis(table.lastMember(group), link);
-      }
-      withThis[group] = null;
-    }
-  }
-
-  private void addMandatory(int member, List<Link> links) {
-    for (Link link : links) {
-      if (link.mandatory()) {
-        addThisWith(member, link);
-      }
-    }
+    withThis(group).forEach(link -> addWithThis(table.lastMember(group), link));
+    thisWith[group] = null;
+    withThis[group] = null;
   }
 
   private int rank(int end) {
@@ -162,5 +151,101 @@ final class Links {
         addWithThis(instance, link);
       }
     }
+  }
+
+  /**
+   * Adds the scores of dependents to their primary: each dependent's scores times the colocation's
+   * factor, then those of its own dependents, each with its own factor. A branch that would leave
+   * no allowed node is dropped.
+   */
+  void addDependentScores(int member) {
+    for (Link link : withThis(member)) {
+      if (reaches(link)) {
+        // In a colocation cycle, a branch may read scores that the previous branch has changed.
+        Branch branch = new Branch(member, link.factor(), link.absolute());
+        table.setRow(member, withBranch(branch, link.dependent(), table.row(member)));
+      }
+    }
+  }
+
+  /**
+   * A path from a dependent to the member that it follows.
+   *
+   * @param factor of the last link
+   * @param absolute whether every link is absolute. Only then does a dependent that must stay on
+   *     its node affect the member
+   */
+  private record Branch(int member, float factor, boolean absolute) {
+
+    Branch along(Link link) {
+      float sign = factor < 0 ? -1 : 1;
+      return new Branch(member, sign * link.factor(), absolute && link.absolute());
+    }
+  }
+
+  private boolean reaches(Link link) {
+    return link.influence() || !table.isActive(link.primary());
+  }
+
+  private int[] withBranch(Branch branch, int end, int[] row) {
+    int mark = table.recorder.mark();
+    int[] merged = merged(branch, end, row.clone());
+    if (merged == null) {
+      table.recorder.forget(mark);
+      return row;
+    }
+    return merged;
+  }
+
+  /** The row with the branch merged in; null when it is to be dropped. The row may be changed. */
+  private int @Nullable [] merged(Branch branch, int end, int[] row) {
+    if (merging[end]) {
+      return null;
+    }
+    merging[end] = true;
+    int[] work = row;
+    if (table.isGroup(end)) {
+      work = withBranch(branch, table.firstMember(end), work);
+    } else {
+      merge(branch, end, work);
+    }
+    boolean keep = table.anyAllowed(work);
+    if (keep) {
+      for (Link link : withThis(table.lastMember(end))) {
+        if (reaches(link)) {
+          work = withBranch(branch.along(link), link.dependent(), work);
+        }
+      }
+    }
+    merging[end] = false;
+    return keep ? work : null;
+  }
+
+  private void merge(Branch branch, int from, int[] row) {
+    float factor = branch.factor();
+    boolean sameUnit = table.unitOf[from] == table.unitOf[branch.member()];
+    for (int node = 0; node < table.nodeCount; node++) {
+      if (row[node] == Sum.ABSENT) {
+        continue;
+      }
+      int there = branch.absolute() ? table.worth(from, node) : table.score(from, node);
+      int worth = pulled(there, node, factor);
+      if (worth != 0) {
+        row[node] = Sum.of(worth, row[node]);
+      }
+      // All members of a group stay for the same reason, and each records it separately.
+      boolean recordedSeparately = sameUnit && table.holds(from, node);
+      int recorded = recordedSeparately ? pulled(table.score(from, node), node, factor) : worth;
+      if (recorded != 0) {
+        table.recorder.pulled(branch.member(), node, recorded, from, factor);
+      }
+    }
+  }
+
+  /** Returns what a dependent's score on a node adds to its primary. */
+  private int pulled(int there, int node, float factor) {
+    int score = table.available[node] ? Math.max(there, -Sum.INFINITY) : -Sum.INFINITY;
+    // The negative score of an anti-colocated dependent does not attract the primary.
+    return factor < 0 && score < 0 ? 0 : Sum.scaled(score, factor);
   }
 }

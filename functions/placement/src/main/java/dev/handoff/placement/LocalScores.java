@@ -41,7 +41,7 @@ final class LocalScores {
       }
       switch (failure.reaction()) {
         case STOP -> table.addEverywhere(member, -Sum.INFINITY, Source.FAILURE, failure);
-        case BAN, STUCK -> table.clones.ban(member, node, Source.FAILURE, failure);
+        case BAN, STUCK -> ban(member, node, Source.FAILURE, failure);
         case RESTART, RECOVER, IGNORE, BLOCK, STANDBY -> {}
       }
     }
@@ -57,9 +57,9 @@ final class LocalScores {
       switch (all.get(i)) {
         case PlacementConstraint.OnNode constraint -> onNode(constraint);
         case PlacementConstraint.ByRule constraint -> byRule(constraint);
-        case PlacementConstraint.Colocation constraint -> {}
-        case PlacementConstraint.Order constraint -> {}
-        case PlacementConstraint.Clone constraint -> {}
+        case PlacementConstraint.Colocation _,
+            PlacementConstraint.Order _,
+            PlacementConstraint.Clone _ -> {}
       }
     }
   }
@@ -123,8 +123,18 @@ final class LocalScores {
     for (FailCount failCount : m.observed().failCounts()) {
       int node = table.nodes.indexOf(failCount.node());
       if (node >= 0 && bans(m, failCount, table.problem.now())) {
-        table.clones.ban(member, node, Source.FAILURES, failCount);
+        ban(member, node, Source.FAILURES, failCount);
       }
+    }
+  }
+
+  /** Bans a member from a node. The failure of an anonymous instance bans its whole clone. */
+  private void ban(int member, int node, Source source, Object detail) {
+    int head = table.clones.headOf(member);
+    boolean whole = head >= 0 && !table.clones.options(head).unique();
+    int last = whole ? table.lastMember(table.clones.instances(head).getLast()) : member;
+    for (int banned = whole ? head : member; banned <= last; banned++) {
+      table.add(banned, node, -Sum.INFINITY, source, detail);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.handoff.placement;
 
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
+import dev.handoff.placement.Policy.Quorum;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class Placement {
     LocalScores.fill(table);
     Links links = new Links(table);
     int[] chosen = Allocation.of(table, links);
-    if (Transition.matters(table, chosen)) {
+    if (needsTransition(table, chosen)) {
       return result(table, new Transition(table, links, chosen).outcome());
     }
     return result(table, chosen);
@@ -47,7 +48,7 @@ public final class Placement {
     Links links = new Links(table);
     int[] chosen = Allocation.of(table, links);
     Transition transition =
-        Transition.matters(table, chosen) ? new Transition(table, links, chosen) : null;
+        needsTransition(table, chosen) ? new Transition(table, links, chosen) : null;
     int[] settled = transition == null ? chosen : transition.outcome();
     return new Explainer(table, trace, chosen, settled, transition).explanations();
   }
@@ -76,5 +77,28 @@ public final class Placement {
       units[unit] = new UnitPlacement(table.unit(unit).name(), List.of(members));
     }
     return new PlacementResult(Arrays.asList(units));
+  }
+
+  /** Whether anything could come out differently from what was chosen. */
+  private static boolean needsTransition(ScoreTable table, int[] chosen) {
+    if (table.problem.policy().quorum() != Quorum.HELD) {
+      return true;
+    }
+    for (int member = 0; member < table.memberCount; member++) {
+      boolean gap =
+          member > 0
+              && table.unitOf[member] == table.unitOf[member - 1]
+              && chosen[member] >= 0
+              && chosen[member - 1] < 0;
+      if (gap || !table.managed[member]) {
+        return true;
+      }
+    }
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Order) {
+        return true;
+      }
+    }
+    return false;
   }
 }

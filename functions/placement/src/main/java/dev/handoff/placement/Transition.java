@@ -1,6 +1,5 @@
 package dev.handoff.placement;
 
-import dev.handoff.placement.Policy.Quorum;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,29 +45,6 @@ final class Transition {
     this.obstacle = new int[steps.count()];
     Arrays.fill(obstacle, -1);
     settle();
-  }
-
-  /** Whether anything could come out differently from what was chosen. */
-  static boolean matters(ScoreTable table, int[] chosen) {
-    if (table.problem.policy().quorum() != Quorum.HELD) {
-      return true;
-    }
-    for (int member = 0; member < table.memberCount; member++) {
-      boolean gap =
-          member > 0
-              && table.unitOf[member] == table.unitOf[member - 1]
-              && chosen[member] >= 0
-              && chosen[member - 1] < 0;
-      if (gap || !table.managed[member]) {
-        return true;
-      }
-    }
-    for (PlacementConstraint constraint : table.problem.constraints()) {
-      if (constraint instanceof PlacementConstraint.Order) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The node of each member when all is done, -1 for none. */

@@ -3,27 +3,18 @@ package dev.handoff.controller.decision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OperatorConstraint;
-import dev.handoff.events.Beat;
-import dev.handoff.events.ResourceReport;
-import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Constraint;
-import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
-import dev.handoff.events.spec.Service;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementConstraint.OnNode;
 import dev.handoff.placement.PlacementConstraint.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/**
- * The constraints for placement: those of the spec, of operators, and of nodes that are not ready.
- */
+/** Converts the constraints of the spec and of operators for placement. */
 record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
 
   List<PlacementConstraint> all() {
@@ -33,11 +24,6 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
       all.add(convert("constraint-" + (i + 1), constraints.get(i)));
     }
     record.constraints().forEach(constraint -> all.add(convert(constraint)));
-    for (GroupSpec group : record.spec().groups()) {
-      for (NodeSpec node : record.spec().nodes()) {
-        notReady(group, node.name()).ifPresent(all::add);
-      }
-    }
     return all;
   }
 
@@ -102,59 +88,5 @@ record ConstraintsInForce(ClusterRecord record, Map<String, LivenessVerdict> ver
         Score.MINUS_INFINITY,
         origin,
         constraint.until());
-  }
-
-  /**
-   * A group does not move to a node whose beat is unreadable, or where a service that should
-   * already run is down. A new node must not take the address before it is healthy.
-   */
-  private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
-    if (node.equals(record.group(group.name()).owner())) {
-      return Optional.empty();
-    }
-    LivenessVerdict verdict = verdicts.get(node);
-    if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
-      String why = "it cannot reach the store, so it cannot read new orders";
-      return Optional.of(
-          new OnNode(why, group.name(), node, Score.MINUS_INFINITY, Origin.CANNOT_START, null));
-    }
-    for (ResourceReport report :
-        Optional.ofNullable(verdict)
-            .flatMap(LivenessVerdict::heard)
-            .map(Beat::resources)
-            .orElse(List.of())) {
-      if (report.obstacle() != null && group.requires(report.resource())) {
-        String why = report.resource() + " cannot start there: " + report.obstacle();
-        return Optional.of(
-            new OnNode(why, group.name(), node, Score.MINUS_INFINITY, Origin.CANNOT_START, null));
-      }
-    }
-
-    boolean ready =
-        !(verdict instanceof LivenessVerdict.Unreadable)
-            && group.services().stream()
-                .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-                .allMatch(
-                    service -> mayServe(service, PlacementInput.state(verdict, service.name())));
-    return ready
-        ? Optional.empty()
-        : Optional.of(
-            new OnNode(
-                "not-ready-" + group.name() + "-on-" + node,
-                group.name(),
-                node,
-                Score.MINUS_INFINITY,
-                Origin.NOT_READY,
-                null));
-  }
-
-  /** A failure with {@code on-fail: ignore} does not count here either. */
-  private static boolean mayServe(Service service, Optional<State> state) {
-    boolean ignored =
-        !service.monitors().isEmpty()
-            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
-    return state
-        .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
-        .isPresent();
   }
 }

@@ -15,14 +15,17 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +51,7 @@ public final class Controller {
 
   private Controller() {}
 
-  /** Decides about one cluster. */
+  /** Decides about one cluster. docs/engineering/failover-path.md follows one call. */
   public static Decision decide(Snapshot snapshot) {
     Map<String, LivenessVerdict> verdicts = Liveness.judge(snapshot.evidence());
     ClusterRecord read = snapshot.record();
@@ -63,7 +66,7 @@ public final class Controller {
       return new Decision(hold(record, snapshot.now(), new Hold.AllSilent()), verdicts, Map.of());
     }
     if (snapshot.losses() != null && snapshot.losses().exceedSelfPreservation()) {
-      Hold ours =
+      var ours =
           new Hold.SelfPreservation(snapshot.losses().losing(), snapshot.losses().clusters());
       return new Decision(hold(record, snapshot.now(), ours), verdicts, Map.of());
     }
@@ -75,10 +78,7 @@ public final class Controller {
       record = leaveHold(record, snapshot.now(), hold);
       verdicts.replaceAll((_, verdict) -> unproven(verdict));
     }
-    record = NodeStatusUpdate.apply(record, verdicts, snapshot.now());
-    record = ProbeChanges.apply(record, verdicts, snapshot.now());
-    record = Moves.withoutExpired(record, snapshot.now());
-    record = endMaintenance(record, snapshot.now());
+    record = update(record, verdicts, snapshot.now());
     Decision decision =
         record.maintenance() || unreadable(verdicts)
             ? new Decision(record, verdicts, Map.of())
@@ -86,11 +86,21 @@ public final class Controller {
     if (deletion != null) {
       return DeletionSteps.ifArrived(decision, deletion, snapshot.now());
     }
-    return new Decision(
-        Warnings.update(decision.next(), verdicts, snapshot.now()), verdicts, decision.steps());
+    List<Warning> conditions = Conditions.of(decision.next(), verdicts, snapshot.now());
+    record = Warnings.update(decision.next(), conditions, verdicts, snapshot.now());
+    return new Decision(record, verdicts, decision.steps());
   }
 
-  private static ClusterRecord endMaintenance(ClusterRecord record, Instant now) {
+  /** Records what the beats report, and ends what has expired. */
+  private static ClusterRecord update(
+      ClusterRecord read, Map<String, LivenessVerdict> verdicts, Instant now) {
+    ClusterRecord record = NodeStatusUpdate.apply(read, verdicts, now);
+    if (!record.spec().constraints().isEmpty()) {
+      record = ProbeChanges.apply(record, verdicts, now);
+    }
+    if (!record.constraints().isEmpty()) {
+      record = Moves.withoutExpired(record, now);
+    }
     Instant until = record.maintenanceUntil();
     if (until == null || now.isBefore(until)) {
       return record;
@@ -101,19 +111,29 @@ public final class Controller {
         .withEvent(now, new ClusterEvent.OperatorActed(off, "the controller (lifetime over)"));
   }
 
+  /** Chooses a node for every group, and takes the next step towards it. */
   private static Decision place(
       Snapshot snapshot, ClusterRecord updated, Map<String, LivenessVerdict> verdicts) {
     Instant now = snapshot.now();
-    ClusterRecord record = ExpiryWarnings.of(updated, verdicts, now);
+    ClusterRecord record =
+        updated.constraints().isEmpty() ? updated : ExpiryWarnings.of(updated, verdicts, now);
     Map<String, PlacementDecision> choices = TargetSelection.choose(record, verdicts, now);
-    ClusterRecord parked = MoveLimit.park(record, choices, verdicts, now);
-    return advance(
-        snapshot,
-        parked,
-        verdicts,
-        new MoveFacts(snapshot.record(), parked, verdicts, now)
-            .addTo(
-                parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now)));
+    int maxMoves = record.spec().limits().maxMoves();
+    if (record.groups().values().stream().anyMatch(group -> group.moves().size() >= maxMoves)) {
+      ClusterRecord parked = MoveLimit.park(record, choices, verdicts, now);
+      choices = parked.equals(record) ? choices : TargetSelection.choose(parked, verdicts, now);
+      record = parked;
+    }
+    for (Map.Entry<String, PlacementDecision> choice : choices.entrySet()) {
+      String from = record.group(choice.getKey()).owner();
+      if (choice.getValue().cause() instanceof Cause.BetterNode to
+          && from != null
+          && !from.equals(to.node())) {
+        MoveFacts facts = new MoveFacts(snapshot.record(), record, verdicts, now);
+        choice.setValue(choice.getValue().because(facts.cause(choice.getKey(), from, to.node())));
+      }
+    }
+    return advance(snapshot, record, verdicts, choices);
   }
 
   /** Takes the next step of every group. */
@@ -144,8 +164,10 @@ public final class Controller {
         constraints.add(OperatorConstraint.startFailed(group, giveUp.node(), snapshot.now()));
       }
     }
-    ClusterRecord next =
-        withEvents.withGroups(groups).withConstraints(Moves.arrived(constraints, groups));
+    ClusterRecord next = withEvents.withGroups(groups);
+    if (!constraints.isEmpty()) {
+      next = next.withConstraints(Moves.arrived(constraints, groups));
+    }
     return new Decision(next, verdicts, steps);
   }
 
@@ -155,12 +177,14 @@ public final class Controller {
       Map<String, LivenessVerdict> verdicts,
       GroupSpec group,
       PlacementDecision choice) {
-    if (record.group(group.name()).epoch() == 0) {
+    Assignment assignment = record.group(group.name());
+    if (assignment.epoch() == 0) {
       Optional<Step> first = FirstStart.step(record, group, verdicts, snapshot.now());
       if (first.isPresent()) {
         return first.get();
       }
     }
+    boolean probing = assignment.isRestored() || !assignment.awaitingProbes().isEmpty();
     HandoverContext context =
         new HandoverContext(
             record.spec(),
@@ -175,7 +199,9 @@ public final class Controller {
             snapshot.lateBound(),
             Objects.requireNonNullElse(record.addressesCheckedAt(), snapshot.now()),
             snapshot.now());
-    Step next = Handovers.advance(context, PendingProbes.update(record, group, verdicts));
+    Step next =
+        Handovers.advance(
+            context, probing ? PendingProbes.update(record, group, verdicts) : assignment);
     // The node is banned already, and something else keeps the group there.
     boolean again =
         next instanceof Step.GiveUp up
@@ -184,7 +210,9 @@ public final class Controller {
     if (again) {
       return new Step.WaitForNode(next.next());
     }
-    return next instanceof Step.NoChange && PendingProbes.isReportExpected(next.next(), verdicts)
+    return probing
+            && next instanceof Step.NoChange
+            && PendingProbes.isReportExpected(next.next(), verdicts)
         ? new Step.RequeueAfter(next.next(), record.spec().beat().interval())
         : next;
   }
@@ -201,7 +229,7 @@ public final class Controller {
               && !orders.boot().equals(beat.boot()))) {
         return; // Orders for an earlier boot are void.
       }
-      Map<String, Long> forgiven = NodeOrders.forgiven(record.node(node), group);
+      Map<String, Long> forgiven = record.node(node).forgiven(group);
       orders.of(group.name()).ifPresent(order -> stored.put(node, order.forgiving(forgiven)));
     });
     return stored;

@@ -108,7 +108,7 @@ final class IneligibilityReasons {
     if (absence.isPresent()) {
       return List.of(new Obstacle(absence.get(), null));
     }
-    Optional<Cause.FailureDemands> standby = Reasons.standby(record, node);
+    Optional<Cause.FailureDemands> standby = TargetSelection.standby(record, node);
     if (standby.isPresent()) {
       String failed = standby.get().resource();
       return List.of(

@@ -1,6 +1,5 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
@@ -17,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,21 +32,7 @@ record MoveFacts(
     Instant now) {
   private static final int MAX_LENGTH = 200;
 
-  Map<String, PlacementDecision> addTo(Map<String, PlacementDecision> choices) {
-    Map<String, PlacementDecision> named = new TreeMap<>(choices);
-    named.replaceAll((group, choice) -> {
-      String from = record.group(group).owner();
-      return choice.cause() instanceof Cause.BetterNode better
-              && from != null
-              && !from.equals(better.node())
-          ? new PlacementDecision(
-              choice.node(), choice.inactive(), cause(group, from, better.node()), choice.reasons())
-          : choice;
-    });
-    return named;
-  }
-
-  private Cause cause(String group, String from, String to) {
+  Cause cause(String group, String from, String to) {
     if (record.spec().node(from).isEmpty()) {
       return new Cause.BetterNode(to, from + " was removed from the spec", null);
     }

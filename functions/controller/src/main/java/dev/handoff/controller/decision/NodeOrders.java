@@ -2,16 +2,12 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.Service;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a node's orders from the record. */
@@ -87,7 +83,7 @@ public final class NodeOrders {
         group.name(),
         assignment.epoch(),
         active ? Role.ACTIVE : Role.STANDBY,
-        forgiven(record.node(node), group),
+        record.node(node).forgiven(group),
         active ? assignment.inactive() : List.of());
   }
 
@@ -112,17 +108,5 @@ public final class NodeOrders {
         && boot.equals(assignment.ownerBoot())
         && assignment.phase().ordersStart()
         && !assignment.isRestored();
-  }
-
-  /** Returns the forgiven part of each failure counter, by resource. */
-  static Map<String, Long> forgiven(NodeRecord node, GroupSpec group) {
-    Map<String, Long> forgiven = new TreeMap<>();
-    for (Service service : group.services()) {
-      long mark = node.failures(service.name()).forgiven();
-      if (mark > 0) {
-        forgiven.put(service.name(), mark);
-      }
-    }
-    return forgiven;
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.handover.Clearance;
+import dev.handoff.controller.handover.Holders;
 import dev.handoff.controller.handover.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
@@ -99,7 +99,7 @@ public final class PendingProbes {
       ClusterSpec spec, GroupSpec group, LivenessVerdict verdict, String service) {
     return (!verdict.isOffline()
             || verdict.leaseMayLast()
-            || Clearance.keepsRunning(spec, group, verdict))
+            || Holders.keepsRunning(spec, group, verdict))
         && verdict
             .lastBeat()
             .flatMap(beat -> beat.resource(service).filter(new ReportedState(beat, group)::isUp))

@@ -19,6 +19,9 @@ import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.Member.Stay;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.PlacementConstraint.OnNode;
+import dev.handoff.placement.PlacementConstraint.Origin;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Policy;
 import dev.handoff.placement.Unit;
@@ -43,7 +46,7 @@ final class PlacementInput {
   private PlacementInput(ClusterRecord record, Map<String, LivenessVerdict> verdicts) {
     this.record = record;
     this.verdicts = verdicts;
-    this.released = Moves.released(record);
+    this.released = record.constraints().isEmpty() ? Set.of() : Moves.released(record);
   }
 
   static PlacementProblem of(
@@ -56,7 +59,20 @@ final class PlacementInput {
         policy,
         record.spec().nodes().stream().map(input::candidate).toList(),
         record.spec().groups().stream().map(input::unit).toList(),
-        new ConstraintsInForce(record, verdicts).all());
+        input.constraints());
+  }
+
+  private List<PlacementConstraint> constraints() {
+    List<PlacementConstraint> all = new ArrayList<>();
+    if (!record.spec().constraints().isEmpty() || !record.constraints().isEmpty()) {
+      all.addAll(new ConstraintsInForce(record, verdicts).all());
+    }
+    for (GroupSpec group : record.spec().groups()) {
+      for (NodeSpec node : record.spec().nodes()) {
+        notReady(group, node.name()).ifPresent(all::add);
+      }
+    }
+    return all;
   }
 
   private Candidate candidate(NodeSpec node) {
@@ -112,7 +128,8 @@ final class PlacementInput {
     Meta meta = options.meta();
     Stay stay = stay(assignment);
     if (stay == Stay.FREE && released.contains(group.name())) {
-      meta = withoutStickiness(meta);
+      meta =
+          new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
     }
     return new Member.Settings(
         meta, options.managed(), options.targetRole(), options.critical(), stay);
@@ -138,11 +155,6 @@ final class PlacementInput {
 
   private boolean isUnreadable(@Nullable String node) {
     return node != null && verdicts.get(node) instanceof LivenessVerdict.Unreadable;
-  }
-
-  /** Removes the stickiness of a group that an operator has moved. */
-  private static Meta withoutStickiness(Meta meta) {
-    return new Meta(meta.priority(), Score.ZERO, meta.migrationThreshold(), meta.failureTimeout());
   }
 
   private Member.Observed observed(GroupSpec group, Assignment assignment, Resource resource) {
@@ -219,9 +231,55 @@ final class PlacementInput {
     return assignment.inactive().contains(resource.name()) ? List.of() : List.of(owner);
   }
 
-  static Optional<State> state(@Nullable LivenessVerdict node, String service) {
+  private static Optional<State> state(@Nullable LivenessVerdict node, String service) {
     return Optional.ofNullable(beat(node))
         .flatMap(b -> b.resource(service))
         .map(ResourceReport::state);
+  }
+
+  /**
+   * A group does not move to a node whose beat is unreadable, or where a service that should
+   * already run is down. A new node must not take the address before it is healthy.
+   */
+  private Optional<PlacementConstraint> notReady(GroupSpec group, String node) {
+    if (node.equals(record.group(group.name()).owner())) {
+      return Optional.empty();
+    }
+    LivenessVerdict verdict = verdicts.get(node);
+    if (verdict instanceof LivenessVerdict.Alive alive && alive.heardBy() != null) {
+      String why = "it cannot reach the store, so it cannot read new orders";
+      return ban(why, group, node, Origin.CANNOT_START);
+    }
+    Beat beat = beat(verdict);
+    for (ResourceReport report : beat == null ? List.<ResourceReport>of() : beat.resources()) {
+      if (report.obstacle() != null && group.requires(report.resource())) {
+        String why = report.resource() + " cannot start there: " + report.obstacle();
+        return ban(why, group, node, Origin.CANNOT_START);
+      }
+    }
+
+    boolean ready =
+        !isUnreadable(node)
+            && group.services().stream()
+                .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+                .allMatch(service -> mayServe(service, state(verdict, service.name())));
+    return ready
+        ? Optional.empty()
+        : ban("not-ready-" + group.name() + "-on-" + node, group, node, Origin.NOT_READY);
+  }
+
+  private static Optional<PlacementConstraint> ban(
+      String id, GroupSpec group, String node, Origin origin) {
+    return Optional.of(new OnNode(id, group.name(), node, Score.MINUS_INFINITY, origin, null));
+  }
+
+  /** A failure with {@code on-fail: ignore} does not count here either. */
+  private static boolean mayServe(Service service, Optional<State> state) {
+    boolean ignored =
+        !service.monitors().isEmpty()
+            && service.monitors().stream().allMatch(m -> m.onFail() == OnFail.IGNORE);
+    return state
+        .filter(s -> s == State.RUNNING || s == State.UNKNOWN || (ignored && s == State.FAILED))
+        .isPresent();
   }
 }

@@ -84,7 +84,6 @@ final class HandoverStart {
         && now.owner() != null
         && !to.equals(now.owner())
         && !to.equals(former)) {
-
       moves.add(c.now());
       moves = moves.subList(Math.max(0, moves.size() - limits.maxMoves()), moves.size());
     }
@@ -95,7 +94,7 @@ final class HandoverStart {
             .withInactive(to == null ? List.of() : c.placement().inactive());
     var begun =
         new ClusterEvent.HandoverBegun(c.group().name(), handover.from(), to, next.epoch(), cause);
-    return Handovers.release(c, Clearance.withoutClear(c, next), handover).after(List.of(begun));
+    return Handovers.release(c, Holders.withoutClear(c, next), handover).after(List.of(begun));
   }
 
   static Phase releasing(HandoverContext c, Handover handover) {

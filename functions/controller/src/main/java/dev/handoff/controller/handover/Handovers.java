@@ -1,5 +1,6 @@
 package dev.handoff.controller.handover;
 
+import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
@@ -46,8 +47,12 @@ public final class Handovers {
     }
     // During a move, the mark also keeps other evaluations from repeating the calls.
     Assignment now =
-        stored.phase() instanceof Phase.Moving ? stored : AddressMove.answered(c, stored);
-    now = now.isRestored() ? now : Clearance.withoutClear(c, now);
+        c.ownMove() && !(stored.phase() instanceof Phase.Moving)
+            ? AddressMove.answered(c, stored)
+            : stored;
+    if (!now.otherHolders().isEmpty() && !now.isRestored()) {
+      now = Holders.withoutClear(c, now);
+    }
     Optional<Cause> cause = HandoverStart.cause(c, now);
     if (cause.isPresent()) {
       return HandoverStart.begin(c, now, cause.get());
@@ -65,11 +70,11 @@ public final class Handovers {
 
   /** Waits for the other holders or fences them, and then moves the addresses. */
   static Step release(HandoverContext c, Assignment now, Handover handover) {
-    List<String> unclean = Clearance.holders(c, now, Clearance.UNCLEAN);
+    List<String> unclean = Holders.inState(c, now, Clearance.UNCLEAN);
     if (!unclean.isEmpty()) {
       return fence(c, now, unclean.getFirst());
     }
-    if (!Clearance.holders(c, now, Clearance.STOPPING).isEmpty()) {
+    if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {
       return new Step.WaitForNode(now);
     }
     Assignment next = now.held(null);
@@ -105,7 +110,7 @@ public final class Handovers {
   }
 
   private static Step moving(HandoverContext c, Assignment now, Phase.Moving phase) {
-    if (!phase.ordersStart() && !Clearance.holders(c, now, Clearance.UNCLEAN).isEmpty()) {
+    if (!phase.ordersStart() && !Holders.inState(c, now, Clearance.UNCLEAN).isEmpty()) {
       // A holder that counted as stopped is back.
       return new Step.Advance(now.in(HandoverStart.releasing(c, phase.handover())));
     }

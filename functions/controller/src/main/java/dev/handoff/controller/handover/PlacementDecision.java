@@ -13,4 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param reasons why no node may run the whole group, one line for each node
  */
 public record PlacementDecision(
-    @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {}
+    @Nullable String node, List<String> inactive, Cause cause, List<String> reasons) {
+
+  /** Returns a copy with a more exact cause. */
+  public PlacementDecision because(Cause exact) {
+    return new PlacementDecision(node, inactive, exact, reasons);
+  }
+}

@@ -42,7 +42,12 @@ public final class Liveness {
     for (NodeSpec node : evidence.record().spec().nodes()) {
       verdicts.put(node.name(), judge(evidence, node.name()));
     }
-    return LinkEvidence.refine(evidence, verdicts);
+    // A node keeps its link until it reads a plan without one.
+    boolean linked = evidence.record().spec().beat().link() != null;
+    for (LivenessVerdict verdict : verdicts.values()) {
+      linked |= verdict.lastBeat().map(Beat::link).isPresent();
+    }
+    return linked ? LinkEvidence.refine(evidence, verdicts) : verdicts;
   }
 
   private static LivenessVerdict judge(Evidence evidence, String node) {

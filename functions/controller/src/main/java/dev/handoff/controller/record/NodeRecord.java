@@ -1,9 +1,12 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Beat;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,18 @@ public record NodeRecord(
 
   public Failures failures(String resource) {
     return failures.getOrDefault(resource, Failures.NONE);
+  }
+
+  /** Returns the forgiven part of each failure counter, by resource. */
+  public Map<String, Long> forgiven(GroupSpec group) {
+    Map<String, Long> forgiven = new TreeMap<>();
+    for (Service service : group.services()) {
+      long mark = failures(service.name()).forgiven();
+      if (mark > 0) {
+        forgiven.put(service.name(), mark);
+      }
+    }
+    return forgiven;
   }
 
   /** Whether this is the beat that the record has seen last. */

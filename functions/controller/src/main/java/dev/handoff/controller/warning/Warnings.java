@@ -35,11 +35,18 @@ public final class Warnings {
 
   private Warnings() {}
 
-  /** Returns the record with its warnings updated, and with the events for their changes. */
+  /**
+   * Returns the record with its warnings updated, and with the events for their changes.
+   *
+   * @param conditions those that hold now; see {@link Conditions}
+   */
   public static ClusterRecord update(
-      ClusterRecord record, Map<String, LivenessVerdict> verdicts, Instant now) {
+      ClusterRecord record,
+      List<Warning> conditions,
+      Map<String, LivenessVerdict> verdicts,
+      Instant now) {
     Map<String, Warning> current = new LinkedHashMap<>();
-    Conditions.of(record, verdicts, now).forEach(warning -> current.put(warning.key(), warning));
+    conditions.forEach(warning -> current.put(warning.key(), warning));
     if (current.isEmpty() && record.warnings().isEmpty()) {
       return record;
     }

@@ -7,6 +7,7 @@ import static dev.handoff.controller.handover.Scene.httpd;
 import static dev.handoff.controller.handover.Scene.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.port.Samples;
@@ -230,6 +231,6 @@ class ClearanceTest {
   }
 
   private Clearance clearance() {
-    return Clearance.of(scenario.context(), scenario.assignment, "node-a");
+    return Holders.clearance(scenario.context(), scenario.assignment, "node-a");
   }
 }
