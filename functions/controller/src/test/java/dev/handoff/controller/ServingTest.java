@@ -83,7 +83,12 @@ class ServingTest {
   @Test
   void anEvaluationReportsAPartialStartAsDown() {
     var outcome = (Outcome.Evaluated) Mailed.PARTIAL_START.cluster().evaluate();
-    assertEquals(1, outcome.service().values().stream().filter(ServiceStatus::isDown).count());
+    assertEquals(
+        1,
+        outcome.record().spec().groups().stream()
+            .map(outcome.serving()::of)
+            .filter(ServiceStatus::isDown)
+            .count());
   }
 
   @Test
