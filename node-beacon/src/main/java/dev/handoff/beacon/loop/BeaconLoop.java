@@ -64,7 +64,6 @@ public final class BeaconLoop {
   public BeaconLoop(Identity self, Map<String, FailureRecord> remembered, long nowNanos) {
     this.self = self;
     this.began = nowNanos;
-
     orders = new AcceptedOrders(self.boot());
     registry = new ServiceRegistry(remembered);
     status = new StatusTracker(plans, registry, probes);

@@ -43,7 +43,6 @@ final class PeerLink {
 
   /** Adopts the peers of this boot's orders; null: the controller has forgotten this node. */
   void follow(@Nullable Orders orders, PeerWatch watch, long now, Outbox out) {
-
     List<LinkPeer> peers = orders == null || orders.peers() == null ? List.of() : orders.peers();
     if (peers.equals(followed)) {
       return;

@@ -1,15 +1,12 @@
 package dev.handoff.beacon.loop;
 
 import dev.handoff.events.Beat;
-import dev.handoff.events.GroupReport;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.Plan;
-import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the status that the next beat reports, and tracks whether it has been published. */
@@ -30,18 +27,16 @@ final class StatusTracker {
   }
 
   void refresh(AcceptedOrders orders, List<MissedBeat> missed, @Nullable LinkReport link) {
-    List<GroupReport> groups = registry.groupReports(orders);
-    List<ResourceReport> resources = registry.resourceReports();
-    Map<String, String> attributes = attributes();
-    boolean same =
-        plans.version().equals(current.planVersion())
-            && groups.equals(current.groups())
-            && resources.equals(current.resources())
-            && attributes.equals(current.attributes())
-            && missed.equals(current.missed())
-            && Objects.equals(link, current.link());
-    if (!same) {
-      current = new Status(plans.version(), groups, resources, attributes, missed, link);
+    Status next =
+        new Status(
+            plans.version(),
+            registry.groupReports(orders),
+            registry.resourceReports(),
+            attributes(),
+            missed,
+            link);
+    if (!next.equals(current)) {
+      current = next;
       Plan plan = plans.held();
       BeatSpec beat = plan == null ? BeatSpec.DEFAULT : plan.beat();
       significance = Significance.of(current, registry.serving(), beat.timeout());

@@ -6,7 +6,9 @@ import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
+import dev.handoff.events.link.BeatId;
 import dev.handoff.events.link.LinkPeer;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,27 +35,39 @@ public final class LinkPeers {
     for (NodeSpec other : record.spec().nodes()) {
       String name = other.name();
       if (!name.equals(node)) {
-        LinkPeer seen = published(name, readings.get(name), stored);
-        NodeRecord known = record.node(name);
-        LastBeat last = known.presence() == NodeRecord.Presence.SILENT ? known.lastBeat() : null;
-        peers.add(
-            new LinkPeer(name, seen.boot(), seen.endpoint(), last == null ? null : last.id()));
-        // A lost node does not know that the spec has dropped the link. It still needs a release.
-        needed |=
-            last != null
-                && readings.get(name) instanceof NodeReading.Heard(Beat beat, _)
-                && beat.link() != null;
+        LinkPeer before = find(name, stored);
+        BeatId lost = lost(record, before);
+        if (readings.get(name) instanceof NodeReading.Heard(Beat beat, _)) {
+          LinkReport link = beat.link();
+          peers.add(new LinkPeer(name, beat.boot(), link == null ? null : link.endpoint(), lost));
+          // A lost node does not know that the spec has dropped the link. It still needs a release.
+          needed |= lost != null && link != null;
+        } else {
+          peers.add(new LinkPeer(name, before.boot(), before.endpoint(), lost));
+        }
       }
     }
     return needed ? peers : List.of();
   }
 
-  private static LinkPeer published(
-      String node, @Nullable NodeReading reading, @Nullable Orders stored) {
-    if (reading instanceof NodeReading.Heard(Beat beat, _)) {
-      return new LinkPeer(
-          node, beat.boot(), beat.link() == null ? null : beat.link().endpoint(), null);
+  /**
+   * A node that returns stays lost for its peers while it holds a group that it does not own. It
+   * may be able to write but not to read, and promises would let it serve under its old orders.
+   */
+  private static @Nullable BeatId lost(ClusterRecord record, LinkPeer before) {
+    NodeRecord known = record.node(before.node());
+    LastBeat last = known.lastBeat();
+    if (known.presence() == NodeRecord.Presence.SILENT && last != null) {
+      return last.id();
     }
+    boolean stillLost =
+        before.lost() != null
+            && record.groups().values().stream()
+                .anyMatch(group -> group.otherHolders().contains(before.node()));
+    return stillLost ? before.lost() : null;
+  }
+
+  private static LinkPeer find(String node, @Nullable Orders stored) {
     List<LinkPeer> before = stored == null || stored.peers() == null ? List.of() : stored.peers();
     return before.stream()
         .filter(peer -> peer.node().equals(node))

@@ -78,7 +78,7 @@ public final class NodeOrders {
 
   private static Order order(ClusterRecord record, String node, String boot, GroupSpec group) {
     Assignment assignment = record.group(group.name());
-    boolean active = isActive(assignment, node, boot);
+    boolean active = assignment.ordersStart(node, boot);
     return new Order(
         group.name(),
         assignment.epoch(),
@@ -97,16 +97,9 @@ public final class NodeOrders {
             .spec()
             .with(group -> {
               Assignment assignment = record.group(group.name());
-              return isActive(assignment, node, boot)
+              return assignment.ordersStart(node, boot)
                   ? group.without(assignment.awaitingProbes())
                   : group;
             });
-  }
-
-  private static boolean isActive(Assignment assignment, String node, String boot) {
-    return node.equals(assignment.owner())
-        && boot.equals(assignment.ownerBoot())
-        && assignment.phase().ordersStart()
-        && !assignment.isRestored();
   }
 }

@@ -11,6 +11,7 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.MissedBeat;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,20 +49,24 @@ final class HandoverStart {
       return placed;
     }
     // Only a report under a new epoch shows that the added resources have started.
-    boolean grows = partial && !c.placement().inactive().containsAll(now.inactive());
-    return grows || wouldStartBesideHolder(c, now) ? eligible : Optional.empty();
+    boolean grows = !c.placement().inactive().containsAll(now.inactive());
+    return (partial && grows) || wouldStartBesideHolder(c, now, grows)
+        ? eligible
+        : Optional.empty();
   }
 
   /**
    * Whether the owner's order has to be revoked because another holder has appeared. An owner that
    * serves is not stopped for that. A blocked node does nothing until a person acts.
    */
-  private static boolean wouldStartBesideHolder(HandoverContext c, Assignment now) {
+  private static boolean wouldStartBesideHolder(HandoverContext c, Assignment now, boolean grows) {
     Predicate<String> acts =
         node -> c.report(node).filter(r -> r.isBlocked(c.forgiven(node))).isEmpty();
-    return now.phase().ordersStart()
-        && now.otherHolders().stream().anyMatch(acts)
-        && c.report(now.owner()).stream()
+    if (!now.phase().ordersStart() || now.otherHolders().stream().noneMatch(acts)) {
+      return false;
+    }
+    return grows
+        || c.report(now.owner()).stream()
             .filter(r -> r.progress() != Progress.ACTIVE && acts.test(r.beat().node()))
             .flatMap(report -> report.reports(c.group().controlledServices()))
             .anyMatch(s -> s.state() != State.RUNNING && !now.inactive().contains(s.resource()));
@@ -91,10 +96,26 @@ final class HandoverStart {
     Assignment next =
         now.handedTo(to, c.verdict(to).heard().map(Beat::boot).orElse(null), releasing(c, handover))
             .withMoves(moves)
+            .withAwaitingProbes(awaitingProbes(c, now))
             .withInactive(to == null ? List.of() : c.placement().inactive());
     var begun =
         new ClusterEvent.HandoverBegun(c.group().name(), handover.from(), to, next.epoch(), cause);
     return Handovers.release(c, Holders.withoutClear(c, next), handover).after(List.of(begun));
+  }
+
+  /** An owner's plan may still omit a new service. A former owner must probe it like any node. */
+  private static List<String> awaitingProbes(HandoverContext c, Assignment now) {
+    Optional<Beat> former =
+        c.verdict(now.owner())
+            .heard()
+            .filter(beat -> !beat.node().equals(c.placement().node()))
+            .filter(beat -> beat.group(c.group().name()).isPresent());
+    Predicate<String> unreported =
+        name -> former.filter(b -> b.resource(name).isEmpty()).isPresent();
+    return c.group().controlledServices().stream()
+        .map(Service::name)
+        .filter(unreported.or(now.awaitingProbes()::contains))
+        .toList();
   }
 
   static Phase releasing(HandoverContext c, Handover handover) {

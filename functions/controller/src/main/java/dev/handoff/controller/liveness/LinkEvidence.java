@@ -87,7 +87,7 @@ final class LinkEvidence {
             && orders.planVersion().equals(beat.planVersion())
             && orders.orders().stream().allMatch(order -> hasCarriedOut(beat, order))
             && !owned.isEmpty()
-            && owned.stream().allMatch(group -> group.phase().ordersStart());
+            && owned.stream().allMatch(group -> group.ordersStart(node, beat.boot()));
     boolean heardByAll = livePeers(node).allMatch(peer -> report(peer).state(node).isUp());
     return livePeers(node)
         .filter(peer -> settledOwner && heardByAll && report(peer).state(node) == State.FAILSAFE)

@@ -94,6 +94,11 @@ public record Assignment(
     return false;
   }
 
+  /** Whether this boot of a node is ordered to run the group. */
+  public boolean ordersStart(String node, String boot) {
+    return node.equals(owner) && boot.equals(ownerBoot) && phase.ordersStart() && !isRestored();
+  }
+
   /** Returns the holders except the owner, sorted by name. */
   public List<String> otherHolders() {
     List<String> others = new ArrayList<>(holders.keySet());

@@ -125,6 +125,27 @@ class HandoverStartTest {
     assertEquals(MissedBeat.MAX_SILENCE, detect());
   }
 
+  @Test
+  void formerOwnerMustProbeAServiceThatItsPlanOmitted() {
+    scenario.prints("node-a", web(5, Progress.ACTIVE));
+
+    assertEquals(List.of("httpd"), scenario.advance().next().awaitingProbes());
+  }
+
+  @Test
+  void partialStartOrderDoesNotGrowBesideAnotherHolder() {
+    scenario
+        .isolating()
+        .chosen("node-a", BETTER)
+        .in(new Phase.Starting(AWAY, NOON, NOON.plusSeconds(5)))
+        .record(now -> now.withInactive(List.of("httpd")))
+        .prints("node-a", web(5, Progress.ACTIVE), httpd(State.STOPPED))
+        .prints("node-b", web(4, Progress.ACTIVE), httpd(State.RUNNING))
+        .heldBy("node-b", 4);
+
+    assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
+  }
+
   private void movedAt(Instant... moves) {
     scenario.record(now -> now.withMoves(List.of(moves)));
   }

@@ -60,6 +60,7 @@ public final class GroundTruth {
       nodes.values().forEach(NodeGroundTruth::forget);
       return;
     }
+    seen.keySet().retainAll(next.nodes().keySet()); // A backup may not know a node yet.
     next.nodes()
         .forEach((name, node) -> {
           LastBeat lastBeat = node.lastBeat();

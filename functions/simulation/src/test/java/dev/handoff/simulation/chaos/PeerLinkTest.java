@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -243,6 +244,30 @@ class PeerLinkTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("sql"));
     end.run();
     assertEquals(List.of("a"), running("sql"));
+  }
+
+  @Test
+  void replacedOwnerThatCanWriteButNotReadGetsNoPromiseAndStops() {
+    start(SPEC);
+    fault("a", FaultKind.REPLIES_LOST);
+    Runnable resume = begin("a", FaultKind.NODE_PAUSE);
+    assertBetween(0, 30_000, millisUntil(() -> runs("b")));
+
+    resume.run();
+
+    assertBetween(0, 5_000, millisUntil(() -> !runs("a")));
+  }
+
+  @Test
+  void rebootedOwnerWithoutAStartOrderIsNotInFailsafe() {
+    start(SPEC);
+    functions.operate("c", new OperatorCommand.Maintenance(true), _ -> {});
+    pass(Duration.ofSeconds(10));
+    fault("a", FaultKind.NODE_REBOOT);
+    begin("a", FaultKind.CUT);
+    pass(Duration.ofMinutes(3));
+
+    assertEquals(NodeRecord.Presence.SILENT, record().node("a").presence());
   }
 
   private Runnable begin(String node, FaultKind kind) {

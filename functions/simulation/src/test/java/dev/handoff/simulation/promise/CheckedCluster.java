@@ -11,6 +11,8 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
@@ -153,6 +155,10 @@ final class CheckedCluster {
   }
 
   static NodeReading heard(String node) {
+    return heard(node, List.of(), null);
+  }
+
+  static NodeReading heard(String node, List<GroupReport> groups, @Nullable LinkReport link) {
     Beat beat =
         new Beat(
             "shop",
@@ -164,10 +170,11 @@ final class CheckedCluster {
             false,
             false,
             "plan",
-            List.of(),
+            groups,
             List.of(),
             Map.of(),
-            List.of());
+            List.of(),
+            link);
     return new NodeReading.Heard(beat, null);
   }
 }

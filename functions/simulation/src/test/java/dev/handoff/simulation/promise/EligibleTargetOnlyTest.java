@@ -2,16 +2,21 @@ package dev.handoff.simulation.promise;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.link.LinkReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The address is moved to node-b, by a record in which node-b is fit, or is not. */
@@ -126,6 +131,40 @@ class EligibleTargetOnlyTest {
     cluster.asksFor("node-b");
 
     assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void backupFromBeforeTheFirstBeatKnowsNoSilence() {
+    silent("node-b");
+    cluster.now = 14 * CheckedCluster.SECOND;
+    cluster.truth.committed(cluster.record.withNodes(Map.of()), cluster.now);
+    cluster.commits();
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ACTIVE, FAILSAFE, 0", "STANDBY, FAILSAFE, 1", "ACTIVE, UP, 1"})
+  void silentNodeIsAcceptedOnlyIfItServesInFailsafe(
+      Progress progress, LinkReport.State link, int violations) {
+    silent("node-b");
+    cluster.now = 14 * CheckedCluster.SECOND;
+
+    cluster.asksFor(
+        "node-b",
+        cluster.record,
+        Map.of(
+            "node-a", linked("node-a", Progress.STANDBY, new LinkReport.Peer("node-b", link, null)),
+            "node-b", linked("node-b", progress)));
+
+    assertEquals(violations, cluster.broken().size());
+  }
+
+  private static NodeReading linked(String node, Progress progress, LinkReport.Peer... peers) {
+    return CheckedCluster.heard(
+        node, List.of(new GroupReport("web", 2, progress)), new LinkReport(null, List.of(peers)));
   }
 
   /** Its last beat arrives, and is committed, at once. */
