@@ -41,10 +41,10 @@ controller/handover/Handovers:
   - name: takes a part of a group for the whole
     was: "if (off.isEmpty()) {"
     becomes: "if (true) {"
-controller/handover/AddressMove:
   - name: moves although an earlier call may still take effect
     was: "if (late == null || !c.now().isBefore(late)) {"
     becomes: "if (true) {"
+controller/handover/AddressCheck:
   - name: takes an accepted call for a verified move
     was: "if (addresses.stream().allMatch("
     becomes: "if (c.ownMove() || addresses.stream().allMatch("
@@ -77,8 +77,14 @@ controller/handover/HandoverStart:
     was: "&& !to.equals(former)"
     becomes: ""
   - name: lets the owner restart beside another holder
-    was: "grows || wouldStartBesideHolder(c, now)"
-    becomes: "grows"
+    was: " || wouldStartBesideHolder(c, now, grows)"
+    becomes: ""
+  - name: extends a partial start order beside another holder
+    was: "wouldStartBesideHolder(c, now, grows)"
+    becomes: "wouldStartBesideHolder(c, now, false)"
+  - name: does not let the former owner probe a new service
+    was: ".withAwaitingProbes(awaitingProbes(c, now))"
+    becomes: ""
 controller/handover/Holders:
   - name: does not notice a restore
     was: "if (unknown > 0) {"
@@ -107,7 +113,6 @@ controller/handover/Holders:
   - name: clears a node that cannot be read
     was: "case LivenessVerdict.Unreadable _ -> STOPPING;"
     becomes: "case LivenessVerdict.Unreadable _ -> STOPPED;"
-controller/handover/ReportedState:
   - name: takes stopping for stopped
     was: "progress() == Progress.STANDBY || onlyUnmanaged"
     becomes: "true"
@@ -124,6 +129,9 @@ controller/record/Assignment:
   - name: does not record the owner as a holder
     was: "if (owner != null && phase.ordersStart()) {"
     becomes: "if (false) {"
+  - name: a rebooted owner is told to go on
+    was: "&& boot.equals(ownerBoot)"
+    becomes: ""
 controller/record/Phase:
   - name: the new owner starts while the old one still stops
     was: "case Stopped _, Releasing _ -> false;"
@@ -144,6 +152,9 @@ controller/decision/ConstraintsInForce:
     was: "ofReadableNodes(by.rule())"
     becomes: "by.rule()"
 controller/record/NodeRecord:
+  - name: a cleanup forgives nothing
+    was: "reported - forgiven, 0"
+    becomes: "reported, 0"
   - name: takes a node that was never seen for one that is gone
     was: "case SILENT, LEFT -> true;\n      case UNSEEN, PRESENT -> false;"
     becomes: "case SILENT, LEFT, UNSEEN -> true;\n      case PRESENT -> false;"
@@ -225,13 +236,6 @@ controller/decision/NodeOrders:
   - name: goes back to an older epoch
     was: ".filter(later -> later.epoch() > order.epoch())"
     becomes: ".filter(later -> false)"
-  - name: a rebooted owner is told to go on
-    was: "&& boot.equals(assignment.ownerBoot())"
-    becomes: ""
-controller/record/Failures:
-  - name: a cleanup forgives nothing
-    was: "reported - forgiven, 0"
-    becomes: "reported, 0"
 controller/EvaluationRun:
   - name: acts although it has lost the race
     was: "return ++conflicts > ClusterStore.MAX_CONFLICTS ? new Outcome.Overtaken() : null;"

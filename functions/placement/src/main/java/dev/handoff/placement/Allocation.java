@@ -55,7 +55,7 @@ final class Allocation {
   }
 
   private void assign(int end) {
-    int head = table.clones.isHead(end) ? end : table.clones.headOf(end);
+    int head = table.isCloneHead(end) ? end : table.cloneHeadOf(end);
     if (head >= 0) {
       assignClone(head);
     } else {
@@ -143,7 +143,7 @@ final class Allocation {
     if (open[link.primary()]) {
       return;
     }
-    if (table.clones.isHead(link.primary())) {
+    if (table.isCloneHead(link.primary())) {
       followClone(dependent, link);
       return;
     }
@@ -173,12 +173,12 @@ final class Allocation {
   }
 
   private void followClone(int dependent, Link link) {
-    List<Integer> instances = table.clones.instances(link.primary());
+    List<Integer> instances = table.instances(link.primary());
     List<Integer> usable =
         instances.stream()
             .filter(i -> nodeOf(i) >= 0 && !table.blocked[table.firstMember(i)])
             .toList();
-    if (table.clones.interleaves(link.dependent(), link.primary()) && !usable.isEmpty()) {
+    if (table.interleaves(link.dependent(), link.primary()) && !usable.isEmpty()) {
       Comparator<Integer> best =
           Comparator.comparingLong((Integer i) -> -(long) table.score(dependent, nodeOf(i)))
               .thenComparingInt(i -> load[nodeOf(i)])
@@ -249,10 +249,10 @@ final class Allocation {
       }
     }
     int current = table.current[member];
-    int head = table.clones.headOf(member);
+    int head = table.cloneHeadOf(member);
     if (best >= 0
         && table.worth(member, best) > 0
-        && (head < 0 || !table.clones.options(head).unique())
+        && (head < 0 || !table.cloneOptions(head).unique())
         && current >= 0
         && table.available[current]
         && table.worth(member, current) == table.worth(member, best)) {

@@ -29,7 +29,7 @@ final class CloneDistribution {
     this.table = table;
     this.links = links;
     this.head = head;
-    this.options = table.clones.options(head);
+    this.options = table.cloneOptions(head);
     this.assign = assign;
     this.count = new int[table.nodeCount];
     this.usableNodes =
@@ -43,9 +43,7 @@ final class CloneDistribution {
     int share = Math.max(1, options.instances() / Math.max(1, usableNodes));
     List<Integer> waiting = new ArrayList<>();
     for (int instance :
-        table.clones.instances(head).stream()
-            .sorted(Comparator.comparingInt(this::rank))
-            .toList()) {
+        table.instances(head).stream().sorted(Comparator.comparingInt(this::rank)).toList()) {
       int current = current(instance);
       if (rank(instance) > 0 || count[current] >= share || !place(instance, current)) {
         waiting.add(instance);

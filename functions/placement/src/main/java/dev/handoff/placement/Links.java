@@ -132,7 +132,7 @@ final class Links {
   }
 
   private int rank(int end) {
-    return table.clones.isHead(end) ? 2 : table.isGroup(end) ? 1 : 0;
+    return table.isCloneHead(end) ? 2 : table.isGroup(end) ? 1 : 0;
   }
 
   /**

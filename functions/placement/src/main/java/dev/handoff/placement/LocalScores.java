@@ -89,11 +89,8 @@ final class LocalScores {
    * A group's location counts once, on its first member. For the others it only allows the node.
    */
   private void locate(int end, int node, int score, Source source, PlacementConstraint constraint) {
-    if (table.clones.isHead(end)) {
-      table
-          .clones
-          .instances(end)
-          .forEach(instance -> locate(instance, node, score, source, constraint));
+    if (table.isCloneHead(end)) {
+      table.instances(end).forEach(instance -> locate(instance, node, score, source, constraint));
     }
     int first = table.firstMember(end);
     table.add(first, node, score, source, constraint);
@@ -130,9 +127,9 @@ final class LocalScores {
 
   /** Bans a member from a node. The failure of an anonymous instance bans its whole clone. */
   private void ban(int member, int node, Source source, Object detail) {
-    int head = table.clones.headOf(member);
-    boolean whole = head >= 0 && !table.clones.options(head).unique();
-    int last = whole ? table.lastMember(table.clones.instances(head).getLast()) : member;
+    int head = table.cloneHeadOf(member);
+    boolean whole = head >= 0 && !table.cloneOptions(head).unique();
+    int last = whole ? table.lastMember(table.instances(head).getLast()) : member;
     for (int banned = whole ? head : member; banned <= last; banned++) {
       table.add(banned, node, -Sum.INFINITY, source, detail);
     }

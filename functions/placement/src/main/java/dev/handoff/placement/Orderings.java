@@ -39,10 +39,10 @@ final class Orderings {
         int first = table.ends.indexOf(order.first());
         int then = table.ends.indexOf(order.then());
         if (first >= 0 && then >= 0) {
-          for (int instance : table.clones.instances(then)) {
-            if (table.clones.interleaves(then, first)
-                && table.clones.options(first).minimum() == 0
-                && !table.clones.options(first).anyInstanceOrders().contains(order.id())) {
+          for (int instance : table.instances(then)) {
+            if (table.interleaves(then, first)
+                && table.cloneOptions(first).minimum() == 0
+                && !table.cloneOptions(first).anyInstanceOrders().contains(order.id())) {
               onSameNode(first, instance, order, chosen);
             } else {
               order(first, instance, order);
@@ -69,7 +69,7 @@ final class Orderings {
     }
     add(started(first), start(then), forth);
     if (order.symmetrical()) {
-      for (int instance : table.clones.instances(first)) {
+      for (int instance : table.instances(first)) {
         add(stopped(then), stop(instance), back);
       }
     }
@@ -77,7 +77,7 @@ final class Orderings {
 
   /** An instance of an interleaved clone waits for the other clone's instance on its node. */
   private void onSameNode(int head, int then, PlacementConstraint.Order order, int[] chosen) {
-    for (int first : table.clones.instances(head)) {
+    for (int first : table.instances(head)) {
       if (chosen[table.firstMember(first)] == chosen[table.firstMember(then)]) {
         order(first, then, order);
         return;

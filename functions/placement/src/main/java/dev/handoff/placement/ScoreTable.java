@@ -5,6 +5,11 @@ import dev.handoff.placement.Member.Failure;
 import dev.handoff.placement.Member.Reaction;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A problem compiled to indices: nodes 0 to n-1, members 0 to m-1 in order of definition, units 0
@@ -43,7 +48,11 @@ final class ScoreTable {
   final int[] scores;
 
   final Recorder recorder;
-  final Clones clones;
+
+  /** The clones by their <em>head</em>, the member that stands for a whole clone. */
+  private final Map<Integer, PlacementConstraint.Clone> clones = new TreeMap<>();
+
+  private final Map<Integer, Integer> headOfUnit = new TreeMap<>();
 
   ScoreTable(PlacementProblem problem, Recorder recorder) {
     this.problem = problem;
@@ -71,7 +80,7 @@ final class ScoreTable {
     }
     judgeNodes();
     judgeMembers();
-    clones = new Clones(this);
+    indexClones();
   }
 
   private String[] placeMembers(List<Unit> units) {
@@ -181,8 +190,8 @@ final class ScoreTable {
 
   /** Whether any member of the end runs somewhere. */
   boolean isActive(int end) {
-    if (clones.isHead(end)) {
-      return clones.instances(end).stream().anyMatch(this::isActive);
+    if (isCloneHead(end)) {
+      return instances(end).stream().anyMatch(this::isActive);
     }
     for (int member = firstMember(end); member <= lastMember(end); member++) {
       if (current[member] >= 0) {
@@ -240,5 +249,49 @@ final class ScoreTable {
       }
     }
     return false;
+  }
+
+  private void indexClones() {
+    for (PlacementConstraint constraint : problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.Clone clone) {
+        int head = ends.indexOf(clone.id());
+        clones.put(head, clone);
+        for (int i = 1; i <= clone.instances(); i++) {
+          headOfUnit.put(unitOf[head] + i, head);
+        }
+      }
+    }
+  }
+
+  Set<Integer> cloneHeads() {
+    return clones.keySet();
+  }
+
+  boolean isCloneHead(int end) {
+    return !clones.isEmpty() && clones.containsKey(end);
+  }
+
+  PlacementConstraint.Clone cloneOptions(int head) {
+    return Objects.requireNonNull(clones.get(head));
+  }
+
+  /** The head of the clone that an end is an instance of, or -1. */
+  int cloneHeadOf(int end) {
+    return clones.isEmpty() ? -1 : headOfUnit.getOrDefault(unitOf[firstMember(end)], -1);
+  }
+
+  /** Whether both ends are clones whose instances depend on each other node by node. */
+  boolean interleaves(int dependent, int primary) {
+    return isCloneHead(dependent) && isCloneHead(primary) && cloneOptions(dependent).interleave();
+  }
+
+  /** The ends of a clone's instances; for any other end, the end itself. */
+  List<Integer> instances(int end) {
+    if (!isCloneHead(end)) {
+      return List.of(end);
+    }
+    return IntStream.rangeClosed(1, cloneOptions(end).instances())
+        .mapToObj(i -> endOf(unitOf[end] + i))
+        .toList();
   }
 }

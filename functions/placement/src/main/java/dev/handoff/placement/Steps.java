@@ -172,17 +172,17 @@ final class Steps {
 
   /** Whether enough instances of a clone can run for what is ordered after it. */
   boolean canRunClone(int head) {
-    return table.clones.instances(head).stream()
+    return table.instances(head).stream()
             .map(instance -> start(table.lastMember(instance)))
             .filter(step -> exists[step] && runnable[step])
             .count()
-        >= Math.max(1, table.clones.options(head).minimum());
+        >= Math.max(1, table.cloneOptions(head).minimum());
   }
 
   /** Creates a clone's start. A starting instance restarts what is ordered after the clone. */
   void createCloneStart(int head) {
     boolean starts =
-        table.clones.instances(head).stream()
+        table.instances(head).stream()
             .anyMatch(instance -> required[start(table.lastMember(instance))]);
     create(start(head), starts, true);
   }

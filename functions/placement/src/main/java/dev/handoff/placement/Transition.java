@@ -33,7 +33,7 @@ final class Transition {
     for (int member = 0; member < table.memberCount; member++) {
       initial.plan(member, chosen);
     }
-    table.clones.heads().forEach(steps::createCloneStart);
+    table.cloneHeads().forEach(steps::createCloneStart);
     this.orderings = Orderings.of(table, links, steps, chosen);
     for (int step = 0; step < steps.count(); step++) {
       touching.add(new ArrayList<>(4));
@@ -85,7 +85,7 @@ final class Transition {
     for (Ordering ordering : orderings) {
       apply(ordering);
     }
-    table.clones.heads().forEach(this::checkClone);
+    table.cloneHeads().forEach(this::checkClone);
     while (!changed.isEmpty()) {
       for (Ordering ordering : touching.get(changed.poll())) {
         apply(ordering);
@@ -183,7 +183,7 @@ final class Transition {
       note(step);
       if (!steps.isOfGroup(step) && steps.isStart(step)) {
         blockFollowers(steps.member(step));
-        checkClone(table.clones.headOf(steps.member(step)));
+        checkClone(table.cloneHeadOf(steps.member(step)));
       }
     }
   }
@@ -208,12 +208,12 @@ final class Transition {
 
   /** Blocks the mandatory dependents of a lone resource that cannot start. */
   private void blockFollowers(int member) {
-    if (table.unit(table.unitOf[member]).group() || table.clones.headOf(member) >= 0) {
+    if (table.unit(table.unitOf[member]).group() || table.cloneHeadOf(member) >= 0) {
       return;
     }
     for (Link link : links.withThis(member)) {
       if (link.mandatory()) {
-        for (int end : table.clones.instances(link.dependent())) {
+        for (int end : table.instances(link.dependent())) {
           for (int i = table.firstMember(end); i <= table.lastMember(end); i++) {
             if (steps.exists[Steps.start(i)]) {
               forbid(Steps.start(i), Steps.start(member));

@@ -86,6 +86,9 @@ public final class Controller {
     if (deletion != null) {
       return DeletionSteps.ifArrived(decision, deletion, snapshot.now());
     }
+    if (!decision.moves().isEmpty()) {
+      return decision; // The addresses come first. The next round updates the warnings.
+    }
     List<Warning> conditions = Conditions.of(decision.next(), verdicts, snapshot.now());
     record = Warnings.update(decision.next(), conditions, verdicts, snapshot.now());
     return new Decision(record, verdicts, decision.steps());

@@ -1,6 +1,6 @@
 package dev.handoff.controller.decision;
 
-import dev.handoff.controller.handover.ReportedState;
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;

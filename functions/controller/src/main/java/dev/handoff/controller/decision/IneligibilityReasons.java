@@ -2,7 +2,7 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Failures;
+import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.events.Cause;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Explanation;

@@ -2,10 +2,10 @@ package dev.handoff.controller.decision;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.Incidents;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.Beat;

@@ -1,7 +1,7 @@
 package dev.handoff.controller.decision;
 
 import dev.handoff.controller.handover.Holders;
-import dev.handoff.controller.handover.ReportedState;
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;

@@ -1,5 +1,6 @@
 package dev.handoff.controller.handover;
 
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;

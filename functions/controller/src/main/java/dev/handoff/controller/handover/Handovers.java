@@ -1,6 +1,7 @@
 package dev.handoff.controller.handover;
 
 import dev.handoff.controller.handover.Holders.Clearance;
+import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
@@ -48,7 +49,7 @@ public final class Handovers {
     // During a move, the mark also keeps other evaluations from repeating the calls.
     Assignment now =
         c.ownMove() && !(stored.phase() instanceof Phase.Moving)
-            ? AddressMove.answered(c, stored)
+            ? AddressCheck.answered(c, stored)
             : stored;
     if (!now.otherHolders().isEmpty() && !now.isRestored()) {
       now = Holders.withoutClear(c, now);
@@ -88,9 +89,24 @@ public final class Handovers {
       return awaitRevocation(next);
     }
     next = next.in(new Phase.Moving(handover, null, c.group().overlap()));
-    return next.addresses(c.group()).isEmpty()
-        ? start(c, next, handover)
-        : AddressMove.call(c, next);
+    return next.addresses(c.group()).isEmpty() ? start(c, next, handover) : move(c, next);
+  }
+
+  /**
+   * Moves the addresses. The cloud's calls carry no fencing token, so no call is made while an
+   * earlier one may still take effect (docs/decisions, 0002).
+   */
+  static Step move(HandoverContext c, Assignment now) {
+    if (!c.verdict(now.owner()).canTakeGroups()) {
+      return c.waitFor(now.owner(), now);
+    }
+    Instant bound = c.now().plus(c.lateBound());
+    Instant late = now.callsMayLandUntil();
+    if (late == null || !c.now().isBefore(late)) {
+      return new Step.Move(now.late(bound), List.of());
+    }
+    Instant until = late.isAfter(bound) ? bound : late; // A wrong clock may have written the mark.
+    return new Step.RequeueAfter(now.late(until), Duration.between(c.now(), until));
   }
 
   private static Step fence(HandoverContext c, Assignment now, String node) {
@@ -114,8 +130,8 @@ public final class Handovers {
       // A holder that counted as stopped is back.
       return new Step.Advance(now.in(HandoverStart.releasing(c, phase.handover())));
     }
-    return AddressMove.pending(c, now, phase)
-        .orElseGet(() -> start(c, AddressMove.answered(c, now), phase.handover()));
+    return AddressCheck.pending(c, now, phase)
+        .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase.handover()));
   }
 
   /** Orders the owner to start, once no other node holds the group. */
@@ -143,7 +159,7 @@ public final class Handovers {
     // The owner's time runs only once its order is stored.
     Instant deadline = sent ? phase.deadline() : c.deadline(c.group().startTime());
     Assignment next = now.in(new Phase.Starting(phase.handover(), phase.moved(), deadline));
-    return AddressMove.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
+    return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.WaitForNode(next));
   }
 
   /** Returns why the start has failed; null: it has not, or it waits for a person. */
@@ -221,6 +237,6 @@ public final class Handovers {
     }
     Assignment next =
         now.inactive().isEmpty() ? now : now.in(new Phase.PartiallyActive(c.placement().reasons()));
-    return AddressMove.ofDrift(c, now).orElseGet(() -> new Step.NoChange(next));
+    return AddressCheck.ofDrift(c, now).orElseGet(() -> new Step.NoChange(next));
   }
 }

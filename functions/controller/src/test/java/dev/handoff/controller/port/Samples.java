@@ -2,9 +2,9 @@ package dev.handoff.controller.port;
 
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;

@@ -2,6 +2,7 @@ package dev.handoff.controller.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.events.ResourceReport;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

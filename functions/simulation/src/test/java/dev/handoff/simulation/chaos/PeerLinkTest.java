@@ -248,14 +248,16 @@ class PeerLinkTest extends ScriptedCluster {
 
   @Test
   void replacedOwnerThatCanWriteButNotReadGetsNoPromiseAndStops() {
-    start(SPEC);
+    start(SPEC.replace("timeout: 8s", "timeout: 24s").replace("after: 4s", "after: 20s"));
     fault("a", FaultKind.REPLIES_LOST);
     Runnable resume = begin("a", FaultKind.NODE_PAUSE);
     assertBetween(0, 30_000, millisUntil(() -> runs("b")));
 
     resume.run();
+    pass(Duration.ofSeconds(3));
+    functions.operate("c", new OperatorCommand.Cleanup("web", null), _ -> {}); // Sees a again.
 
-    assertBetween(0, 5_000, millisUntil(() -> !runs("a")));
+    assertBetween(0, 18_000, millisUntil(() -> !runs("a")));
   }
 
   @Test

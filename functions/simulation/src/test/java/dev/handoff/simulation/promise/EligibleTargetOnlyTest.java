@@ -3,9 +3,9 @@ package dev.handoff.simulation.promise;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.Failures;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.events.GroupReport;

@@ -16,27 +16,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Moves the addresses of a group to its owner. The cloud's calls carry no fencing token, so no call
- * is made while an earlier one may still take effect (docs/decisions, 0002).
- */
-final class AddressMove {
+/** Checks that the addresses of a group have arrived at its owner, and that they stay there. */
+final class AddressCheck {
 
-  private AddressMove() {}
-
-  /** Makes the calls, or waits until they are safe. */
-  static Step call(HandoverContext c, Assignment now) {
-    if (!c.verdict(now.owner()).canTakeGroups()) {
-      return c.waitFor(now.owner(), now);
-    }
-    Instant bound = c.now().plus(c.lateBound());
-    Instant late = now.callsMayLandUntil();
-    if (late == null || !c.now().isBefore(late)) {
-      return new Step.Move(now.late(bound), List.of());
-    }
-    Instant until = late.isAfter(bound) ? bound : late; // A wrong clock may have written the mark.
-    return new Step.RequeueAfter(now.late(until), Duration.between(c.now(), until));
-  }
+  private AddressCheck() {}
 
   /** Returns the next step of a move; empty: the cloud shows every address at the owner. */
   static Optional<Step> pending(HandoverContext c, Assignment now, Phase.Moving phase) {
@@ -54,7 +37,8 @@ final class AddressMove {
     }
     Instant late = now.callsMayLandUntil();
     boolean poll = c.ownMove() && late != null && c.now().isBefore(late);
-    return Optional.of(poll ? new Step.RequeueAfter(now, Handovers.POLL_INTERVAL) : call(c, now));
+    return Optional.of(
+        poll ? new Step.RequeueAfter(now, Handovers.POLL_INTERVAL) : Handovers.move(c, now));
   }
 
   /** Removes the mark once every call of this evaluation has a definite result. */
@@ -88,6 +72,6 @@ final class AddressMove {
             ? Duration.between(c.lastChecked(), c.now())
             : Duration.ZERO;
     Handover back = new Handover(now.owner(), new Cause.Drift(), c.now(), away);
-    return Optional.of(call(c, now.in(new Phase.Moving(back, null, true))).after(events));
+    return Optional.of(Handovers.move(c, now.in(new Phase.Moving(back, null, true))).after(events));
   }
 }
