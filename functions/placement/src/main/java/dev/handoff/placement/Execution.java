@@ -2,6 +2,7 @@ package dev.handoff.placement;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -13,11 +14,18 @@ final class Execution {
   private final ScoreTable table;
   private final Steps steps;
   private final int[] chosen;
+  private final BitSet unmanagedGroups = new BitSet();
 
   private Execution(ScoreTable table, Steps steps, int[] chosen) {
     this.table = table;
     this.steps = steps;
     this.chosen = chosen;
+    for (PlacementConstraint constraint : table.problem.constraints()) {
+      if (constraint instanceof PlacementConstraint.UnmanagedGroup(String id)
+          && table.ends.indexOf(id) >= 0) {
+        unmanagedGroups.set(table.unitOf[table.firstMember(table.ends.indexOf(id))]);
+      }
+    }
   }
 
   /** Returns which steps happen. */
@@ -61,7 +69,9 @@ final class Execution {
     return steps.exists[step]
         && steps.isRunnable(step)
         && (steps.isRequired(step) || steps.isShown(step))
-        && (steps.isOfGroup(step) || table.managed[steps.member(step)]);
+        && (steps.isOfGroup(step)
+            ? !unmanagedGroups.get(steps.unit(step))
+            : table.managed[steps.member(step)]);
   }
 
   private boolean isWaitedFor(Ordering ordering) {

@@ -59,6 +59,8 @@ final class LocalScores {
         case PlacementConstraint.ByRule constraint -> byRule(constraint);
         case PlacementConstraint.Colocation _,
             PlacementConstraint.Order _,
+            PlacementConstraint.Load _,
+            PlacementConstraint.UnmanagedGroup _,
             PlacementConstraint.Clone _ -> {}
       }
     }

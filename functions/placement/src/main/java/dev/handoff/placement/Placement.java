@@ -63,6 +63,14 @@ public final class Placement {
         .findFirst();
   }
 
+  /** Returns the names of the members, in the order in which they choose their nodes. */
+  public static List<String> order(PlacementProblem problem) {
+    ScoreTrace trace = new ScoreTrace(problem);
+    ScoreTable table = new ScoreTable(problem, trace);
+    Allocation.of(table, new Links(table));
+    return trace.order();
+  }
+
   private static PlacementResult result(ScoreTable table, int[] chosen) {
     UnitPlacement[] units = new UnitPlacement[table.unitCount()];
     for (int unit = 0; unit < units.length; unit++) {
@@ -95,7 +103,8 @@ public final class Placement {
       }
     }
     for (PlacementConstraint constraint : table.problem.constraints()) {
-      if (constraint instanceof PlacementConstraint.Order) {
+      if (constraint instanceof PlacementConstraint.Order
+          || constraint instanceof PlacementConstraint.UnmanagedGroup) {
         return true;
       }
     }

@@ -74,7 +74,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
         "it runs on every node at all times (runs: everywhere)"
             + (host == null ? "" : ", also where " + host.id() + " is not"));
     for (ConfiguredConstraint constraint : constraints) {
-      report(constraint, together, follows || (host != null && clone.of() instanceof Group));
+      report(constraint, together, follows || clone.of() instanceof Group);
     }
   }
 
@@ -89,7 +89,8 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
   /**
    * Reports a constraint of the clone.
    *
-   * @param movesHost whether a node that the clone prefers can change the node of its host
+   * @param movesHost whether a node that the clone prefers can change the node of its host, or of
+   *     its instances: findings/pacemaker-cloned-group-loses-node.sh
    */
   private void report(ConfiguredConstraint constraint, Set<String> together, boolean movesHost)
       throws Malformed {

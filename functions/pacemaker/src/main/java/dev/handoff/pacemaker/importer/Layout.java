@@ -17,6 +17,7 @@ import dev.handoff.pacemaker.model.Settings.Setting;
 import dev.handoff.pacemaker.model.UnsupportedFeature;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,14 @@ final class Layout {
   private final Set<String> everywhere = new HashSet<>();
   private final Set<String> replaced = new HashSet<>();
   private final Set<String> regrouped = new HashSet<>();
+  private final Map<String, String> merged = new HashMap<>();
+
+  /** Copies the resources and constraints of another layout. */
+  Layout(Layout other) {
+    from = other.from;
+    entries = new ArrayList<>(other.entries);
+    constraints.addAll(other.constraints);
+  }
 
   Layout(Configuration from, Remarks remarks) throws Malformed {
     this.from = from;
@@ -75,6 +84,11 @@ final class Layout {
   /** Returns the ids that something else replaces in the spec. */
   Set<String> replaced() {
     return replaced;
+  }
+
+  /** Returns the id of each merged address, by the id of the agent that was dropped. */
+  Map<String, String> merged() {
+    return merged;
   }
 
   /** Returns the ids of the merged addresses, and of the cloned services that joined a group. */
@@ -118,15 +132,6 @@ final class Layout {
   /** Returns whether a resource runs only where a location allows it. */
   boolean isOptIn() throws Malformed {
     return !from.defaults().properties().bool("symmetric-cluster", true);
-  }
-
-  /** Returns whether the nodes get other numbers of resources. A cloned ping is on all of them. */
-  boolean changesLoad() {
-    return !everywhere.isEmpty()
-        || from.resources().stream()
-            .anyMatch(e ->
-                !Collections.disjoint(ids(e), replaced)
-                    && !(e instanceof Clone && e.primitives().allMatch(Probes::isProbe)));
   }
 
   /** Returns the ids of an entry and its members. */

@@ -30,6 +30,7 @@ final class PacemakerImport {
         new Conversion(from, cloud == null ? TargetCloud.of(from.resources()) : cloud, remarks);
     Layout layout = new Layout(from, remarks);
     List<Dependencies.Need> needs = Dependencies.of(layout);
+    Layout original = new Layout(layout);
     Probes probes = new Probes(conversion);
     new RepeatedColocations(layout, remarks).convert();
     new AddressPairs(layout, remarks).merge();
@@ -54,23 +55,14 @@ final class PacemakerImport {
       constraints.add(constraint);
     }
     Dependencies.mark(needs, layout, conversion, groups);
+    List<String> extraLoads = new TieLoads(conversion, original, layout).lines();
     SpecWriter text = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     text.head(head);
     text.section("nodes", nodes);
-    noteTies(layout, text);
     text.section("groups", groups.byName());
-    text.constraints(constraints.lines());
+    text.constraints(constraints.lines(), extraLoads);
     text.section("probes", probes.byAttribute());
     return text.result();
-  }
-
-  private static void noteTies(Layout layout, SpecWriter text) {
-    if (layout.changesLoad()) {
-      text.comment(
-          "Between nodes with equal scores, Handoff may choose another one than Pacemaker:",
-          "it counts clones, fence devices and merged addresses differently.",
-          "Add a location if the node matters.");
-    }
   }
 
   private static List<Field> head(Conversion conversion, MetaAttributes meta) throws Malformed {

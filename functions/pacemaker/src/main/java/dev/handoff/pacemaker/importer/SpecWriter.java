@@ -61,11 +61,6 @@ final class SpecWriter {
         .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
   }
 
-  void comment(String... text) {
-    lines.add("");
-    List.of(text).forEach(line -> lines.add("# " + line));
-  }
-
   void head(List<Field> fields) {
     fields.forEach(field -> field(0, "", field));
   }
@@ -79,10 +74,21 @@ final class SpecWriter {
   }
 
   void constraints(List<String> items) {
-    if (!items.isEmpty()) {
+    constraints(items, List.of());
+  }
+
+  void constraints(List<String> items, List<String> extraLoads) {
+    if (!items.isEmpty() || !extraLoads.isEmpty()) {
       lines.add("");
       lines.add("constraints:");
       items.forEach(item -> lines.add("  - " + item));
+    }
+    if (!extraLoads.isEmpty()) {
+      lines.add(
+          "  # Between equal scores, the node with fewer resources wins. Pacemaker also counts clones, fence");
+      lines.add(
+          "  # devices and both agents of an address. You can delete these lines if any such node will do.");
+      extraLoads.forEach(item -> lines.add("  - " + item));
     }
   }
 

@@ -82,6 +82,7 @@ public final class CibReader {
         new ArrayList<>(new Health(cib, nodes, resources).constraints());
     constraints.addAll(new Constraints(cib, nodes, resources).placementConstraints());
     constraints.addAll(resources.clones().all());
+    constraints.addAll(resources.unmanagedGroups());
     return new Reading.Understood(
         new PlacementProblem(cib.now(), policy(cib), nodes.candidates(), units, constraints),
         cib.options().values().keySet().stream()

@@ -11,6 +11,7 @@ import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.UnsupportedFeature;
 import dev.handoff.pacemaker.model.Values;
 import dev.handoff.placement.Member;
+import dev.handoff.placement.PlacementConstraint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,6 +106,18 @@ final class Resources {
     Member.Settings settings =
         new Member.Settings(scores, meta.isManaged(), role, meta.isCritical());
     return new Resource(id, primitive, settings, meta.settings().isTrue("maintenance"));
+  }
+
+  List<PlacementConstraint> unmanagedGroups() throws Malformed {
+    List<PlacementConstraint> groups = new ArrayList<>();
+    for (Root root : roots) {
+      if (root.group()
+          && !meta(root.id()).isManaged()
+          && clones.all().stream().noneMatch(clone -> clone.id().equals(root.id()))) {
+        groups.add(new PlacementConstraint.UnmanagedGroup(root.id()));
+      }
+    }
+    return groups;
   }
 
   CloneIndex clones() {

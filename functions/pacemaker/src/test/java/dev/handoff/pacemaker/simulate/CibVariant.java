@@ -25,6 +25,13 @@ record CibVariant(String imported, String simulated, String reference) {
     this(cib, cib, cib);
   }
 
+  /** Returns the random cluster of a seed. */
+  static CibVariant of(long seed) {
+    String cib = ImportableCib.of(seed);
+    // Schema validation takes half of crm_simulate's time, so only the first seeds have it.
+    return of(seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"));
+  }
+
   /** Varies the cluster of a seed. It has its own random stream, so the cluster stays the same. */
   static CibVariant of(long seed, String cluster) {
     RandomXml random = new RandomXml(~seed);

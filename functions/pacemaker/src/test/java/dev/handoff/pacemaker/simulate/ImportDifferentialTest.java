@@ -4,16 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.pacemaker.cib.Element;
 import dev.handoff.pacemaker.cib.XmlTree;
-import dev.handoff.pacemaker.importer.ImportResult.Imported;
-import dev.handoff.pacemaker.importer.Importer;
-import dev.handoff.pacemaker.importer.TargetCloud;
+import dev.handoff.pacemaker.importer.ImportCommand;
 import dev.handoff.pacemaker.model.Malformed;
+import dev.handoff.pacemaker.simulate.CloneComparison.Instance;
 import dev.handoff.placement.PlacementProblem;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /**
  * Places random clusters three times: by crm_simulate, as a CIB, and as the imported spec. For more
@@ -37,17 +40,22 @@ class ImportDifferentialTest {
   /** Resources that become a probe, a service on every node, fencing, or part of an address. */
   private static final Set<String> NOT_PLACED = Set.of("gateway", "proxy", "cache", "fence", "x8");
 
+  private static final String LOSS = ": not carried over: ";
+
   private enum Outcome {
-    /** All three placements are equal. */
+    /** The import is complete, and all three placements are equal. */
     AGREE,
-    /** The spec breaks a tie between equal scores differently, and says that it may. */
-    OTHER_TIE,
-    /** The spec marks a loss, so it is not compared. Another cluster takes its place. */
-    MARKED_LOSS,
+    /** The import exits with 1 and marks a loss. All three placements are still equal. */
+    LOSS_AND_AGREE,
+    /** The import exits with 1 and marks a loss. Only the spec is placed differently. */
+    LOSS_AND_OTHER_PLACEMENT,
     DIFFERENT
   }
 
   private final List<String> differences = new ArrayList<>();
+  private final Map<String, Integer> features = new TreeMap<>();
+  private final Map<String, Integer> losses = new TreeMap<>();
+  private final Map<String, Integer> clones = new TreeMap<>();
 
   @TempDir Path folder = Path.of("");
 
@@ -56,30 +64,24 @@ class ImportDifferentialTest {
     CrmSimulate.assumeInstalled();
     String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
     int count = Integer.parseInt(range[1]);
-    Map<String, Integer> features = new TreeMap<>();
     Map<Outcome, Integer> outcomes = new TreeMap<>();
-    int compared = 0;
-    for (long seed = Long.parseLong(range[0]); compared < count; seed++) {
-      String cib = ImportableCib.of(seed);
-      // Schema validation takes half of crm_simulate's time, so only the first seeds have it.
-      CibVariant variant =
-          CibVariant.of(seed, seed < 200 ? cib : cib.replace("pacemaker-3.7", "none"));
-      Outcome outcome = compare("seed " + seed, variant, true);
-      int seen = outcomes.merge(outcome, 1, Integer::sum);
-      if (outcome == Outcome.MARKED_LOSS) {
-        assertTrue(seen < 10 + count * 2 / 3, "too many imports are incomplete");
-        continue;
+    int complete = 0;
+    int incomplete = 0;
+    for (long seed = Long.parseLong(range[0]); complete < count; seed++) {
+      CibVariant variant = CibVariant.of(seed);
+      Outcome outcome = compare("seed " + seed, variant);
+      outcomes.merge(outcome, 1, Integer::sum);
+      if (outcome == Outcome.AGREE || outcome == Outcome.DIFFERENT) {
+        complete++;
+        Element cib = XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8));
+        count(cib.children().getFirst().all().flatMap(ImportDifferentialTest::features), features);
+      } else {
+        assertTrue(++incomplete < 10 + count * 2 / 3, "too many imports are incomplete");
       }
-      compared++;
-      XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8))
-          .children()
-          .getFirst()
-          .all()
-          .flatMap(ImportDifferentialTest::features)
-          .distinct()
-          .forEach(feature -> features.merge(feature, 1, Integer::sum));
     }
-    System.out.printf("compared clusters with each feature: %s%n%s%n", features, outcomes);
+    System.out.println("complete imports with each feature: " + features);
+    losses.forEach((why, clusters) -> System.out.printf("%6d exit with 1: %s%n", clusters, why));
+    System.out.printf("complete imports by clone instances: %s%n%s%n", clones, outcomes);
     assertEquals(List.of(), differences);
   }
 
@@ -94,39 +96,82 @@ class ImportDifferentialTest {
   void rareClustersAgree(String name) throws IOException {
     CrmSimulate.assumeInstalled();
     String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
-    assertEquals(Outcome.AGREE, compare(name, new CibVariant(cib), false), differences::toString);
+    Outcome outcome = compare(name, new CibVariant(cib));
+    assertTrue(
+        outcome == Outcome.AGREE || outcome == Outcome.LOSS_AND_AGREE, outcome + " " + differences);
   }
 
-  private Outcome compare(String name, CibVariant variant, boolean skipLosses) throws IOException {
-    Path file = Files.writeString(folder.resolve("cib.xml"), variant.imported());
-    Imported imported =
-        assertInstanceOf(
-            Imported.class, new Importer("in", "spec", TargetCloud.AWS).read(file), name);
-    assertEquals(List.of(), imported.problems(), name);
-    if (skipLosses && !imported.complete()) {
-      return Outcome.MARKED_LOSS;
-    }
+  /** These seeds once differed. */
+  @ParameterizedTest
+  @ValueSource(
+      longs = {613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484})
+  void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
+    CrmSimulate.assumeInstalled();
+    compare("seed " + seed, CibVariant.of(seed));
+    assertEquals(List.of(), differences);
+  }
+
+  private Outcome compare(String name, CibVariant variant) throws IOException {
     byte[] simulated = variant.simulated().getBytes(StandardCharsets.UTF_8);
     PlacementProblem cib =
-        assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW))
+        assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW), name)
             .problem();
-    Map<String, String> theirs =
-        CrmSimulate.placement(Files.writeString(file, variant.reference()));
+    Path file = Files.writeString(folder.resolve("cib.xml"), variant.reference());
+    Map<String, String> theirs = CrmSimulate.placement(file);
     if (!SpecPlacement.place(cib).equals(theirs)) {
       return different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
     }
-    SpecResult result = SpecReader.read("spec", imported.spec());
-    PlacementProblem spec =
-        SpecPlacement.of(assertInstanceOf(SpecResult.Valid.class, result).spec(), cib);
-    if (placed(spec).equals(placed(cib))) {
-      return Outcome.AGREE;
+    StringWriter text = new StringWriter();
+    boolean complete = runImport(name, Files.writeString(file, variant.imported()), text);
+    ClusterSpec spec =
+        assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", text.toString()), name)
+            .spec();
+    PlacementProblem problem = SpecPlacement.of(spec, cib);
+    boolean equal = placed(problem).equals(placed(cib));
+    if (!complete) {
+      return equal ? Outcome.LOSS_AND_AGREE : Outcome.LOSS_AND_OTHER_PLACEMENT;
     }
-    if (imported.spec().contains("# Between nodes with equal scores")
-        && placed(SpecPlacement.withFixedTies(spec))
-            .equals(placed(SpecPlacement.withFixedTies(cib)))) {
-      return Outcome.OTHER_TIE;
-    }
-    return different(name + ": spec " + placed(spec) + ", Pacemaker " + theirs);
+    Set<Instance> instances = new CloneComparison(spec, problem, cib, theirs).results();
+    instances.remove(Instance.EQUAL);
+    count(
+        instances.isEmpty() ? Stream.of("ALL_EQUAL") : instances.stream().map(Instance::name),
+        clones);
+    return equal && !instances.contains(Instance.DIFFERENT)
+        ? Outcome.AGREE
+        : different(
+            name + ": spec " + placed(problem) + ", clones " + instances + ", Pacemaker " + theirs);
+  }
+
+  /**
+   * Returns whether the import is complete. The exit code, the remarks and the spec must agree on
+   * that.
+   */
+  private boolean runImport(String name, Path file, StringWriter spec) {
+    StringWriter remarks = new StringWriter();
+    int exit =
+        new CommandLine(new ImportCommand())
+            .setOut(new PrintWriter(spec))
+            .setErr(new PrintWriter(remarks))
+            .execute("--cloud=AWS", file.toString());
+    List<String> lost = remarks.toString().lines().filter(line -> line.contains(LOSS)).toList();
+    assertEquals(lost.isEmpty() ? 0 : 1, exit, name);
+    assertEquals(
+        lost.isEmpty(),
+        spec.toString().lines().noneMatch(line -> line.strip().startsWith("# fill in:")),
+        name);
+    count(lost.stream().map(ImportDifferentialTest::reason), losses);
+    return lost.isEmpty();
+  }
+
+  /** Returns the reason of a remark, with X in place of ids. */
+  private static String reason(String remark) {
+    return remark
+        .replaceFirst(".*?" + LOSS + ".*?: (\\w+=\\S+: )?", "")
+        .replaceAll("[\\w.-]*[a-z]\\d[\\w.-]*", "X");
+  }
+
+  private static void count(Stream<String> ofCluster, Map<String, Integer> clusters) {
+    ofCluster.distinct().forEach(key -> clusters.merge(key, 1, Integer::sum));
   }
 
   /** Also prints the difference, so that a long run shows it at once. */
@@ -136,7 +181,7 @@ class ImportDifferentialTest {
     return Outcome.DIFFERENT;
   }
 
-  private static Map<String, String> placed(PlacementProblem problem) {
+  static Map<String, String> placed(PlacementProblem problem) {
     Map<String, String> nodes = new TreeMap<>();
     SpecPlacement.place(problem).forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
     // An address is down if one of its two agents is.

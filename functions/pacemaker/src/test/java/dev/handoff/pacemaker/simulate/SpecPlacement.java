@@ -9,7 +9,6 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
@@ -83,23 +82,6 @@ final class SpecPlacement {
                 .map(m -> new MemberPlacement(CloneIndex.withoutNumber(m.member()), m.node()))
                 .distinct()
                 .toList());
-  }
-
-  /** Puts so many more resources on each next node that the cluster's own cannot decide a tie. */
-  static PlacementProblem withFixedTies(PlacementProblem problem) {
-    List<Unit> units = new ArrayList<>(problem.units());
-    Member.Settings pinned =
-        new Member.Settings(Member.Settings.DEFAULT.meta(), false, TargetRole.STARTED, true);
-    for (int node = 0; node < problem.nodes().size(); node++) {
-      for (int i = 0; i < 30 * node; i++) {
-        String name = "ballast:" + units.size();
-        Member member =
-            new Member(name, pinned, Member.Observed.activeOn(problem.nodes().get(node).name()));
-        units.add(new Unit(name, 1000, List.of(member), false));
-      }
-    }
-    return new PlacementProblem(
-        problem.now(), problem.policy(), problem.nodes(), units, problem.constraints());
   }
 
   /** Returns one beat per node, with the attributes that the spec has probes for. */

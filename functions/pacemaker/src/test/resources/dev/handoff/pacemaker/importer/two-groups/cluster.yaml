@@ -24,10 +24,6 @@ nodes:
     instance: i-FILL-IN-b.example.com       # fill in: the machine of b.example.com
     interface: eni-FILL-IN-b.example.com    # fill in: where addresses go on b.example.com
 
-# Between nodes with equal scores, Handoff may choose another one than Pacemaker:
-# it counts clones, fence devices and merged addresses differently.
-# Add a location if the node matters.
-
 groups:
   db:
     priority: 10
