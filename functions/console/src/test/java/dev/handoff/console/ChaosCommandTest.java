@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.cli.ExitCode;
+import dev.handoff.simulation.chaos.ScenarioGenerator;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -80,6 +82,20 @@ final class ChaosCommandTest {
 
     assertEquals(ExitCode.BAD_INPUT, exitCode);
     assertTrue(err.toString().contains("at least 1"), err.toString());
+  }
+
+  @Test
+  void runsOnlySeedsWithLinkFaults() {
+    long seed =
+        LongStream.range(2, 100)
+            .filter(s -> ScenarioGenerator.isDense(s) && !ScenarioGenerator.isLinked(s - 1))
+            .filter(s -> ScenarioGenerator.draw(s).hasLinkFaults())
+            .findFirst()
+            .orElseThrow();
+
+    String output = run("--seeds", "2", "--seed", Long.toString(seed - 1), "--link-faults");
+
+    assertTrue(output.startsWith("runs        1, seeds %d to %d".formatted(seed, seed)), output);
   }
 
   private String run(String... args) {

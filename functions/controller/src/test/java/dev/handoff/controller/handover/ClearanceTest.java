@@ -230,6 +230,15 @@ class ClearanceTest {
     assertEquals(Clearance.CLEAR, clearance());
   }
 
+  @Test
+  void lostNodeIsNotClearBeforeAPeerHasReleasedIt() {
+    Beat last = Scene.word("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
+    scenario.verdicts.put(
+        "node-a", new LivenessVerdict.Silent(last, "", Duration.ofSeconds(2), true));
+
+    assertEquals(Clearance.STOPPED, clearance());
+  }
+
   private Clearance clearance() {
     return Holders.clearance(scenario.context(), scenario.assignment, "node-a");
   }
