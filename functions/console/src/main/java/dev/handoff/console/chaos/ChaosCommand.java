@@ -6,6 +6,7 @@ import dev.handoff.cli.ProgressReporter;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.simulation.chaos.Chaos;
+import dev.handoff.simulation.chaos.ChaosScenario;
 import dev.handoff.simulation.chaos.Report;
 import dev.handoff.simulation.chaos.Result;
 import dev.handoff.simulation.chaos.ScenarioGenerator;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -65,6 +67,13 @@ public final class ChaosCommand extends BaseCommand {
   private boolean linkFaults;
 
   @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description =
+          "Run only the simulations in which every cluster has so many nodes, from 1 to 5.")
+  private @Nullable Integer nodes;
+
+  @Option(
       names = "--jobs",
       paramLabel = "J",
       description = "The number of parallel simulations. Default: one per processor.")
@@ -87,11 +96,14 @@ public final class ChaosCommand extends BaseCommand {
     if (seeds < 1 || jobs < 1) {
       throw usageError("--seeds and --jobs are at least 1");
     }
+    if (nodes != null && (nodes < 1 || nodes > 5)) {
+      throw usageError("--nodes is from 1 to 5");
+    }
     if (calm && dense) {
       throw usageError("--calm and --dense exclude each other");
     }
-    if (linkFaults && selectedSeeds().findAny().isEmpty()) {
-      throw usageError("none of the selected seeds has link faults: raise --seeds");
+    if ((linkFaults || nodes != null) && selectedSeeds().findAny().isEmpty()) {
+      throw usageError("none of these seeds matches the options: raise --seeds");
     }
     if (selectedSeeds().findAny().isEmpty()) {
       throw usageError(
@@ -118,7 +130,13 @@ public final class ChaosCommand extends BaseCommand {
     return LongStream.range(first, first + seeds)
         .filter(seed -> !calm || !ScenarioGenerator.isDense(seed))
         .filter(seed -> !dense || ScenarioGenerator.isDense(seed))
-        .filter(seed -> !linkFaults || ScenarioGenerator.draw(seed, cloud).hasLinkFaults());
+        .filter(seed -> matches(ScenarioGenerator.draw(seed, cloud)));
+  }
+
+  private boolean matches(ChaosScenario scenario) {
+    return (!linkFaults || scenario.hasLinkFaults())
+        && scenario.specs().stream()
+            .allMatch(spec -> nodes == null || spec.nodes().size() == nodes);
   }
 
   private boolean onResult(Result result, ProgressReporter progress) {
