@@ -98,6 +98,16 @@ final class ChaosCommandTest {
     assertTrue(output.startsWith("runs        1, seeds %d to %d".formatted(seed, seed)), output);
   }
 
+  @Test
+  void runsOnlySeedsWithTheGivenNumberOfNodes() {
+    int nodes = ScenarioGenerator.draw(1010).specs().getFirst().nodes().size();
+
+    run("--seeds", "1", "--seed", "1010", "--nodes", Integer.toString(nodes % 5 + 1));
+
+    assertEquals(ExitCode.BAD_INPUT, exitCode);
+    assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
+  }
+
   private String run(String... args) {
     StringWriter out = new StringWriter();
     CommandLine line = Handoff.commandLine();
