@@ -111,24 +111,30 @@ final class TieLoads {
   private void write(String group, List<String> theirs, List<String> ours) {
     Map<Place, Integer> due = new LinkedHashMap<>();
     ours.forEach(id -> with(id).forEach(place -> due.merge(place, -1, Integer::sum)));
-    theirs.forEach(id ->
-        places.getOrDefault(id, List.of()).forEach(place -> due.merge(place, 1, Integer::sum)));
-    due.forEach((place, total) -> {
-      int count = total - written.getOrDefault(place, 0);
-      if (count != 0
-          && (!place.key().equals("with") || ours.contains(place.id()))
-          && !isIn(place.id(), group)) {
-        written.put(place, total);
-        lines.add(
-            "{type: extra-load, before: %s, %s: %s%s}%s"
-                .formatted(
-                    Quoting.yaml(group),
-                    place.key(),
-                    place.yaml(),
-                    count == 1 ? "" : ", count: " + count,
-                    place.key().equals("one-of") ? "  # " + Quoting.oneLine(place.id()) : ""));
+    for (String id : theirs) {
+      for (Place place : places.getOrDefault(id, List.of())) {
+        if (!place.key().equals("with") || ours.contains(place.id())) {
+          due.merge(place, 1, Integer::sum);
+        }
+        if (place.key().equals("one-of") && !written.containsKey(place)) {
+          // It chooses its node by the load so far.
+          due.forEach((earlier, total) -> write(group, earlier, total));
+        }
       }
-    });
+    }
+    // The group's own services count equally on all nodes that it can take.
+    due.keySet().removeIf(place -> isIn(place.id(), group));
+    due.forEach((place, total) -> write(group, place, total));
+  }
+
+  private void write(String group, Place place, int total) {
+    int count = total - written.getOrDefault(place, 0);
+    if (count != 0) {
+      written.put(place, total);
+      lines.add("{type: extra-load, before: %s, %s: %s%s}%s".formatted(
+            Quoting.yaml(group), place.key(), place.yaml(), count == 1 ? "" : ", count: " + count,
+            place.key().equals("one-of") ? "  # " + Quoting.oneLine(place.id()) : ""));
+    }
   }
 
   private List<Place> places(Entry member, Entry root) throws Malformed {

@@ -31,6 +31,7 @@ record CloneComparison(
     ALSO_WITH_STOP_ALL,
     ALSO_AT_THRESHOLD,
     ALSO_WITHOUT_ITS_PRIMARY,
+    ALSO_WHILE_AN_ORDER_BLOCKS,
     ALSO_UNMANAGED_PING,
     DIFFERENT
   }
@@ -77,9 +78,18 @@ record CloneComparison(
       return Instance.ALSO_AT_THRESHOLD;
     }
     // Pacemaker also runs the instance if its primary got this node but cannot start.
-    return lacksPrimary(node) && !runs("proxy", node)
-        ? Instance.ALSO_WITHOUT_ITS_PRIMARY
-        : Instance.EQUAL;
+    if (runs("proxy", node)) {
+      return Instance.EQUAL;
+    }
+    if (lacksPrimary(node)) {
+      return Instance.ALSO_WITHOUT_ITS_PRIMARY;
+    }
+    return runsWithoutItsOrders(node) ? Instance.ALSO_WHILE_AN_ORDER_BLOCKS : Instance.EQUAL;
+  }
+
+  private boolean runsWithoutItsOrders(Candidate node) {
+    List<PlacementConstraint> others = cib.constraints().stream().filter(c -> !(c instanceof PlacementConstraint.Order o && o.then().equals("proxy-clone"))).toList();
+    return SpecPlacement.place(new PlacementProblem(cib.now(), cib.policy(), cib.nodes(), cib.units(), others)).getOrDefault("proxy", "").contains(node.name());
   }
 
   private boolean isEverywhere(String id, boolean managed) {

@@ -104,7 +104,7 @@ class ImportDifferentialTest {
   /** These seeds once differed. */
   @ParameterizedTest
   @ValueSource(
-      longs = {613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484})
+      longs = {613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 1003250, 1004059})
   void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
     CrmSimulate.assumeInstalled();
     compare("seed " + seed, CibVariant.of(seed));
