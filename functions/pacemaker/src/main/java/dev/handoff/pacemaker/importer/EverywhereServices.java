@@ -62,6 +62,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
             "priority of " + clone.id(),
             "it made Pacemaker place " + host.id() + " earlier: raise the priority of that group");
       }
+      reportFollowedPart(clone, host, constraints);
       together.addAll(Layout.ids(host));
       join(host, services, constraints);
     }
@@ -75,6 +76,19 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
             + (host == null ? "" : ", also where " + host.id() + " is not"));
     for (ConfiguredConstraint constraint : constraints) {
       report(constraint, together, follows || clone.of() instanceof Group);
+    }
+  }
+
+  /** The services become the last members, so the scores of all other members now count first. */
+  private void reportFollowedPart(Clone clone, Entry host, List<ConfiguredConstraint> constraints) {
+    for (ConfiguredConstraint constraint : constraints) {
+      if (constraint instanceof Colocation c
+          && host.primitives().dropWhile(p -> !p.id().equals(c.with())).count() > 1) {
+        remarks.leftOut(
+            c.line(),
+            clone.id() + " follows only a part of " + host.id(),
+            "if no node suits both the clone and the later members, those members now win");
+      }
     }
   }
 

@@ -131,9 +131,14 @@ final class TieLoads {
     int count = total - written.getOrDefault(place, 0);
     if (count != 0) {
       written.put(place, total);
-      lines.add("{type: extra-load, before: %s, %s: %s%s}%s".formatted(
-            Quoting.yaml(group), place.key(), place.yaml(), count == 1 ? "" : ", count: " + count,
-            place.key().equals("one-of") ? "  # " + Quoting.oneLine(place.id()) : ""));
+      lines.add(
+          "{type: extra-load, before: %s, %s: %s%s}%s"
+              .formatted(
+                  Quoting.yaml(group),
+                  place.key(),
+                  place.yaml(),
+                  count == 1 ? "" : ", count: " + count,
+                  place.key().equals("one-of") ? "  # " + Quoting.oneLine(place.id()) : ""));
     }
   }
 
@@ -170,8 +175,7 @@ final class TieLoads {
           && Layout.ids(clone).contains(c.resource())) {
         Entry host = original.rootOf(c.with());
         if (host != null && !(host instanceof Entry.Clone)) {
-          boolean last = host.primitives().dropWhile(p -> !p.id().equals(c.with())).count() <= 1;
-          return with(last ? id : layout.merged().getOrDefault(c.with(), c.with()));
+          return with(id);
         }
       }
     }

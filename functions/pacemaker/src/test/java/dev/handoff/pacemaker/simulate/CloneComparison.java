@@ -88,8 +88,15 @@ record CloneComparison(
   }
 
   private boolean runsWithoutItsOrders(Candidate node) {
-    List<PlacementConstraint> others = cib.constraints().stream().filter(c -> !(c instanceof PlacementConstraint.Order o && o.then().equals("proxy-clone"))).toList();
-    return SpecPlacement.place(new PlacementProblem(cib.now(), cib.policy(), cib.nodes(), cib.units(), others)).getOrDefault("proxy", "").contains(node.name());
+    List<PlacementConstraint> others =
+        cib.constraints().stream()
+            .filter(
+                c -> !(c instanceof PlacementConstraint.Order o && o.then().equals("proxy-clone")))
+            .toList();
+    return SpecPlacement.place(
+            new PlacementProblem(cib.now(), cib.policy(), cib.nodes(), cib.units(), others))
+        .getOrDefault("proxy", "")
+        .contains(node.name());
   }
 
   private boolean isEverywhere(String id, boolean managed) {

@@ -49,6 +49,8 @@ class ImportDifferentialTest {
     LOSS_AND_AGREE,
     /** The import exits with 1 and marks a loss. Only the spec is placed differently. */
     LOSS_AND_OTHER_PLACEMENT,
+    /** A failure: a loss in the spec does not excuse another placement of the CIB. */
+    LOSS_AND_CIB_DIFFERENT,
     DIFFERENT
   }
 
@@ -104,7 +106,10 @@ class ImportDifferentialTest {
   /** These seeds once differed. */
   @ParameterizedTest
   @ValueSource(
-      longs = {613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 1003250, 1004059})
+      longs = {
+        613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 1003250,
+        1004059, 1009390
+      })
   void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
     CrmSimulate.assumeInstalled();
     compare("seed " + seed, CibVariant.of(seed));
@@ -118,11 +123,13 @@ class ImportDifferentialTest {
             .problem();
     Path file = Files.writeString(folder.resolve("cib.xml"), variant.reference());
     Map<String, String> theirs = CrmSimulate.placement(file);
-    if (!SpecPlacement.place(cib).equals(theirs)) {
-      return different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
-    }
     StringWriter text = new StringWriter();
     boolean complete = runImport(name, Files.writeString(file, variant.imported()), text);
+    if (!SpecPlacement.place(cib).equals(theirs)) {
+      Outcome outcome =
+          different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
+      return complete ? outcome : Outcome.LOSS_AND_CIB_DIFFERENT;
+    }
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", text.toString()), name)
             .spec();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.regex.Pattern;
 import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.pacemaker.importer.ImportResult.Imported;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Shows that the random clusters find the faults of the import of commit a45e64c3. It compiles that
- * import from a checkout, {@code -Dhandoff.old-import=FOLDER}, and places its specs with today's code.
+ * import from a checkout, {@code -Dhandoff.old-import=FOLDER}, and places its specs with today's
+ * code.
  */
 class OldImportTest {
   private static final String IMPORTER = "dev.handoff.console.conversion.Importer";
@@ -39,7 +40,9 @@ class OldImportTest {
   private static final int CLUSTERS = 5491;
 
   /** Losses that cannot change placement. */
-  private static final Pattern HARMLESS = Pattern.compile("the status:|its description|operation reload|: monitor|recheck-interval|property: stonith-|it has no effect");
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "the status:|its description|operation reload|: monitor|recheck-interval|property: stonith-|it has no effect");
 
   private final Map<String, List<Long>> seedsByKind = new TreeMap<>();
 
@@ -53,12 +56,14 @@ class OldImportTest {
     int compared = 0;
     long seed = 0;
     try (URLClassLoader old = compile(checkout)) {
-      Object importer = old.loadClass(IMPORTER).getConstructors()[0].newInstance("in", "spec", null);
+      Object importer =
+          old.loadClass(IMPORTER).getConstructors()[0].newInstance("in", "spec", null);
       for (; compared < CLUSTERS && seed < 20L * CLUSTERS; seed++) {
         compared += compare(importer, seed) ? 1 : 0;
       }
     }
-    seedsByKind.forEach((kind, seeds) -> System.out.printf("%5d %s, first at seed %d%n", seeds.size(), kind, seeds.getFirst()));
+    seedsByKind.forEach((kind, seeds) ->
+        System.out.printf("%5d %s, first at seed %d%n", seeds.size(), kind, seeds.getFirst()));
     int different = seedsByKind.values().stream().mapToInt(List::size).sum();
     System.out.printf("%d generated, %d compared, %d differ%n", seed, compared, different);
     assertTrue(different >= 46, "only " + different + " differ");
@@ -72,7 +77,8 @@ class OldImportTest {
     Object result = importer.getClass().getMethod("read", Path.class).invoke(importer, file);
     if (!result.getClass().getSimpleName().equals("Imported")
         || ((List<?>) get(result, "remarks")).stream().anyMatch(r -> isLoss(r.toString()))
-        || !(SpecReader.read("spec", (String) get(result, "spec")) instanceof SpecResult.Valid old)) {
+        || !(SpecReader.read("spec", (String) get(result, "spec"))
+            instanceof SpecResult.Valid old)) {
       return false;
     }
     PlacementProblem cib = ((Reading.Understood) CibReader.read(file, RandomCib.NOW)).problem();
@@ -80,7 +86,8 @@ class OldImportTest {
     if (!placed(before).equals(placed(cib))) {
       assertEquals(CrmSimulate.placement(file), SpecPlacement.place(cib), "seed " + seed);
       Imported today = (Imported) new Importer("in", "spec", null).read(file);
-      PlacementProblem now = SpecPlacement.of(((SpecResult.Valid) SpecReader.read("spec", today.spec())).spec(), cib);
+      PlacementProblem now =
+          SpecPlacement.of(((SpecResult.Valid) SpecReader.read("spec", today.spec())).spec(), cib);
       seedsByKind.computeIfAbsent(kind(before, now, cib), _ -> new ArrayList<>()).add(seed);
     }
     return true;
@@ -90,11 +97,18 @@ class OldImportTest {
     return remark.contains(": not carried over: ") && !HARMLESS.matcher(remark).find();
   }
 
-  /** Names the type of constraint that removes the difference when it is taken from today's spec. */
+  /**
+   * Names the type of constraint that removes the difference when it is taken from today's spec.
+   */
   private static String kind(PlacementProblem old, PlacementProblem now, PlacementProblem cib) {
     for (Class<?> type : PlacementConstraint.class.getPermittedSubclasses()) {
-      List<PlacementConstraint> mixed = Stream.concat(old.constraints().stream().filter(c -> !type.isInstance(c)), now.constraints().stream().filter(type::isInstance)).toList();
-      if (placed(new PlacementProblem(old.now(), old.policy(), old.nodes(), old.units(), mixed)).equals(placed(cib))) {
+      List<PlacementConstraint> mixed =
+          Stream.concat(
+                  old.constraints().stream().filter(c -> !type.isInstance(c)),
+                  now.constraints().stream().filter(type::isInstance))
+              .toList();
+      if (placed(new PlacementProblem(old.now(), old.policy(), old.nodes(), old.units(), mixed))
+          .equals(placed(cib))) {
         return type.getSimpleName();
       }
     }
@@ -107,9 +121,23 @@ class OldImportTest {
 
   private URLClassLoader compile(String checkout) throws IOException {
     String libraries = System.getProperty("java.class.path");
-    String sources = Stream.of("events", "functions/controller", "functions/console").map(module -> checkout + "/" + module + "/src/main/java").collect(Collectors.joining(File.pathSeparator));
-    String main = checkout + "/functions/console/src/main/java/" + IMPORTER.replace('.', '/') + ".java";
-    String[] arguments = {"-proc:none", "-Xprefer:source", "-d", folder.toString(), "-cp", libraries, "-sourcepath", sources, main};
+    String sources =
+        Stream.of("events", "functions/controller", "functions/console")
+            .map(module -> checkout + "/" + module + "/src/main/java")
+            .collect(Collectors.joining(File.pathSeparator));
+    String main =
+        checkout + "/functions/console/src/main/java/" + IMPORTER.replace('.', '/') + ".java";
+    String[] arguments = {
+      "-proc:none",
+      "-Xprefer:source",
+      "-d",
+      folder.toString(),
+      "-cp",
+      libraries,
+      "-sourcepath",
+      sources,
+      main
+    };
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
     List<URL> path = new ArrayList<>(List.of(folder.toUri().toURL()));
     for (String library : libraries.split(File.pathSeparator, -1)) {
