@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * Spreads the instances of a clone as Pacemaker 2.1.5 does: healthy instances keep their nodes, up
- * to an even share; then each of the others takes the best node that has room.
+ * to an even share; then each of the others takes the best node that has room. Running instances
+ * choose in the order of the colocation scores of their nodes.
  */
 final class CloneDistribution {
   private final ScoreTable table;
@@ -42,8 +43,10 @@ final class CloneDistribution {
   void run() {
     int share = Math.max(1, options.instances() / Math.max(1, usableNodes));
     List<Integer> waiting = new ArrayList<>();
-    for (int instance :
-        table.instances(head).stream().sorted(Comparator.comparingInt(this::rank)).toList()) {
+    Comparator<Integer> order =
+        Comparator.comparingInt(this::rank)
+            .thenComparingInt(i -> rank(i) < 2 ? -links.partnerScore(head, current(i)) : 0);
+    for (int instance : table.instances(head).stream().sorted(order).toList()) {
       int current = current(instance);
       if (rank(instance) > 0 || count[current] >= share || !place(instance, current)) {
         waiting.add(instance);

@@ -1,6 +1,7 @@
 package dev.handoff.placement;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -181,6 +182,26 @@ final class Links {
       float sign = factor < 0 ? -1 : 1;
       return new Branch(member, sign * link.factor(), absolute && link.absolute());
     }
+  }
+
+  /**
+   * Returns what a clone's colocation partners add to its score on one node. Nothing is recorded.
+   */
+  int partnerScore(int head, int node) {
+    int[] row = new int[table.nodeCount];
+    Arrays.fill(row, Sum.ABSENT);
+    row[node] = 0;
+    int mark = table.recorder.mark();
+    for (Link link : thisWith(head)) {
+      row = withBranch(new Branch(head, link.factor(), false), link.primary(), row);
+    }
+    for (Link link : withThis(head)) {
+      if (reaches(link)) {
+        row = withBranch(new Branch(head, link.factor(), false), link.dependent(), row);
+      }
+    }
+    table.recorder.forget(mark);
+    return row[node];
   }
 
   private boolean reaches(Link link) {

@@ -107,8 +107,8 @@ class ImportDifferentialTest {
   @ParameterizedTest
   @ValueSource(
       longs = {
-        613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 1003250,
-        1004059, 1009390
+        613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 8377, 13184,
+        14022, 1003250, 1004059, 1009390, 1010386
       })
   void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
     CrmSimulate.assumeInstalled();
