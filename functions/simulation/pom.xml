@@ -11,7 +11,7 @@
   </parent>
   <artifactId>simulation</artifactId>
   <name>Handoff: simulation</name>
-  <description>A deterministic world around the production code: faults, promises, and their checkers.</description>
+  <description>A deterministic simulation around the production code: faults, invariants, and their checkers.</description>
 
   <properties>
     <!-- Long runs of hot code: here the optimizing compiler pays. -->

@@ -12,7 +12,7 @@ controller/handover/Handovers:
     was: "if (!Holders.inState(c, now, Clearance.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
   - name: orders the start while another node holds the group
-    was: "if (!now.phase().ordersStart() && !now.otherHolders().isEmpty()) {"
+    was: "if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
   - name: overlaps while another node holds the group
     was: "if (c.group().overlap() && !next.otherHolders().isEmpty()) {"

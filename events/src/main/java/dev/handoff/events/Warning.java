@@ -2,9 +2,6 @@ package dev.handoff.events;
 
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.PlainText;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +41,11 @@ public record Warning(
 
   /** Returns what identifies the condition while its detail changes. */
   public String key() {
-    return Stream.of(Kebab.of(kind), group, resource, node)
-        .filter(Objects::nonNull)
-        .collect(Collectors.joining(" "));
+    return Kebab.of(kind) + word(group) + word(resource) + word(node);
+  }
+
+  private static String word(@Nullable String name) {
+    return name == null ? "" : " " + name;
   }
 
   /** Returns the condition in a few words, without its detail. */

@@ -99,6 +99,16 @@ final class ChaosCommandTest {
   }
 
   @Test
+  void skipsSeedsWithALink() {
+    long linked = LongStream.range(1, 100).filter(ScenarioGenerator::isLinked).min().orElseThrow();
+
+    run("--seeds", "1", "--seed", Long.toString(linked), "--no-link");
+
+    assertEquals(ExitCode.BAD_INPUT, exitCode);
+    assertTrue(err.toString().contains("none of these seeds matches"), err.toString());
+  }
+
+  @Test
   void runsOnlySeedsWithTheGivenNumberOfNodes() {
     int nodes = ScenarioGenerator.draw(1010).specs().getFirst().nodes().size();
 

@@ -50,6 +50,10 @@ class FaultTableTest {
       | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |
       | something else keeps taking the address | it is moved back each time; warning `address-contested` | `WarningsTest` |
       | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
+      | the peer link is cut, one-way, lossy, slow, replayed or forged | nothing moves; warning `link-down` if it stays down | `PeerLinkTest` |
+      | with a link, the owner dies | the address moves after two link timeouts; with `isolation`, services start after `beat.timeout` | `PeerLinkTest` |
+      | with a link, the owner or every node loses the store | the owner keeps serving; warning `failsafe` if the controller can run | `PeerLinkTest` |
+      | with a link and `isolation`, the store is down and a peer dies | the owner stops after `isolation.after` | `PeerLinkTest` |
       """;
 
   @Test

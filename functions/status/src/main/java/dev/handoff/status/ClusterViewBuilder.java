@@ -224,6 +224,11 @@ final class ClusterViewBuilder {
               + String.join(", ", assignment.otherHolders())
               + " to release it: "
               + releasing.handover().cause().describe();
+      case Phase.Moving moving when moving.moved() != null ->
+          "waits until %s must have stopped: %s"
+              .formatted(
+                  String.join(", ", assignment.otherHolders()),
+                  moving.handover().cause().describe());
       case Phase.Moving moving -> "moving addresses: " + moving.handover().cause().describe();
       case Phase.Starting starting ->
           "starting services: " + starting.handover().cause().describe();

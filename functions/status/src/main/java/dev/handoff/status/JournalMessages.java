@@ -5,6 +5,7 @@ import dev.handoff.cli.text.Timestamps;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Meta;
 import org.jspecify.annotations.Nullable;
 
 /** Describes events for readers who are new to clusters. */
@@ -130,7 +131,7 @@ public final class JournalMessages {
     if (h.threshold() <= 0 || h.threshold() >= ResourceReport.FATAL) {
       return ": failure " + h.failCount();
     }
-    return h.failCount() >= h.threshold()
+    return Meta.isAtThreshold(h.failCount(), h.threshold())
         ? ": failure " + h.failCount() + " of " + h.threshold() + ", so it has to leave"
         : ": failure " + h.failCount() + " of " + h.threshold() + ", so it is restarted there";
   }

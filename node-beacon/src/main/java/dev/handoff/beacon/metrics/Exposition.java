@@ -79,10 +79,13 @@ final class Exposition {
 
   private void link() {
     LinkReport link = meter.status == null ? null : meter.status.link();
+    List<LinkReport.Peer> peers = link == null ? List.of() : link.peers();
     out.gauge("handoff_link_up", "Whether datagrams pass to and from a peer: 1 yes, 0 no.");
-    if (link != null) {
-      link.peers().forEach(peer -> out.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
-    }
+    peers.forEach(peer -> out.value(peer.state().isUp() ? 1 : 0, "peer", peer.node()));
+    out.gauge(
+        "handoff_link_failsafe", "Whether a peer says that it has lost the store: 1 yes, 0 no.");
+    peers.forEach(
+        peer -> out.value(peer.state() == LinkReport.State.FAILSAFE ? 1 : 0, "peer", peer.node()));
     out.counter("handoff_link_datagrams", "Datagrams of the peer link, by result.")
         .value(meter.datagramsSent, "result", "sent")
         .value(meter.datagramsRefused, "result", "refused")

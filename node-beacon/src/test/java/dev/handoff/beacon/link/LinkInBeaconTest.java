@@ -132,6 +132,7 @@ class LinkInBeaconTest {
     List<String> expected =
         List.of(
             "handoff_link_up{peer=\"b\"} 1",
+            "handoff_link_failsafe{peer=\"b\"} 0",
             "handoff_link_datagrams_total{result=\"accepted\"} 1",
             "handoff_link_datagrams_total{result=\"rejected\"} 1");
     while (!metrics().containsAll(expected)) {

@@ -13,7 +13,7 @@ import dev.handoff.simulation.chaos.ScenarioGenerator;
 import dev.handoff.simulation.chaos.Summary;
 import dev.handoff.simulation.chaos.Trace;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Simulates clusters under faults and checks the promises. */
+/** Simulates clusters under faults and checks the guarantees. */
 @Command(
     name = "chaos",
     description = {
@@ -67,6 +67,11 @@ public final class ChaosCommand extends BaseCommand {
   private boolean linkFaults;
 
   @Option(
+      names = "--no-link",
+      description = "Run only the simulations without a peer link. They are faster.")
+  private boolean noLink;
+
+  @Option(
       names = "--nodes",
       paramLabel = "N",
       description =
@@ -99,10 +104,13 @@ public final class ChaosCommand extends BaseCommand {
     if (nodes != null && (nodes < 1 || nodes > 5)) {
       throw usageError("--nodes is from 1 to 5");
     }
+    if (linkFaults && noLink) {
+      throw usageError("--link-faults and --no-link exclude each other");
+    }
     if (calm && dense) {
       throw usageError("--calm and --dense exclude each other");
     }
-    if ((linkFaults || nodes != null) && selectedSeeds().findAny().isEmpty()) {
+    if ((linkFaults || noLink || nodes != null) && selectedSeeds().findAny().isEmpty()) {
       throw usageError("none of these seeds matches the options: raise --seeds");
     }
     if (selectedSeeds().findAny().isEmpty()) {
@@ -130,6 +138,7 @@ public final class ChaosCommand extends BaseCommand {
     return LongStream.range(first, first + seeds)
         .filter(seed -> !calm || !ScenarioGenerator.isDense(seed))
         .filter(seed -> !dense || ScenarioGenerator.isDense(seed))
+        .filter(seed -> !noLink || !ScenarioGenerator.isLinked(seed))
         .filter(seed -> matches(ScenarioGenerator.draw(seed, cloud)));
   }
 
@@ -170,7 +179,7 @@ public final class ChaosCommand extends BaseCommand {
       if (json) {
         out().println(violation(result, violation, List.of()));
       } else {
-        out().println("BROKEN      " + violation.promise());
+        out().println("BROKEN      " + violation.invariant());
         out().println("replay      " + Trace.replay(result.scene().seed(), cloud));
         out().println();
       }
@@ -180,7 +189,7 @@ public final class ChaosCommand extends BaseCommand {
   private JsonBuilder violation(Result result, Violation violation, List<String> trace) {
     return JsonLine.now("violation")
         .with("seed", result.scene().seed())
-        .with("promise", violation.promise())
+        .with("invariant", violation.invariant())
         .with("cluster", violation.cluster())
         .with("detail", violation.words())
         .with("replay", Trace.replay(result.scene().seed(), cloud))

@@ -51,8 +51,9 @@ final class WarningAlerts {
                   Severity.WARNING,
                   subject,
 """
-The node keeps its groups while its peers hear it. It cannot read new orders, so
-any change fails them over. Check its route to the store and its permissions.\
+The node keeps its groups while its peers hear it, and restarts services in place.
+It cannot read orders, so a new order or spec, or a service that fails for good,
+fails all its groups over. Check its route to the store and its permissions.\
 """,
                   STATUS);
           case LINK_DOWN ->
@@ -110,10 +111,16 @@ Allow the link's UDP port between the nodes, in the cloud and on the hosts.\
 
   static AlertContent cleared(JournalEntry entry, ClusterEvent.WarningCleared cleared) {
     Warning w = cleared.warning();
+    // Failsafe also ends when the node is about to be declared lost, so this is no all-clear.
+    boolean failsafe = w.kind() == Warning.Kind.FAILSAFE;
+    String what =
+        failsafe ? w.node() + " has left failsafe mode" : "warning cleared (" + w.title() + ")";
     return AlertContent.of(
             Severity.INFO,
-            Phrases.place(entry, w.group()) + ": warning cleared (" + w.title() + ")",
-            "This condition no longer holds.",
+            Phrases.place(entry, w.group()) + ": " + what,
+            failsafe
+                ? "Either it reaches the store again, or its groups fail over and an alert says so."
+                : "This condition no longer holds.",
             new Command("status", "shows the present state"))
         .about(w.group(), w.node());
   }

@@ -11,7 +11,9 @@ import dev.handoff.controller.record.OperatorConstraint;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Explanation.NodeScore;
@@ -105,10 +107,27 @@ public final class Explain {
     if (assignment().hold() != null) {
       why.add("On hold: " + assignment().hold().describe(group.name(), now) + ".");
     }
+    preview.warnings().stream().flatMap(warning -> ofLink(warning).stream()).forEach(why::add);
     record.constraints().stream()
         .filter(constraint -> constraint.group().equals(group.name()))
         .forEach(constraint -> why.add(describeConstraint(constraint)));
     return why;
+  }
+
+  /** Describes what a condition of the peer link means for the group. */
+  private Optional<String> ofLink(Warning warning) {
+    String owner = assignment().owner();
+    if (warning.kind() == Warning.Kind.FAILSAFE && owner != null && owner.equals(warning.node())) {
+      return Optional.of(
+          "%s cannot reach the store, and keeps %s while its peers hear it. New orders for %s would fail it over."
+              .formatted(owner, group.name(), owner));
+    }
+    if (warning.kind() == Warning.Kind.LINK_DOWN) {
+      return Optional.of(
+          "The peer link is down %s. That moves nothing, but a lost node is detected only after %s."
+              .formatted(warning.detail(), Durations.format(record.spec().beat().timeout())));
+    }
+    return Optional.empty();
   }
 
   private String where() {

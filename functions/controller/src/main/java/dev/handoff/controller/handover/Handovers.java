@@ -88,8 +88,9 @@ public final class Handovers {
     if (c.group().overlap() && !next.otherHolders().isEmpty()) {
       return awaitRevocation(next);
     }
-    next = next.in(new Phase.Moving(handover, null, c.group().overlap()));
-    return next.addresses(c.group()).isEmpty() ? start(c, next, handover) : move(c, next);
+    Phase.Moving moving = new Phase.Moving(handover, null, c.group().overlap());
+    next = next.in(moving);
+    return next.addresses(c.group()).isEmpty() ? start(c, next, moving) : move(c, next);
   }
 
   /**
@@ -131,15 +132,16 @@ public final class Handovers {
       return new Step.Advance(now.in(HandoverStart.releasing(c, phase.handover())));
     }
     return AddressCheck.pending(c, now, phase)
-        .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase.handover()));
+        .orElseGet(() -> start(c, AddressCheck.answered(c, now), phase));
   }
 
   /** Orders the owner to start, once no other node holds the group. */
-  private static Step start(HandoverContext c, Assignment now, Handover handover) {
-    if (!now.phase().ordersStart() && !now.otherHolders().isEmpty()) {
-      return awaitRevocation(now);
+  private static Step start(HandoverContext c, Assignment now, Phase.Moving moving) {
+    Instant moved = Objects.requireNonNullElse(moving.moved(), c.now());
+    if (!moving.ordersStart() && !now.otherHolders().isEmpty()) {
+      return awaitRevocation(now.in(new Phase.Moving(moving.handover(), null, false, moved)));
     }
-    Phase.Starting phase = new Phase.Starting(handover, c.now(), c.deadline(c.group().startTime()));
+    var phase = new Phase.Starting(moving.handover(), moved, c.deadline(c.group().startTime()));
     return isServing(c, now) ? started(c, now, phase) : new Step.Advance(now.in(phase));
   }
 

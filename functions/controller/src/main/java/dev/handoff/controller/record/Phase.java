@@ -33,12 +33,22 @@ public sealed interface Phase {
   record Releasing(Handover handover, Instant deadline) implements Phase {}
 
   /**
-   * The addresses move. The phase ends when the cloud shows all of them at the owner.
+   * The addresses move. The phase ends when the cloud shows all of them at the owner, and no other
+   * node holds the group.
    *
    * @param refusal the cloud's objection, once it has been alerted; otherwise null
    * @param overlap whether the owner runs the services meanwhile
+   * @param moved when the cloud showed them there, if the start still waits for another holder
    */
-  record Moving(Handover handover, @Nullable String refusal, boolean overlap) implements Phase {}
+  record Moving(
+      Handover handover, @Nullable String refusal, boolean overlap, @Nullable Instant moved)
+      implements Phase {
+
+    /** Creates the phase of addresses that have not arrived yet. */
+    public Moving(Handover handover, @Nullable String refusal, boolean overlap) {
+      this(handover, refusal, overlap, null);
+    }
+  }
 
   /** The owner is ordered to start. The phase ends with its report, or at the deadline. */
   record Starting(Handover handover, Instant moved, Instant deadline) implements Phase {}

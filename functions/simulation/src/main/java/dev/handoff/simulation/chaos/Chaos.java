@@ -1,9 +1,9 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.promise.Invariants;
-import dev.handoff.simulation.promise.RunStatistics;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.Invariants;
+import dev.handoff.simulation.invariant.RunStatistics;
+import dev.handoff.simulation.invariant.Violation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;

@@ -7,13 +7,14 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.node.NodeFaultInjector;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.promise.Fact;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -45,8 +46,21 @@ final class FaultInjector {
   }
 
   void begin() {
-    for (Fault fault : scenario.faults()) {
-      cloud.queue().at(fault.at(), () -> begin(fault));
+    schedule(scenario.faults().iterator());
+  }
+
+  /** Each fault schedules the next one. Thousands of waiting events would slow the queue down. */
+  private void schedule(Iterator<Fault> faults) {
+    if (faults.hasNext()) {
+      Fault fault = faults.next();
+      cloud
+          .queue()
+          .at(
+              fault.at(),
+              () -> {
+                begin(fault);
+                schedule(faults);
+              });
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.promise.Invariants;
+import dev.handoff.simulation.invariant.Invariants;
 
 /** A planted bug. The checkers must report it, or else a clean run proves nothing. */
 public enum PlantedBug {
@@ -15,14 +15,14 @@ public enum PlantedBug {
   /** Alerts are reported as delivered, but are dropped. */
   MUTE_NOTIFIER("no-alert-lost");
 
-  private final String promise;
+  private final String invariant;
 
-  PlantedBug(String promise) {
-    this.promise = promise;
+  PlantedBug(String invariant) {
+    this.invariant = invariant;
   }
 
   /** Name of the checker that must report it, as {@link Invariants#names} has it. */
-  public String promise() {
-    return promise;
+  public String invariant() {
+    return invariant;
   }
 }

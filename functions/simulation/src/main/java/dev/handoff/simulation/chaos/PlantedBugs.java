@@ -37,7 +37,7 @@ final class PlantedBugs {
     this.bugs = bugs;
   }
 
-  boolean has(PlantedBug bug) {
+  private boolean has(PlantedBug bug) {
     return bugs.contains(bug);
   }
 

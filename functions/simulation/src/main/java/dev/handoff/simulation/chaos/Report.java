@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.promise.RunStatistics;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.RunStatistics;
+import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.handoff.simulation.chaos;
 
-import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.RunStatistics;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.RunStatistics;
+import dev.handoff.simulation.invariant.Violation;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ final class Shrinker {
 
   private final Chaos chaos;
   private final Violation violation;
-  private final String promise;
+  private final String invariant;
   private ChaosScenario best;
   private int runs;
 
@@ -31,7 +31,7 @@ final class Shrinker {
     this.chaos = chaos;
     this.best = scenario;
     this.violation = violation;
-    this.promise = violation.promise();
+    this.invariant = violation.invariant();
   }
 
   /** Returns the smallest scenario found that violates the same invariant. */
@@ -121,7 +121,7 @@ final class Shrinker {
     runs++;
     boolean still =
         chaos.simulate(smaller, false).violations().stream()
-            .anyMatch(v -> v.promise().equals(promise));
+            .anyMatch(v -> v.invariant().equals(invariant));
     if (still) {
       best = smaller;
     }

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.controller.Operator.Reply;
+import dev.handoff.controller.Ports;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
@@ -11,16 +12,16 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Bounds;
+import dev.handoff.simulation.invariant.Convergence;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GroundTruth;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Invariants;
+import dev.handoff.simulation.invariant.Violation;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.port.Cloud;
 import dev.handoff.simulation.port.RecordStore;
-import dev.handoff.simulation.promise.Bounds;
-import dev.handoff.simulation.promise.Convergence;
-import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.GroundTruth;
-import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Invariants;
-import dev.handoff.simulation.promise.Violation;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * The simulation of one scenario: the clusters start, faults are injected, the faults stop, and the
@@ -61,7 +63,8 @@ final class Simulation {
   private final FaultInjector injector;
   private final SeededRandom random;
 
-  private Simulation(ChaosScenario scenario, boolean recording, PlantedBugs bugs) {
+  private Simulation(
+      ChaosScenario scenario, boolean recording, boolean blindSwaps, UnaryOperator<Ports> tamper) {
     this.scenario = scenario;
     this.random = new SeededRandom(scenario.seed()).fork("world");
     this.history = new History(queue, recording, Invariants::all);
@@ -72,26 +75,35 @@ final class Simulation {
             faults,
             history,
             new PowerSwitch(machines, queue, random.fork("power"), scenario.lost()),
-            bugs.has(PlantedBug.BLIND_SWAPS));
-    this.functions = new Functions(cloud, random.fork("functions"), bugs::tamper);
+            blindSwaps);
+    this.functions = new Functions(cloud, random.fork("functions"), tamper);
     this.injector = new FaultInjector(scenario, cloud, machines, functions);
   }
 
   /** Runs a scenario from beginning to end. */
   static Result run(ChaosScenario scenario, boolean recording, Set<PlantedBug> bugs) {
-    Simulation world = new Simulation(scenario, recording, new PlantedBugs(bugs));
-    world.begin();
-    world.queue.runUntil(scenario.safety());
-    world.heal();
-    world.checkConvergence();
-    world.functions.end();
+    boolean blindSwaps = bugs.contains(PlantedBug.BLIND_SWAPS);
+    return new Simulation(scenario, recording, blindSwaps, new PlantedBugs(bugs)::tamper).run();
+  }
+
+  /** Runs a scenario in which every function gets these altered ports. */
+  static Result run(ChaosScenario scenario, UnaryOperator<Ports> tamper) {
+    return new Simulation(scenario, false, false, tamper).run();
+  }
+
+  private Result run() {
+    begin();
+    queue.runUntil(scenario.safety());
+    heal();
+    checkConvergence();
+    functions.end();
     return new Result(
         scenario,
-        world.queue.now(),
-        world.queue.digest(),
-        world.history.violations(),
-        world.history.tally(),
-        world.history.lines());
+        queue.now(),
+        queue.digest(),
+        history.violations(),
+        history.tally(),
+        history.lines());
   }
 
   private void begin() {

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.promise.RunStatistics;
+import dev.handoff.simulation.invariant.RunStatistics;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

@@ -5,8 +5,8 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Violation;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +29,11 @@ public final class Trace {
     Result again = chaos.simulate(smallest, true);
     Violation found =
         again.violations().stream()
-            .filter(v -> v.promise().equals(violation.promise()))
+            .filter(v -> v.invariant().equals(violation.invariant()))
             .findFirst()
             .orElse(violation);
     List<String> lines = new ArrayList<>();
-    lines.add("BROKEN      " + violation.promise());
+    lines.add("BROKEN      " + violation.invariant());
     lines.add("seed        " + smallest.seed());
     lines.add("replay      " + replay(smallest.seed(), smallest.provider()));
     lines.add("in full     %s: %s".formatted(time(violation.at()), cut(violation.words())));

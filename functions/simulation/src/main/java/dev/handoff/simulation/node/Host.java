@@ -41,6 +41,10 @@ final class Host {
     return services.computeIfAbsent(name, SimulatedService::new);
   }
 
+  boolean runsAnything() {
+    return services.values().stream().anyMatch(service -> service.runs);
+  }
+
   /** Ends all tasks and services at once. */
   void powerOff() {
     orphan();

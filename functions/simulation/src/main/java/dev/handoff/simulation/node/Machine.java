@@ -10,9 +10,9 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.NodeGroundTruth;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -177,6 +177,7 @@ public final class Machine {
       log(why);
       endBeacon();
       host.powerOff();
+      truth.planLost(false, queue.now());
     }
   }
 
@@ -194,6 +195,7 @@ public final class Machine {
       loop = new BeaconLoop(new Identity(cluster, name, boot), disk, clock.uptime(queue.now()));
       noteImpairment();
       Plan plan = planOnDisk ? keptPlan : null;
+      truth.planLost(plan == null && host.runsAnything(), queue.now());
       feed(plan == null ? new Event.Tick() : new Event.PlanArrived(plan));
     }
   }
@@ -390,6 +392,7 @@ public final class Machine {
       former.groups().forEach(group -> dropped(group, plan));
     }
     named(plan).forEach(truth::owned);
+    truth.planLost(false, queue.now());
     keptPlan = plan;
     planOnDisk = diskFaults == 0;
   }

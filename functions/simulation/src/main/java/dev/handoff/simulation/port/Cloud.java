@@ -5,7 +5,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.promise.History;
+import dev.handoff.simulation.invariant.History;
 import dev.handoff.simulation.world.EventQueue;
 import java.time.Instant;
 import java.util.Comparator;

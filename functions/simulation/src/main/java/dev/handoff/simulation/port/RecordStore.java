@@ -1,8 +1,8 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.History;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.handoff.controller.port.CloudUnavailable;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.invariant.Fact;
 import java.util.ArrayList;
 import java.util.List;
 

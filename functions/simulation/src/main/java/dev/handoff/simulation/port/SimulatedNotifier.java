@@ -3,7 +3,7 @@ package dev.handoff.simulation.port;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.events.Alert;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 
 /** The topic as a function sees it: it may fail, refuse, or deliver and lose the reply. */

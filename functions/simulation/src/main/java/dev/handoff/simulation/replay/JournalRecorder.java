@@ -1,9 +1,9 @@
 package dev.handoff.simulation.replay;
 
 import dev.handoff.events.JournalEntry;
-import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.GroundTruth;
-import dev.handoff.simulation.promise.Invariant;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GroundTruth;
+import dev.handoff.simulation.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -22,7 +22,7 @@ final class ChaosTrial {
       Result first = report.broken().getFirst();
       System.out.printf(
           "%s, seed %d of %s%n",
-          first.violations().getFirst().promise(), report.worlds(), seeds[0]);
+          first.violations().getFirst().invariant(), report.worlds(), seeds[0]);
       System.out.flush();
       Runtime.getRuntime().halt(1);
     }

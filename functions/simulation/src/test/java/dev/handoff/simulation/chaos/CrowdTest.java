@@ -12,7 +12,7 @@ class CrowdTest {
   private static final long SEED = 5754;
 
   @Test
-  void aThousandClustersAtOnceKeepEveryPromise() {
+  void aThousandClustersAtOnceKeepEveryGuarantee() {
     ChaosScenario scenario = ScenarioGenerator.draw(SEED);
     Result result = new Chaos(Set.of(), 1).simulate(scenario, false);
 

@@ -3,7 +3,9 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.alert.Alerts;
+import dev.handoff.controller.explain.Explain;
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
@@ -14,11 +16,13 @@ import dev.handoff.events.yaml.SpecReader;
 import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
-import dev.handoff.simulation.promise.Fact;
+import dev.handoff.simulation.port.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -61,6 +65,22 @@ class PeerLinkTest extends ScriptedCluster {
     long decided = millisUntil(() -> "b".equals(record().group("web").owner()));
     assertBetween(1_800, 3_000, decided);
     assertBetween(7_800, 9_000, decided + millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void reportedTimeOfTheMoveExcludesTheWaitForTheRelease() {
+    start(
+        SPEC.replace("timeout: 8s", "timeout: 30s")
+            .replace("a: {}", "a: {instance: i-1, interface: eni-1}")
+            .replace("b: {}", "b: {instance: i-2, interface: eni-2}")
+            .replace(
+                "resources:\n",
+                "resources:\n      ip: {type: elastic-ip, allocation: eipalloc-1}\n"));
+    fault("a", FaultKind.NODE_CRASH);
+
+    ClusterEvent.OwnerChanged changed = events(ClusterEvent.OwnerChanged.class).getLast();
+    assertBetween(0, 8_000, changed.move().toMillis());
+    assertBetween(25_000, 32_000, changed.serve().toMillis());
   }
 
   @Test
@@ -161,6 +181,58 @@ class PeerLinkTest extends ScriptedCluster {
     fault("a", FaultKind.SERVICE_CRASH);
     begin("a", FaultKind.SERVICE_CRASH);
     assertBetween(0, 15_000, millisUntil(() -> runs("b")));
+  }
+
+  @Test
+  void explanationSaysThatTheOwnerIsInFailsafe() {
+    start(SPEC);
+    assertEquals(List.of(), explanation("cannot reach the store, and keeps web"));
+    fault("a", FaultKind.CUT);
+    assertEquals(1, explanation("a cannot reach the store, and keeps web").size());
+  }
+
+  @Test
+  void explanationSaysThatTheLinkIsDown() {
+    start(SPEC);
+    assertEquals(List.of(), explanation("peer link"));
+    fault("a", FaultKind.LINK_CUT);
+    assertEquals(
+        List.of(
+            "The peer link is down between a and b. That moves nothing, but a lost node is"
+                + " detected only after 8s."),
+        explanation("peer link"));
+  }
+
+  @Test
+  void alertAboutTheEndOfFailsafeIsNoAllClear() {
+    start(SPEC);
+    fault("a", FaultKind.CUT);
+    fault("a", FaultKind.NODE_CRASH);
+
+    JournalEntry end =
+        cloud.journal("c").stream()
+            .filter(entry -> entry.happening() instanceof ClusterEvent.WarningCleared)
+            .findFirst()
+            .orElseThrow();
+    assertEquals(
+        "c: a has left failsafe mode", Alerts.of(end, record(), Map.of()).orElseThrow().subject());
+  }
+
+  @Test
+  void beaconWithoutItsPlanStopsItsServiceOnlyOnceItReachesTheStore() {
+    start(SPEC);
+    begin("a", FaultKind.DISK_FAILS);
+    Runnable reconnect = begin("a", FaultKind.CUT);
+    begin("a", FaultKind.BEACON_CRASH).run();
+    assertEquals(List.of("a", "b"), running("httpd"));
+
+    functions.operate("c", new OperatorCommand.Standby("b"), _ -> {});
+    assertEquals(List.of("a"), running("httpd"));
+    functions.operate("c", new OperatorCommand.Online("b"), _ -> {});
+    assertEquals(List.of("a", "b"), running("httpd")); // Still the exception of guarantee 4.
+
+    reconnect.run();
+    assertEquals(List.of("b"), running("httpd"));
   }
 
   @Test
@@ -279,6 +351,16 @@ class PeerLinkTest extends ScriptedCluster {
     return () -> injector(node).end(fault);
   }
 
+  /** Returns the sentences of {@code handoff explain web} that contain this text. */
+  private List<String> explanation(String text) {
+    Evidence evidence =
+        new Evidence(
+            record(), readings(), Map.of(), Duration.ZERO, Cloud.BEGINNING.plusNanos(queue.now()));
+    return Explain.about(evidence, List.of(), "web").orElseThrow().why().stream()
+        .filter(sentence -> sentence.contains(text))
+        .toList();
+  }
+
   private long beatsInTenMinutes() {
     long before = sequenceOfA();
     pass(Duration.ofMinutes(10));
@@ -320,10 +402,6 @@ class PeerLinkTest extends ScriptedCluster {
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
-  }
-
-  private ClusterRecord record() {
-    return Objects.requireNonNull(history.truth("c").record());
   }
 
   private Machine machine(String node) {

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each planted bug is reported by the checker of the promise that it breaks. */
+/** Each planted bug is reported by the checker of the guarantee that it breaks. */
 class PlantedBugTest {
 
   private static final int SEEDS = 60;
@@ -20,10 +20,10 @@ class PlantedBugTest {
         report.broken().stream().anyMatch(result -> names(result, bug)),
         () ->
             "%s: %s did not report it in %d seeds, only %s did"
-                .formatted(bug, bug.promise(), SEEDS, report.violations()));
+                .formatted(bug, bug.invariant(), SEEDS, report.violations()));
   }
 
   private static boolean names(Result result, PlantedBug bug) {
-    return result.violations().stream().anyMatch(v -> v.promise().equals(bug.promise()));
+    return result.violations().stream().anyMatch(v -> v.invariant().equals(bug.invariant()));
   }
 }

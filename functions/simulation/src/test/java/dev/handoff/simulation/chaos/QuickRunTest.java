@@ -21,14 +21,14 @@ class QuickRunTest {
   private static final int WORKERS = Runtime.getRuntime().availableProcessors();
 
   @Test
-  void everyPromiseIsKeptForTenThousandHours() {
+  void everyGuaranteeIsKeptForTenThousandHours() {
     Report report = played(Provider.AWS, SEEDS);
 
     assertTrue(report.hours() >= MIN_HOURS, () -> report.hours() + " hours are too few");
   }
 
   @Test
-  void everyPromiseIsKeptOnOracleCloudToo() {
+  void everyGuaranteeIsKeptOnOracleCloudToo() {
     played(Provider.OCI, ORACLE_SEEDS);
   }
 

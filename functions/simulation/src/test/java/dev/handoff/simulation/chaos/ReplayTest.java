@@ -3,7 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.handoff.simulation.promise.History;
+import dev.handoff.simulation.invariant.History;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.Operator;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -13,13 +15,14 @@ import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GroundTruth;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Invariants;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.node.NodeFaultInjector;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.promise.Fact;
-import dev.handoff.simulation.promise.GroundTruth;
-import dev.handoff.simulation.promise.History;
-import dev.handoff.simulation.promise.Invariants;
+import dev.handoff.simulation.port.Mailbox;
 import dev.handoff.simulation.world.EventQueue;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
@@ -91,6 +94,20 @@ abstract class ScriptedCluster {
   List<String> running(String service) {
     pass(Duration.ofMinutes(2));
     return machines.values().stream().filter(m -> m.runs(service)).map(Machine::name).toList();
+  }
+
+  ClusterRecord record() {
+    return Objects.requireNonNull(history.truth("c").record());
+  }
+
+  /** Returns what a function would read about the nodes now. */
+  Map<String, NodeReading> readings() {
+    Map<String, NodeReading> readings = new TreeMap<>();
+    for (String node : machines.keySet()) {
+      Mailbox mailbox = cloud.mailbox("c/" + node);
+      readings.put(node, mailbox.reading(record().spec(), node, mailbox.orders()));
+    }
+    return readings;
   }
 
   void pass(Duration time) {

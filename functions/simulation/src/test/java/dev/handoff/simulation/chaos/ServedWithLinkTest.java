@@ -5,19 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.controller.port.NodeChannel.NodeReading;
-import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.ServiceStatus.State;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.port.Cloud;
-import dev.handoff.simulation.port.Mailbox;
-import dev.handoff.simulation.promise.Fact;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,18 +100,12 @@ class ServedWithLinkTest extends ScriptedCluster {
 
   /** Judges the group as if its address stayed on node a. */
   private ServiceStatus status() {
-    ClusterRecord record = Objects.requireNonNull(history.truth("c").record());
-    Map<String, NodeReading> readings = new HashMap<>();
-    for (String node : machines.keySet()) {
-      Mailbox mailbox = cloud.mailbox("c/" + node);
-      readings.put(node, mailbox.reading(record.spec(), node, mailbox.orders()));
-    }
     return new Serving(
-            record,
-            readings,
+            record(),
+            readings(),
             Map.of("ip", new Place.AtNode("a")),
             Cloud.BEGINNING.plusNanos(queue.now()))
-        .of(record.spec().groups().getFirst());
+        .of(record().spec().groups().getFirst());
   }
 
   private void begin(String node, FaultKind kind) {

@@ -1,0 +1,73 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+
+/** How long things may take once faults have stopped, computed from the spec. */
+public final class Bounds {
+
+  /** Between two schedules. */
+  public static final Duration SCHEDULE = Duration.ofMinutes(1);
+
+  /** The maximum duration of an evaluation, plus that of a call in flight. */
+  private static final Duration EVALUATION = Duration.ofSeconds(20).plusSeconds(11);
+
+  /** The time from a commit to its delivery, by the committing function or the next one. */
+  public static final Duration DELIVERY = SCHEDULE.plus(EVALUATION);
+
+  /** What the controller gives a node beyond its own timeouts. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  /** For so long a call that was given up may still take effect, as the controller counts. */
+  private static final Duration LATE = Duration.ofSeconds(12);
+
+  private Bounds() {}
+
+  /**
+   * The time to confirm a silence without watchers: one schedule sees the beat; another finds it
+   * unchanged for a timeout by the wall clock, and waits another timeout to confirm that. With a
+   * link, the release takes a third timeout.
+   */
+  static Duration detection(ClusterSpec spec) {
+    return spec.beat()
+        .timeout()
+        .plus(spec.beat().quietDelay())
+        .multipliedBy(spec.beat().link() == null ? 2 : 3)
+        .plus(spec.beat().interval())
+        .plus(SCHEDULE.multipliedBy(2));
+  }
+
+  /** One handover, with the schedule as the only trigger between its phases. */
+  static Duration handover(ClusterSpec spec, GroupSpec group) {
+    Duration reportTime = spec.beat().interval().multipliedBy(2).plus(GRACE);
+    return group
+        .stopTime()
+        .plus(reportTime)
+        .plus(SCHEDULE)
+        .plus(LATE)
+        .plus(EVALUATION)
+        .plus(SCHEDULE)
+        .plus(group.startTime())
+        .plus(reportTime)
+        .plus(SCHEDULE);
+  }
+
+  /**
+   * The time from the end of all faults until every group with an eligible node is active on one:
+   * the grace period after a hold, the confirmation of a silence, an interrupted handover that
+   * fails, and another handover.
+   */
+  public static Duration convergence(ClusterSpec spec) {
+    Duration longest =
+        spec.groups().stream()
+            .map(group -> handover(spec, group))
+            .max(Duration::compareTo)
+            .orElse(Duration.ZERO);
+    return spec.beat()
+        .timeout()
+        .plus(detection(spec))
+        .plus(longest.multipliedBy(2))
+        .plus(EVALUATION);
+  }
+}

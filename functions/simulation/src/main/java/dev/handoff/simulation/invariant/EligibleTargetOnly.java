@@ -1,0 +1,120 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Resource;
+import java.util.Optional;
+
+/**
+ * Guarantee 2: at every call to the cloud the target is judged by the record that was committed for
+ * it, and by what was truly known of its beats then.
+ */
+final class EligibleTargetOnly implements Invariant {
+
+  @Override
+  public String name() {
+    return "eligible-target-only";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    if (!(fact instanceof Fact.MoveRequested asked)) {
+      return;
+    }
+    ClusterRecord record = asked.view().record();
+    if (record == null) {
+      violations.report("function " + asked.view().function() + " calls without a record");
+      return;
+    }
+    Optional<String> unfit =
+        isPinned(record, asked.group(), asked.node())
+            ? Optional.empty()
+            : unfit(record, asked.group(), asked.node(), asked.address());
+    unfit.ifPresent(why -> violations.report(asked.line() + ", but " + why));
+    if (unfit.isEmpty()
+        && truth.wasKnownToBeSilent(asked.node(), asked.view())
+        && !servesInFailsafe(asked)) {
+      violations.report(asked.line() + ", but that node was known to be unreachable");
+    }
+  }
+
+  /** A group with a blocked service stays where it is with its addresses, despite any ban. */
+  private static boolean isPinned(ClusterRecord record, String group, String node) {
+    return node.equals(record.group(group).owner())
+        && record.spec().group(group).stream()
+            .flatMap(spec -> spec.services().stream())
+            .anyMatch(s -> record.node(node).failures(s.name()).onFail() == Monitor.OnFail.BLOCK);
+  }
+
+  /**
+   * Why a node may not have an address by this record; empty: it may. What comes after the address
+   * in its group does not keep it away.
+   *
+   * @param address the last resource of the group that matters
+   */
+  static Optional<String> unfit(ClusterRecord record, String group, String node, String address) {
+    NodeRecord known = record.node(node);
+    if (known.presence() != NodeRecord.Presence.PRESENT) {
+      return Optional.of("it is " + known.presence());
+    }
+    if (known.standby()) {
+      return Optional.of("it is on standby");
+    }
+    for (OperatorConstraint constraint : record.constraints()) {
+      boolean bans =
+          constraint.kind() == OperatorConstraint.Kind.BAN
+              || constraint.kind() == OperatorConstraint.Kind.START_FAILED;
+      if (bans && constraint.group().equals(group) && constraint.node().equals(node)) {
+        return Optional.of("it is banned: " + constraint);
+      }
+    }
+    for (Constraint constraint : record.spec().constraints()) {
+      if (constraint instanceof Constraint.OnNode on
+          && on.score().isMinusInfinity()
+          && on.group().equals(group)
+          && on.node().equals(node)) {
+        return Optional.of("the spec forbids it");
+      }
+    }
+    return record.spec().group(group).flatMap(spec -> failed(spec, known, address));
+  }
+
+  private static Optional<String> failed(GroupSpec spec, NodeRecord known, String last) {
+    int threshold = spec.meta().migrationThreshold().value();
+    for (Resource resource : spec.resources()) {
+      if (resource.name().equals(last)) {
+        break;
+      }
+      int count = known.failures(resource.name()).count();
+      if (threshold > 0 && count >= threshold) {
+        return Optional.of(resource.name() + " failed " + count + " of " + threshold + " there");
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** An address may return to a node that runs its group, and that a peer hears in failsafe. */
+  private static boolean servesInFailsafe(Fact.MoveRequested asked) {
+    boolean serves = false;
+    boolean heard = false;
+    for (NodeReading reading : asked.view().readings().values()) {
+      if (reading instanceof NodeReading.Heard(Beat beat, _) && beat.link() != null) {
+        heard |= beat.link().state(asked.node()) == LinkReport.State.FAILSAFE;
+        serves |=
+            beat.node().equals(asked.node())
+                && beat.group(asked.group())
+                    .filter(g -> g.progress() == Progress.ACTIVE)
+                    .isPresent();
+      }
+    }
+    return serves && heard;
+  }
+}

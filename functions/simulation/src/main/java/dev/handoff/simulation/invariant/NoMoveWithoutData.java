@@ -1,0 +1,37 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import java.util.Map;
+
+/** Guarantee 5: no call while the state is unknown, or while the committed record is on hold. */
+final class NoMoveWithoutData implements Invariant {
+
+  @Override
+  public String name() {
+    return "no-move-without-data";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    if (!(fact instanceof Fact.MoveRequested asked)) {
+      return;
+    }
+    ClusterRecord record = asked.view().record();
+    if (record == null) {
+      violations.report(asked.line() + ", but the record could not be read");
+      return;
+    }
+    Map<String, NodeReading> readings = asked.view().readings();
+    if (readings.values().stream().noneMatch(NodeReading.Heard.class::isInstance)) {
+      violations.report(asked.line() + ", but no node could be read");
+    }
+    if (record.hold() != null) {
+      violations.report(asked.line() + ", but the cluster is held: " + record.hold().describe());
+    }
+    if (record.spec().nodes().stream()
+        .allMatch(node -> truth.wasKnownToBeSilent(node.name(), asked.view()))) {
+      violations.report(asked.line() + ", but all nodes were known to be unreachable");
+    }
+  }
+}

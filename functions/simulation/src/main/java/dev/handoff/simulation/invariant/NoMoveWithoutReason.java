@@ -1,0 +1,118 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** No failover without a cause: what a journal entry claims must be true. */
+final class NoMoveWithoutReason implements Invariant {
+
+  /** A silence may have ended while the function that saw it was paused. */
+  private static final long RECENT = Duration.ofMinutes(4).toNanos();
+
+  private static final long QUIET = Duration.ofMinutes(10).toNanos();
+
+  private long lastDisturbance;
+
+  @Override
+  public String name() {
+    return "no-move-without-reason";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    switch (fact) {
+      case Fact.FaultBegan _, Fact.FaultEnded _, Fact.Healed _, Fact.Commanded _ ->
+          lastDisturbance = violations.now();
+      case Fact.Committed committed when committed.after() != null && !committed.isRestore() ->
+          committed.entries().forEach(entry -> check(entry, committed, truth, violations));
+      default -> {}
+    }
+  }
+
+  private void check(
+      JournalEntry entry, Fact.Committed committed, GroundTruth truth, Violations violations) {
+    if (entry.happening() instanceof ClusterEvent.HandoverBegun begun) {
+      ClusterRecord before = committed.before();
+      ClusterRecord record = before == null ? committed.after() : before;
+      Optional<String> wrong =
+          record == null
+              ? Optional.empty()
+              : wrong(begun, committed, record, truth, violations.now());
+      wrong.ifPresent(why -> violations.report(entry.happening() + ", but " + why));
+    }
+    if (entry.happening() instanceof ClusterEvent.NodeSilent silent
+        && !wasSilent(silent.node(), committed.after(), truth, violations.now())) {
+      violations.report(silent.node() + " was declared unreachable, but its beats came");
+    }
+  }
+
+  private Optional<String> wrong(
+      ClusterEvent.HandoverBegun begun,
+      Fact.Committed committed,
+      ClusterRecord record,
+      GroundTruth truth,
+      long now) {
+    return switch (begun.cause()) {
+      case Cause.NodeSilent c when !wasSilent(c.node(), record, truth, now) ->
+          Optional.of("its beats came");
+      case Cause.NodeLeft c when truth.node(c.node()).left() < 0 -> Optional.of("it never left");
+      case Cause.NodeRebooted c when !hasRebooted(truth.node(c.node()), begun.group(), committed) ->
+          Optional.of("it has not");
+      case Cause.ServiceFailed c when !truth.node(c.node()).wasFaulted(c.resource()) ->
+          Optional.of("nothing was wrong with it");
+      case Cause.BetterNode _, Cause.NoEligibleNode _, Cause.StartFailed _
+          when isQuiet(begun.group(), record, now) ->
+          Optional.of("nothing had happened for " + Duration.ofNanos(now - lastDisturbance));
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether the node has rebooted since it got the group, or a late beat makes it seem so. */
+  private static boolean hasRebooted(NodeGroundTruth node, String group, Fact.Committed committed) {
+    return !node.lastBoot().equals(bootOfOwner(committed.before(), group))
+        || node.wasOvertaken(bootOfOwner(committed.after(), group));
+  }
+
+  private static String bootOfOwner(@Nullable ClusterRecord record, String group) {
+    String boot = record == null ? null : record.group(group).ownerBoot();
+    return boot == null ? "" : boot;
+  }
+
+  private static boolean wasSilent(
+      String node, @Nullable ClusterRecord record, GroundTruth truth, long now) {
+    if (record == null) {
+      return true;
+    }
+    long timeout = record.spec().beat().timeout().toNanos();
+    if (truth.spec().beat().link() != null) {
+      // Long gaps between beats are normal here. Faults of the link alone are no reason.
+      return truth.node(node).wasImpairedSince(now - RECENT);
+    }
+    return truth.node(node).wasSilentFor(timeout / 10 * 9, now - RECENT, now);
+  }
+
+  /** Whether nothing has happened and nothing has expired. */
+  private boolean isQuiet(String name, ClusterRecord record, long now) {
+    Assignment group = record.group(name);
+    Duration startTime = record.spec().group(name).map(GroupSpec::startTime).orElse(Duration.ZERO);
+    boolean runsOut =
+        record.constraints().stream().anyMatch(constraint -> constraint.until() != null)
+            || !group.moves().isEmpty()
+            || group.hold() != null
+            || record.spec().groups().stream()
+                .anyMatch(g -> g.meta().failureTimeout().isPositive());
+    boolean external =
+        record.spec().groups().stream()
+            .flatMap(g -> g.services().stream())
+            .anyMatch(s -> s.runs() == Service.Runs.EVERYWHERE);
+    return !runsOut && !external && now - lastDisturbance > QUIET + 2 * startTime.toNanos();
+  }
+}

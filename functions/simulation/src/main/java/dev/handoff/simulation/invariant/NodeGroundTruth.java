@@ -1,0 +1,226 @@
+package dev.handoff.simulation.invariant;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The real state of one machine. Times are nanoseconds of virtual time. */
+public final class NodeGroundTruth {
+
+  /** So many long silences are remembered. */
+  private static final int MAX_SILENCES = 16;
+
+  /** A time in which the store got no beat of the node. */
+  record Silence(long from, long to) {}
+
+  private final long minSilence;
+  private final Deque<Silence> silences = new ArrayDeque<>();
+  private final Map<String, Integer> faults = new HashMap<>();
+  private final Set<String> running = new TreeSet<>();
+  private final Set<String> disowned = new HashSet<>();
+  private final Set<String> foreign = new HashSet<>();
+  private final Set<String> doubled = new HashSet<>();
+  private final Set<String> seenBoots = new HashSet<>();
+  private final Set<String> overtaken = new HashSet<>();
+  private String lastBoot = "";
+  private String boot = "";
+  private long sequence;
+  private long lastArrival = -1;
+  private long left = Long.MIN_VALUE;
+  private boolean forgotten;
+  private long impairedUntil = Long.MAX_VALUE;
+  private int unresponsive;
+  private boolean planLost;
+  private long lastUnresponsive = Long.MIN_VALUE / 2;
+
+  /** Silences shorter than {@code worthNoting} are not remembered. */
+  NodeGroundTruth(long minSilence) {
+    this.minSilence = minSilence;
+  }
+
+  /** The machine is switched on. */
+  public void booted(String now) {
+    lastBoot = now;
+  }
+
+  /** Returns the machine's last boot, whether or not the store has a beat of it. */
+  String lastBoot() {
+    return lastBoot;
+  }
+
+  /**
+   * Whether the beats make a boot look later than it is: its first beat was stored after the next
+   * boot had begun, or a restore has since removed the record's knowledge that the boot had ended.
+   */
+  boolean wasOvertaken(String whichBoot) {
+    return overtaken.contains(whichBoot);
+  }
+
+  /** Notes that the record was restored from a backup. */
+  void restored() {
+    overtaken.addAll(seenBoots);
+  }
+
+  /** A beat has arrived in the store. */
+  public void arrived(String ofBoot, long ofSequence, boolean leaving, long at) {
+    if (lastArrival >= 0 && at - lastArrival >= minSilence) {
+      silences.addLast(new Silence(lastArrival, at));
+      if (silences.size() > MAX_SILENCES) {
+        silences.removeFirst();
+      }
+    }
+    lastArrival = at;
+    if (seenBoots.add(ofBoot) && !ofBoot.equals(lastBoot)) {
+      overtaken.add(ofBoot);
+    }
+    boot = ofBoot;
+    sequence = ofSequence;
+    if (leaving) {
+      left = at;
+    }
+  }
+
+  /** Returns the boot of the beat that arrived last, which may be stale. */
+  String boot() {
+    return boot;
+  }
+
+  long sequence() {
+    return sequence;
+  }
+
+  /** Negative: none has ever arrived. */
+  public long lastArrival() {
+    return lastArrival;
+  }
+
+  /** Returns when the node last announced a shutdown. */
+  long left() {
+    return left;
+  }
+
+  /** Whether it was silent for so long without a break, at some moment since then. */
+  boolean wasSilentFor(long nanos, long since, long now) {
+    return now - lastArrival >= nanos
+        || silences.stream().anyMatch(s -> s.to() >= since && s.to() - s.from() >= nanos);
+  }
+
+  /** A service was made to fail, by the plan or as a consequence of it. */
+  public void markFaulted(String service) {
+    faults.merge(service, 1, Integer::sum);
+  }
+
+  boolean wasFaulted(String service) {
+    return faults.containsKey(service);
+  }
+
+  public void runs(String service, boolean now) {
+    if (now) {
+      running.add(service);
+    } else {
+      running.remove(service);
+      disowned.remove(service);
+      doubled.remove(service);
+      foreign.remove(service);
+    }
+  }
+
+  /** Records whether the running instance was started externally. */
+  public void startedFromOutside(String service, boolean outside) {
+    if (outside) {
+      foreign.add(service);
+    } else {
+      foreign.remove(service);
+    }
+  }
+
+  boolean isStartedFromOutside(String service) {
+    return foreign.contains(service);
+  }
+
+  /** Notes that the service also started elsewhere while this machine was unresponsive. */
+  void doubled(String service) {
+    doubled.add(service);
+  }
+
+  /** Whether the service has run beside another instance ever since. */
+  boolean isDoubled(String service) {
+    return doubled.contains(service);
+  }
+
+  /** Notes that the plan dropped a running unmanaged service. Nothing monitors or stops it. */
+  public void disowned(String service) {
+    disowned.add(service);
+  }
+
+  /** Notes that the plan names the service, so the node reports it. */
+  public void owned(String service) {
+    disowned.remove(service);
+  }
+
+  boolean isDisowned(String service) {
+    return disowned.contains(service);
+  }
+
+  public boolean runs(String service) {
+    return running.contains(service);
+  }
+
+  /** Notes that the node has orders, and so isolates itself if it loses contact. */
+  public void hasOrders() {
+    forgotten = false;
+  }
+
+  /**
+   * Notes that the cluster is destroyed or about to be, or that the node's report of running
+   * services is no longer readable. The node changes nothing until it has orders again.
+   */
+  public void forget() {
+    forgotten = true;
+  }
+
+  boolean isForgotten() {
+    return forgotten;
+  }
+
+  /** From now on an external fault may keep the node from stopping its services in time. */
+  public void beginUnresponsive() {
+    unresponsive++;
+  }
+
+  public void endUnresponsive(long at) {
+    unresponsive--;
+    lastUnresponsive = at;
+  }
+
+  /** Notes that a fault has just kept the node from stopping a service in time. */
+  public void wasUnresponsive(long at) {
+    lastUnresponsive = Math.max(lastUnresponsive, at);
+  }
+
+  /** Notes whether the beacon lacks the plan of running services, and so cannot stop them. */
+  public void planLost(boolean lost, long at) {
+    if (planLost) {
+      wasUnresponsive(at);
+    }
+    planLost = lost;
+  }
+
+  /** Whether the node was unresponsive at any time since then. */
+  boolean wasUnresponsiveSince(long since) {
+    return unresponsive > 0 || planLost || lastUnresponsive >= since;
+  }
+
+  /** Notes whether the node is down, or has a faulty connection to the store. */
+  public void impaired(boolean impaired, long at) {
+    impairedUntil = impaired ? Long.MAX_VALUE : Math.min(impairedUntil, at);
+  }
+
+  boolean wasImpairedSince(long since) {
+    return impairedUntil >= since;
+  }
+}

@@ -1,0 +1,85 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.simulation.fault.FaultKind;
+import java.util.EnumMap;
+import java.util.Map;
+
+/** Counts the events of a simulation. */
+public final class RunStatistics {
+
+  private final Map<FaultKind, Long> faults = new EnumMap<>(FaultKind.class);
+  private long evaluations;
+  private long killed;
+  private long commits;
+  private long calls;
+  private long failovers;
+  private long alerts;
+
+  void see(Fact fact) {
+    switch (fact) {
+      case Fact.FaultBegan began -> faults.merge(began.fault().kind(), 1L, Long::sum);
+      case Fact.FunctionBegan _ -> evaluations++;
+      case Fact.FunctionEnded ended -> killed += ended.strange() ? 1 : 0;
+      case Fact.Committed committed -> {
+        commits++;
+        failovers +=
+            committed.entries().stream()
+                .filter(e -> e.happening() instanceof ClusterEvent.OwnerChanged)
+                .count();
+      }
+      case Fact.MoveRequested _ -> calls++;
+      case Fact.Received _ -> alerts++;
+      case Fact.FaultEnded _,
+          Fact.Healed _,
+          Fact.Led _,
+          Fact.ServiceChanged _,
+          Fact.MachineLogged _,
+          Fact.Appended _,
+          Fact.Commanded _,
+          Fact.Answered _ -> {}
+    }
+  }
+
+  /** Adds the counts of another tally. */
+  public void add(RunStatistics other) {
+    other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+    evaluations += other.evaluations;
+    killed += other.killed;
+    commits += other.commits;
+    calls += other.calls;
+    failovers += other.failovers;
+    alerts += other.alerts;
+  }
+
+  public Map<FaultKind, Long> faults() {
+    return faults;
+  }
+
+  public long evaluations() {
+    return evaluations;
+  }
+
+  /** Returns the number of functions that did not complete. */
+  public long killed() {
+    return killed;
+  }
+
+  public long commits() {
+    return commits;
+  }
+
+  /** Calls to move an address. */
+  public long calls() {
+    return calls;
+  }
+
+  /** Returns the number of completed handovers. */
+  public long failovers() {
+    return failovers;
+  }
+
+  public long alerts() {
+    return alerts;
+  }
+}

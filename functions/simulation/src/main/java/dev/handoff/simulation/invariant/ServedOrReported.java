@@ -1,0 +1,105 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.OperatorConstraint;
+import dev.handoff.events.Alert;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Guarantee 12, the user's view. Whenever a group stays down although no fault is active, a person
+ * has an unresolved alert about it that names a command. If the spec lets its failures expire and
+ * no operator keeps it down, an alert is not enough: it has to come back.
+ */
+final class ServedOrReported implements Invariant {
+
+  /** The delay of the warning, and twice the largest error of a function's clock. */
+  private static final Duration MARGIN = Duration.ofMinutes(35);
+
+  /** The group of each unresolved incident; empty for one that names no group. */
+  private final Map<String, String> unresolved = new HashMap<>();
+
+  private final Map<String, Long> lastServed = new HashMap<>();
+  private long quietSince;
+
+  @Override
+  public String name() {
+    return "served-or-reported";
+  }
+
+  @Override
+  public void observe(Fact fact, GroundTruth truth, Violations violations) {
+    switch (fact) {
+      case Fact.FaultBegan began -> quietSince = Math.max(quietSince, began.fault().until());
+      case Fact.Commanded _, Fact.Healed _ -> quietSince = Math.max(quietSince, violations.now());
+      case Fact.Received received -> note(received.alert());
+      case Fact.FunctionBegan _ when violations.now() > quietSince -> check(truth, violations);
+      default -> {}
+    }
+  }
+
+  private void note(Alert alert) {
+    Map<String, String> attributes = alert.attributes();
+    String incident = attributes.getOrDefault("incident", alert.id());
+    boolean critical = "critical".equals(attributes.get("severity"));
+    if ("true".equals(attributes.get("resolves"))) {
+      unresolved.remove(incident);
+    } else if (alert.text().contains("\nNext\n")
+        && (critical || alert.json().contains("failure-not-handled"))) {
+      unresolved.put(incident, attributes.getOrDefault("group", ""));
+    }
+  }
+
+  private void check(GroundTruth truth, Violations violations) {
+    ClusterRecord record = truth.record();
+    if (record == null || !record.spec().equals(truth.spec())) {
+      return;
+    }
+    List<NodeSpec> nodes = record.spec().nodes();
+    for (GroupSpec group : record.spec().groups()) {
+      List<Service> services = group.services();
+      if (nodes.stream()
+          .anyMatch(
+              node -> services.stream().allMatch(s -> truth.node(node.name()).runs(s.name())))) {
+        lastServed.put(group.name(), violations.now());
+        continue;
+      }
+      Duration down =
+          Duration.ofNanos(
+              violations.now() - Math.max(quietSince, lastServed.getOrDefault(group.name(), 0L)));
+      if (down.compareTo(
+              Bounds.convergence(record.spec()).plus(MARGIN).plus(group.meta().failureTimeout()))
+          <= 0) {
+        continue;
+      }
+      if (!unresolved.containsValue(group.name()) && !unresolved.containsValue("")) {
+        violations.report(group.name() + " is down for " + down + ", and no open alert says so");
+      } else if (needsNoPerson(record, group)) {
+        violations.report(group.name() + " is down for " + down + ", although its failures expire");
+      }
+    }
+  }
+
+  private static boolean needsNoPerson(ClusterRecord record, GroupSpec group) {
+    ClusterSpec spec = record.spec();
+    return group.meta().failureTimeout().isPositive()
+        && !record.maintenance()
+        && record.nodes().values().stream()
+            .allMatch(node -> node.presence() == NodeRecord.Presence.PRESENT && !node.standby())
+        && record.constraints().stream().noneMatch(c -> c.kind() == OperatorConstraint.Kind.BAN)
+        && spec.constraints().stream().noneMatch(Constraint.Colocation.class::isInstance)
+        && spec.groups().stream()
+            .flatMap(g -> g.services().stream())
+            .flatMap(s -> s.monitors().stream())
+            .allMatch(m -> m.onFail() == OnFail.RESTART);
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The guarantees of docs/explanation/guarantees.md as checkers of what really happened in a
+ * simulation.
+ */
+@NullMarked
+package dev.handoff.simulation.invariant;
+
+import org.jspecify.annotations.NullMarked;

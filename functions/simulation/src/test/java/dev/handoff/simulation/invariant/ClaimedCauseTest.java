@@ -1,0 +1,86 @@
+package dev.handoff.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A handover from node-a to node-b begins, and its entry claims a cause that is true, or false. */
+class ClaimedCauseTest {
+
+  private static final long LONG_AFTER = Duration.ofHours(1).toNanos();
+
+  private final CheckedCluster cluster = new CheckedCluster(new NoMoveWithoutReason());
+
+  @Test
+  void falselyClaimedSilenceIsReported() {
+    beats();
+    assertReported(new Cause.NodeSilent("node-a"), "its beats came");
+  }
+
+  @Test
+  void aSilenceOfATimeoutIsACause() {
+    cluster.truth.node("node-a").arrived("boot", 1, false, 0);
+    cluster.now = 8 * CheckedCluster.SECOND;
+
+    assertEquals(List.of(), begins(new Cause.NodeSilent("node-a")));
+  }
+
+  @Test
+  void aNodeThatNeverLeftIsReported() {
+    assertReported(new Cause.NodeLeft("node-a"), "it never left");
+  }
+
+  @Test
+  void aFailureOfAServiceThatWorkedIsReported() {
+    assertReported(new Cause.ServiceFailed("httpd", "node-a", 2, 2), "nothing was wrong with it");
+  }
+
+  @Test
+  void aServiceThatWasMadeToFailIsACause() {
+    cluster.truth.node("node-a").markFaulted("httpd");
+
+    assertEquals(List.of(), begins(new Cause.ServiceFailed("httpd", "node-a", 2, 2)));
+  }
+
+  @Test
+  void aMoveToABetterNodeAfterALongQuietTimeIsReported() {
+    cluster.now = LONG_AFTER;
+    assertReported(new Cause.BetterNode("node-b"), "nothing had happened for PT1H");
+  }
+
+  @Test
+  void moveToABetterNodeSoonAfterAFaultIsAccepted() {
+    cluster.now = LONG_AFTER;
+    cluster.see(new Fact.Healed("shop", "all is repaired"));
+
+    assertEquals(List.of(), begins(new Cause.BetterNode("node-b")));
+  }
+
+  @Test
+  void anEntryThatCallsABeatingNodeSilentIsReported() {
+    beats();
+
+    cluster.commits(new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(8)));
+
+    assertEquals(List.of("node-a was declared unreachable, but its beats came"), cluster.broken());
+  }
+
+  private void beats() {
+    cluster.truth.node("node-a").arrived("boot", 1, false, cluster.now);
+  }
+
+  private void assertReported(Cause cause, String why) {
+    ClusterEvent begun = new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause);
+
+    assertEquals(List.of(begun + ", but " + why), begins(cause));
+  }
+
+  private List<String> begins(Cause cause) {
+    cluster.commits(new ClusterEvent.HandoverBegun("web", "node-a", "node-b", 3, cause));
+    return cluster.broken();
+  }
+}

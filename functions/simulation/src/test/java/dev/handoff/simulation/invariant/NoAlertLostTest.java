@@ -1,0 +1,76 @@
+package dev.handoff.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.events.Alert;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A node was lost, which must be alerted. */
+class NoAlertLostTest {
+
+  private final NoAlertLost checker = new NoAlertLost();
+  private final CheckedCluster cluster = new CheckedCluster(checker);
+  private final JournalEntry entry;
+
+  NoAlertLostTest() {
+    cluster.commits(new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(8)));
+    entry = cluster.record.outbox().getLast();
+  }
+
+  @Test
+  void nothingIsPendingOnceJournaledAndDelivered() {
+    assertTrue(checker.hasPending());
+
+    cluster.see(new Fact.Appended("shop", entry));
+    cluster.see(new Fact.Received("shop", alert("{}")));
+
+    assertFalse(checker.hasPending());
+    assertEquals(List.of(), cluster.atTheEnd());
+  }
+
+  @Test
+  void anAlertThatNobodyReceivesIsReported() {
+    cluster.see(new Fact.Appended("shop", entry));
+
+    assertEquals(List.of("1 alerts never came, the first: " + entry), cluster.atTheEnd());
+  }
+
+  @Test
+  void anEntryThatTheJournalNeverGetsIsReported() {
+    cluster.see(new Fact.Received("shop", alert("{}")));
+
+    assertEquals(List.of("never in the journal: " + entry.id()), cluster.atTheEnd());
+  }
+
+  @Test
+  void entryThatDiffersInTheJournalIsReported() {
+    ClusterEvent other = new ClusterEvent.NodeLeft("node-b");
+
+    cluster.see(
+        new Fact.Appended("shop", new JournalEntry("shop", entry.number(), Instant.EPOCH, other)));
+
+    assertEquals(
+        List.of("entry " + entry.id() + " in the journal is not what was committed"),
+        cluster.broken());
+  }
+
+  @Test
+  void oneIdWithTwoMeaningsIsReported() {
+    cluster.see(new Fact.Received("shop", alert("{}")));
+    cluster.see(new Fact.Received("shop", alert("[]")));
+
+    assertEquals(List.of("alert " + entry.id() + " means two things: {}[]"), cluster.broken());
+  }
+
+  private Alert alert(String json) {
+    return new Alert(entry.id(), "shop", "node-b is silent", "", json, Map.of());
+  }
+}

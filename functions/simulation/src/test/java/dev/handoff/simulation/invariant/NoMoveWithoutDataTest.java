@@ -1,0 +1,85 @@
+package dev.handoff.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.events.Hold;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A function moves the address, with or without a view of the cluster. */
+class NoMoveWithoutDataTest {
+
+  private static final String CALL = "call   by function 1: eip to node-b";
+
+  private final CheckedCluster cluster = new CheckedCluster(new NoMoveWithoutData());
+
+  @Test
+  void aFunctionThatReadsRecordAndNodesMayCall() {
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aCallWithoutARecordIsReported() {
+    cluster.asksFor("node-b", null, Map.of());
+
+    assertEquals(List.of(CALL + ", but the record could not be read"), cluster.broken());
+  }
+
+  @Test
+  void aCallWithoutAnyNodesBeatIsReported() {
+    NodeReading throttled = new NodeReading.Unreadable("throttled");
+
+    cluster.asksFor("node-b", cluster.record, Map.of("node-a", throttled, "node-b", throttled));
+
+    assertEquals(List.of(CALL + ", but no node could be read"), cluster.broken());
+  }
+
+  @Test
+  void aCallForAClusterOnHoldIsReported() {
+    Hold hold = new Hold.AllSilent();
+    cluster.record = cluster.record.held(hold);
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(CALL + ", but the cluster is held: " + hold.describe()), cluster.broken());
+  }
+
+  @Test
+  void aCallAfterTheSilenceOfAllNodesWasKnownIsReported() {
+    silent("node-a");
+    silent("node-b");
+    cluster.now = 14 * CheckedCluster.SECOND;
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(CALL + ", but all nodes were known to be unreachable"), cluster.broken());
+  }
+
+  @Test
+  void callIsAcceptedWhileOneNodeReports() {
+    silent("node-a");
+    cluster.now = 14 * CheckedCluster.SECOND;
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  private void silent(String node) {
+    cluster.truth.node(node).arrived("boot", 1, false, 0);
+    cluster.with(
+        node,
+        NodeRecord.UNSEEN
+            .present(Presence.PRESENT)
+            .withLastBeat(new LastBeat("boot", 1, Instant.EPOCH)));
+    cluster.truth.committed(cluster.record, 0);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.handoff.simulation.invariant;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.controller.Trigger;
+import dev.handoff.events.Alert;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** No node runs the group web. */
+class ServedOrReportedTest {
+
+  private CheckedCluster cluster = new CheckedCluster(new ServedOrReported());
+
+  @Test
+  void groupThatIsDownWithoutAnAlertIsAViolation() {
+    assertEquals(List.of("web is down for PT2H, and no open alert says so"), afterTwoHours());
+  }
+
+  @Test
+  void groupThatRunsNeedsNoAlert() {
+    cluster.truth.node("node-b").runs("httpd", true);
+
+    assertEquals(List.of(), afterTwoHours());
+  }
+
+  @Test
+  void alertCountsUntilItIsResolved() {
+    receive(false);
+    assertEquals(List.of(), afterTwoHours());
+
+    receive(true);
+    assertEquals(1, afterTwoHours().size());
+  }
+
+  @Test
+  void alertIsNotEnoughWhereFailuresExpire() {
+    cluster = new CheckedCluster(new ServedOrReported(), "defaults: {failure-timeout: 1m}");
+    receive(false);
+
+    assertEquals(List.of("web is down for PT2H, although its failures expire"), afterTwoHours());
+  }
+
+  private void receive(boolean resolves) {
+    Map<String, String> attributes =
+        Map.of("incident", "1", "group", "web", "severity", "critical", "resolves", "" + resolves);
+    cluster.see(
+        new Fact.Received(
+            "shop",
+            new Alert("1", "shop", "down", "\nNext\n  handoff cleanup web", "{}", attributes)));
+  }
+
+  private List<String> afterTwoHours() {
+    cluster.now += Duration.ofHours(2).toNanos();
+    cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.SCHEDULE));
+    return cluster.broken();
+  }
+}
