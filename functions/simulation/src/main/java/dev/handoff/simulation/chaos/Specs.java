@@ -34,6 +34,13 @@ final class Specs {
   private static final List<Integer> INTERVALS =
       List.of(500, 1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 30_000, 60_000);
 
+  /**
+   * From this interval on, a private IP has no prefix, so the machine's own tools add it. The
+   * beacon would check it every 5 s however rare the beats are, which costs five times all other
+   * events.
+   */
+  private static final int SLOW_INTERVAL = 20_000;
+
   private static final List<Integer> THRESHOLDS = List.of(1, 2, 3, 1_000_000);
 
   private static final String PING = "ping";
@@ -166,7 +173,9 @@ final class Specs {
               random.chance(0.5)
                   ? List.of(table(cluster + "-1"))
                   : List.of(table(cluster + "-1"), table(cluster + "-2")));
-      case 1 -> new Address.PrivateIp(name, subnet(cluster) + number, 24);
+      case 1 ->
+          new Address.PrivateIp(
+              name, subnet(cluster) + number, interval < SLOW_INTERVAL ? 24 : null);
       default -> {
         // One Elastic IP for each private IP of an interface: the first may have the primary one.
         String privateIp = number == FIRST_ADDRESS ? null : subnet(cluster) + (100 + number);
