@@ -15,7 +15,7 @@ import java.util.Set;
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
   private static final String WITHOUT_EFFECT =
-      "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|grep|cut|awk|tr|jq|head|tail|cat|break|continue|ec2-?metadata|arping|[0-9&]?>.*";
+      "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|grep|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|arping";
   private static final String CLOUD_HOUSEKEEPING =
       "describe-.*|disassociate-address|unassign-private-ip.*|delete-route|get|list|list-vnics";
 
@@ -40,9 +40,12 @@ final class NotifyScripts {
       }
       for (Directive line : block.take("notify")) {
         String type = block.word(0).equals("vrrp_instance") ? "INSTANCE" : "GROUP";
+        // Newer versions of keepalived add the priority, so the number of arguments is not known.
         commands.addAll(
             ShellTrace.of(
-                line, String.join(" ", line.word(1), type, block.word(1), state), finder));
+                line,
+                String.join(" ", line.word(1), type, block.word(1), state, "$PRIORITY"),
+                finder));
       }
     }
   }
@@ -86,11 +89,7 @@ final class NotifyScripts {
 
   private static List<String> units(ShellCommand command, String verbs) {
     List<String> words =
-        command.words().stream()
-            .skip(1)
-            .takeWhile(word -> !word.contains(">"))
-            .filter(word -> !word.startsWith("-"))
-            .toList();
+        command.words().stream().skip(1).filter(word -> !word.startsWith("-")).toList();
     if (words.stream().noneMatch(word -> word.matches(verbs))) {
       return List.of();
     }
@@ -109,13 +108,16 @@ final class NotifyScripts {
   private void report(ShellCommand command) {
     remarks.in(command.file());
     String text = String.join(" ", command.words());
-    boolean writesFile = text.matches("(?s).*>\\s*+(?![>&]|/dev/|\\S*(/log/|\\.log)).*");
     boolean housekeeping =
         command.program().matches("aws|oci")
             ? command.words().stream().anyMatch(word -> word.matches(CLOUD_HOUSEKEEPING))
             : (command.program().matches("curl|wget") && text.contains("//169.254.169.254/"))
                 || (isIpAddress(command) && command.words().stream().anyMatch(addresses::has));
-    if (housekeeping || (command.program().matches(WITHOUT_EFFECT) && !writesFile)) {
+    if (command.unreadable()) {
+      remarks.leftOut(
+          command.line(), command.program(), "it cannot be parsed: " + command.words().getLast());
+    } else if (housekeeping
+        || (command.program().matches(WITHOUT_EFFECT) && !command.writesFile())) {
       remarks.lineNotNeeded(
           command.line(), command.summary().replaceFirst("^(echo|printf|logger) .*", "$1"));
     } else if (!remarks.unsupportedCloud(command.line(), command.summary(), command.program())) {

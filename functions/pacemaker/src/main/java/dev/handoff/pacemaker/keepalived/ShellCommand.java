@@ -7,17 +7,32 @@ import java.util.stream.Stream;
 /**
  * A command that a script would run.
  *
- * @param words program and arguments; a value that is only known at run time contains {@code $}
+ * @param words program and arguments, without redirections; a value that is only known at run time
+ *     contains {@code $}
  * @param conditional whether it depends on a condition that could not be evaluated
+ * @param writesFile whether its output goes to a file that is not a log
  */
-public record ShellCommand(String file, int line, List<String> words, boolean conditional) {
+public record ShellCommand(
+    String file, int line, List<String> words, boolean conditional, boolean writesFile) {
+  /** The program that stands for text that could not be parsed. Its argument says why. */
+  static final String UNREADABLE = "the script from here on";
+
   public ShellCommand {
     words = List.copyOf(words);
   }
 
   /** Returns the program without its directory. */
   public String program() {
-    return words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1);
+    return program(words.getFirst());
+  }
+
+  static String program(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  /** Returns whether this stands for text that could not be parsed. The last word says why. */
+  public boolean unreadable() {
+    return words.getFirst().equals(UNREADABLE);
   }
 
   /** Returns an option's values, given as {@code --name a b} or {@code --name=a}. */
@@ -26,7 +41,7 @@ public record ShellCommand(String file, int line, List<String> words, boolean co
         .flatMap(word -> Stream.of(word.split(word.startsWith("--") ? "=" : " +", -1)))
         .dropWhile(word -> !word.equals(option))
         .skip(1)
-        .takeWhile(word -> !word.matches("-.*|[0-9&]?>.*"))
+        .takeWhile(word -> !word.startsWith("-"))
         .toList();
   }
 

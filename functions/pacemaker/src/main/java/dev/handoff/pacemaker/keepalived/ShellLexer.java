@@ -1,105 +1,125 @@
 package dev.handoff.pacemaker.keepalived;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Splits a shell script into simple commands. Words keep their quotes and substitutions. */
+/**
+ * Reads the tokens of a shell script on demand, because the meaning of a character depends on the
+ * place in the grammar.
+ */
 final class ShellLexer {
-  /**
-   * A simple command. The word {@code )} ends a label of {@code case}; {@code ;;}, {@code &&} and
-   * {@code ||} stand alone.
-   */
-  record Statement(int line, List<String> words) {}
+  private static final int MAX_DEPTH = 100;
+  private static final String REDIRECTION = "[0-9]*(?:<<[<-]?|<[>&]|>[>&|]|[<>](?!\\())|&>>?";
+  private static final Pattern REDIRECT = Pattern.compile(REDIRECTION);
+  private static final Pattern OPERATOR =
+      Pattern.compile(REDIRECTION + "|;;&?|;&|&&|\\|[|&]|[;&|()\n]");
+  private static final Pattern TOKEN =
+      Pattern.compile(OPERATOR.pattern() + "|[<>]\\(|[^ \t\n;&|()<>]*");
+  private static final Pattern BLANK = Pattern.compile("[ \t]+|\\\\\n|#[^\n]*");
 
+  /** The text is not valid, or uses syntax that is not supported. */
+  static final class SyntaxError extends Exception {
+    private static final long serialVersionUID = 1;
+
+    SyntaxError(String message) {
+      super(message);
+    }
+  }
+
+  private final String file;
   private final String text;
-  private final List<Statement> statements = new ArrayList<>();
-  private final List<String> words = new ArrayList<>();
-  private final StringBuilder word = new StringBuilder();
-
-  /** The characters that close the open quotes and substitutions. */
-  private final Deque<Character> closers = new ArrayDeque<>();
-
   private int at;
-  private int line = 1;
-  private int firstLine = 1;
+  private int line;
+  private int depth;
 
-  private ShellLexer(String text) {
-    this.text = text.replace("\r", "") + "\n";
+  ShellLexer(ShellNode.Place start, String text) {
+    this.file = start.file();
+    this.line = start.line();
+    this.text = text.replace("\r", "");
   }
 
-  static List<Statement> statements(String text) {
-    ShellLexer lexer = new ShellLexer(text);
-    while (lexer.at < lexer.text.length()) {
-      lexer.next();
-    }
-    lexer.endStatement();
-    return lexer.statements;
+  /** Returns a lexer for a text within this one. It shares the limit of depth. */
+  ShellLexer inner(ShellNode.Place start, String part) {
+    ShellLexer inner = new ShellLexer(start, part);
+    inner.depth = depth;
+    return inner;
   }
 
-  private void next() {
-    if (words.isEmpty() && word.isEmpty()) {
-      firstLine = line;
-    }
-    char c = text.charAt(at++);
-    char closer = closers.isEmpty() ? ' ' : closers.element();
-    if (c == '\\' && closer != '\'') {
-      c = text.charAt(at++);
-      word.append(c == '\n' ? "" : "\\" + c);
-    } else if (!closers.isEmpty() && c == closer) {
-      word.append(closers.pop());
-    } else if (closer != '\'' && (c == '"' || c == '`' || (c == '\'' && closer != '"'))) {
-      closers.push(c);
-      word.append(c);
-    } else if (closer != '\'' && c == '(' && (closer != '"' || text.startsWith("$(", at - 2))) {
-      closers.push(')');
-      word.append(c);
-    } else if (closers.isEmpty()) {
-      unquoted(c);
-    } else {
-      word.append(c);
-    }
-    line += c == '\n' ? 1 : 0;
+  ShellNode.Place place() {
+    return new ShellNode.Place(file, line);
   }
 
-  private void unquoted(char c) {
-    boolean redirection = c == '&' && (text.startsWith(">", at) || text.startsWith(">", at - 2));
-    if (c == '#' && word.isEmpty()) {
-      at = text.indexOf('\n', at);
-    } else if (c == ')') {
-      endWord();
-      words.add(")");
-      endStatement();
-    } else if (";&|".indexOf(c) >= 0 && text.charAt(at) == c) {
-      at++;
-      endStatement();
-      words.add("" + c + c);
-      endStatement();
-    } else if (c == '\n' || c == ';' || (c == '&' && !redirection)) {
-      endStatement();
-    } else if (c == '|') {
-      endWord();
-      words.add("|");
-    } else if (Character.isWhitespace(c)) {
-      endWord();
-    } else {
-      word.append(c);
+  /** Returns the next operator, or the text up to the next blank or operator; "" at the end. */
+  String peek() {
+    while (sees(BLANK)) {
+      take(BLANK);
+    }
+    return match(TOKEN);
+  }
+
+  /** Consumes the next token if it is this operator or unquoted word. */
+  boolean accept(String token) {
+    return peek().equals(token) && skip(token);
+  }
+
+  void expect(String token) throws SyntaxError {
+    if (!accept(token)) {
+      throw error(token + " is expected");
     }
   }
 
-  private void endWord() {
-    if (!word.isEmpty()) {
-      words.add(word.toString());
-      word.setLength(0);
+  boolean atWord() {
+    return !peek().isEmpty() && !sees(OPERATOR);
+  }
+
+  /** Consumes the operator of a redirection; returns "" if there is none. */
+  String redirection() {
+    return peek().isEmpty() ? "" : take(REDIRECT);
+  }
+
+  boolean atEnd() {
+    return at == text.length();
+  }
+
+  /** Returns whether the very next characters match. Blanks count. */
+  boolean sees(Pattern pattern) {
+    return !match(pattern).isEmpty();
+  }
+
+  /** Consumes the very next characters if they match; returns "" otherwise. */
+  String take(Pattern pattern) {
+    String found = match(pattern);
+    skip(found);
+    return found;
+  }
+
+  /** Consumes the very next characters if they are these. */
+  boolean skip(String characters) {
+    if (!text.startsWith(characters, at)) {
+      return false;
+    }
+    at += characters.length();
+    line += (int) characters.chars().filter(c -> c == '\n').count();
+    return true;
+  }
+
+  private String match(Pattern pattern) {
+    Matcher matcher = pattern.matcher(text).region(at, text.length());
+    return matcher.lookingAt() ? matcher.group() : "";
+  }
+
+  void enter() throws SyntaxError {
+    if (++depth > MAX_DEPTH) {
+      throw error("the nesting is too deep");
     }
   }
 
-  private void endStatement() {
-    endWord();
-    if (!words.isEmpty()) {
-      statements.add(new Statement(firstLine, List.copyOf(words)));
-      words.clear();
-    }
+  void leave() {
+    depth--;
+  }
+
+  /** The message must not quote the script, which may contain secrets. */
+  SyntaxError error(String message) {
+    return new SyntaxError(message + (atEnd() ? " at the end" : " in line " + line));
   }
 }

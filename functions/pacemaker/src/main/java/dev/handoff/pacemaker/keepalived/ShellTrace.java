@@ -1,36 +1,43 @@
 package dev.handoff.pacemaker.keepalived;
 
-import dev.handoff.pacemaker.keepalived.ShellLexer.Statement;
+import dev.handoff.pacemaker.keepalived.ShellNode.Arm;
+import dev.handoff.pacemaker.keepalived.ShellNode.Case;
+import dev.handoff.pacemaker.keepalived.ShellNode.Chain;
+import dev.handoff.pacemaker.keepalived.ShellNode.Comparison;
+import dev.handoff.pacemaker.keepalived.ShellNode.Definition;
+import dev.handoff.pacemaker.keepalived.ShellNode.For;
+import dev.handoff.pacemaker.keepalived.ShellNode.If;
+import dev.handoff.pacemaker.keepalived.ShellNode.Not;
+import dev.handoff.pacemaker.keepalived.ShellNode.Pipeline;
+import dev.handoff.pacemaker.keepalived.ShellNode.Place;
+import dev.handoff.pacemaker.keepalived.ShellNode.Redirect;
+import dev.handoff.pacemaker.keepalived.ShellNode.Redirected;
+import dev.handoff.pacemaker.keepalived.ShellNode.Sequence;
+import dev.handoff.pacemaker.keepalived.ShellNode.Simple;
+import dev.handoff.pacemaker.keepalived.ShellNode.Substitution;
+import dev.handoff.pacemaker.keepalived.ShellNode.Unreadable;
+import dev.handoff.pacemaker.keepalived.ShellNode.While;
+import dev.handoff.pacemaker.keepalived.ShellNode.Word;
 import dev.handoff.pacemaker.model.Malformed;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the commands that a notify command would run, without running anything.
  *
- * <p>It follows variables, arguments, functions, {@code for}, {@code case}, comparisons in {@code
- * if}, and other shell scripts. If it cannot evaluate a condition, it follows every branch. Unknown
- * syntax is returned as a command for the caller to report.
+ * <p>It walks the syntax tree and follows variables, arguments, functions, loops, conditions and
+ * other shell scripts. If it cannot evaluate a condition, it follows every branch. Text that cannot
+ * be parsed is returned as a command for the caller to report: see {@link ShellCommand#unreadable}.
  */
 public final class ShellTrace {
-  private static final int MAX_DEPTH = 24;
-  private static final int MAX_STEPS = 20_000;
-
-  private final Source.Finder finder;
-  private final Directive origin;
-  private final List<ShellCommand> commands = new ArrayList<>();
-  private final Map<String, ShellBlock> functions = new HashMap<>();
-  private final Map<String, String> variables = new HashMap<>();
-  private int depth;
-  private int steps;
+  private final ShellFlow flow = new ShellFlow();
+  private final ShellOutput output = new ShellOutput(flow);
+  private final ShellWords words;
+  private final ShellCalls calls;
 
   private ShellTrace(Directive origin, Source.Finder finder) {
-    this.origin = origin;
-    this.finder = finder;
+    words = new ShellWords(flow, this::substitute);
+    calls =
+        new ShellCalls(flow, words, output, path -> finder.find(origin.file(), path), this::run);
   }
 
   /**
@@ -41,221 +48,164 @@ public final class ShellTrace {
   public static List<ShellCommand> of(Directive origin, String commandLine, Source.Finder finder)
       throws Malformed {
     ShellTrace trace = new ShellTrace(origin, finder);
-    trace.run(ShellBlock.parse(origin.file(), commandLine, origin.line(), false));
-    return trace.commands;
-  }
-
-  /** Returns false if the body certainly ends with {@code exit} or {@code return}. */
-  private boolean run(ShellBlock body) throws Malformed {
-    enter(body);
-    boolean continues = true;
-    for (int i = 0; continues && i < body.statements().size(); i++) {
-      List<String> words = body.words(i);
-      int start = i;
-      switch (words.getFirst()) {
-        case "()" -> {
-          i = body.find(i + 2, "}");
-          functions.put(words.getLast(), body.part(start + 1, i, false));
-        }
-        case "if" -> {
-          i = body.find(i + 1, "fi");
-          continues = branches(body.part(start, i, false));
-        }
-        case "case" -> {
-          i = body.find(i + 1, "esac");
-          continues = cases(body.part(start, i, false));
-        }
-        case "for" -> {
-          i = body.find(i + 1, "done");
-          loop(words, body.part(start + 1, i, false));
-        }
-        case "&&", "||" -> {
-          i =
-              i + 1 < body.statements().size() && body.words(i + 1).equals(List.of("{"))
-                  ? body.find(i + 2, "}")
-                  : i + 1;
-          continues = chained(body, start, Math.min(i + 1, body.statements().size()));
-        }
-        case "exit", "return" -> continues = body.conditional();
-        default -> pipeline(body, body.statements().get(i));
-      }
-    }
-    depth--;
-    return continues;
-  }
-
-  private boolean chained(ShellBlock body, int operator, int end) throws Malformed {
-    Boolean holds = operator == 0 ? null : test(body.words(operator - 1));
-    return (holds != null && holds != body.words(operator).contains("&&"))
-        || run(body.part(operator + 1, end, holds == null));
-  }
-
-  private boolean branches(ShellBlock body) throws Malformed {
-    boolean uncertain = false;
-    int start = 0;
-    while (start < body.statements().size()) {
-      int end = body.find(start + 1, "elif|else");
-      boolean simple = body.find(start + 1, "then") == start + 1;
-      Boolean holds =
-          body.words(start).contains("else")
-              ? Boolean.TRUE
-              : simple ? test(body.words(start)) : null;
-      if (holds == null) {
-        pipeline(body, body.statements().get(start));
-        uncertain = true;
-        run(body.part(start + 1, end, true));
-      } else if (holds) {
-        return run(body.part(start + 1, end, uncertain));
-      }
-      start = end;
-    }
-    return true;
-  }
-
-  /** Evaluates {@code [ a = b ]} or {@code [ a != b ]}; returns null for other tests. */
-  private @Nullable Boolean test(List<String> words) {
-    List<String> terms =
-        words.stream()
-            .filter(word -> !word.matches("if|elif|test|\\[+|]+"))
-            .map(this::expand)
-            .toList();
-    if (terms.size() != 3
-        || !terms.get(1).matches("==?|!=")
-        || terms.toString().matches("(?s).*[$*].*")) {
-      return null;
-    }
-    return terms.getFirst().equals(terms.getLast()) != terms.get(1).equals("!=");
-  }
-
-  private boolean cases(ShellBlock body) throws Malformed {
-    String value = body.words(0).size() > 1 ? expand(body.words(0).get(1)) : "$?";
-    boolean uncertain = value.contains("$");
-    int start = 1;
-    while (start < body.statements().size()) {
-      int end = body.find(start + 1, ";;");
-      List<String> labels = body.words(start).stream().map(this::expand).toList();
-      if (labels.contains(value) || labels.contains("*")) {
-        return run(body.part(start + 1, end, uncertain));
-      }
-      if (value.contains("$") || labels.stream().anyMatch(label -> !label.matches("[\\w|)-]*"))) {
-        uncertain = true;
-        run(body.part(start + 1, end, true));
-      }
-      start = end + 1;
-    }
-    return true;
-  }
-
-  private void loop(List<String> head, ShellBlock body) throws Malformed {
-    if (head.size() < 4) {
-      run(body);
-    }
-    for (String word : head.stream().skip(3).toList()) {
-      for (String value : expand(word).strip().split("\\s+", -1)) {
-        variables.put(head.get(1), value);
-        run(body);
-      }
-    }
-  }
-
-  private String expand(String word) {
-    return ShellWords.expand(word, variables);
-  }
-
-  private void pipeline(ShellBlock body, Statement statement) throws Malformed {
-    List<String> words = new ArrayList<>();
-    for (String word : statement.words()) {
-      String inner = ShellWords.substitution(word);
-      if (!inner.isEmpty() && !inner.startsWith("(")) {
-        run(ShellBlock.parse(body.file(), inner, statement.line(), body.conditional()));
-      }
-      if (word.equals("|")) {
-        call(new ShellCommand(body.file(), statement.line(), words, body.conditional()));
-        words.clear();
-      } else if (words.isEmpty() && word.matches("(?s)\\w+=.*")) {
-        String[] pair = word.split("=", 2);
-        String value = expand(pair[1].replaceFirst("(?s)^\\((.*)\\)$", "$1"));
-        // After branches that assign different values, it is not known which one applies.
-        variables.merge(
-            pair[0], value, (old, _) -> body.conditional() && !old.equals(value) ? "$?" : value);
-      } else if (word.startsWith("$") || word.equals("\"$@\"")) {
-        words.addAll(List.of(expand(word).split(" +", -1)));
-      } else if (!words.isEmpty()
-          || !word.matches(
-              "if|elif|then|while|until|do|done|[{}!]|export|local|readonly|exec|nohup|(.*/)?(sudo|env)")) {
-        words.add(expand(word));
-      }
-    }
-    call(new ShellCommand(body.file(), statement.line(), words, body.conditional()));
-  }
-
-  private void call(ShellCommand command) throws Malformed {
-    List<String> words = command.words();
-    if (words.isEmpty()) {
-      return;
-    }
-    if (words.getFirst().equals("shift")) {
-      setArguments(
-          Stream.of(variables.getOrDefault("@", "").split(" ", -1))
-              .skip(words.getLast().matches("[0-9]") ? Long.parseLong(words.getLast()) : 1)
-              .toList());
-      return;
-    }
-    if (command.program().matches("(ba|da)?sh|source|\\.") && words.size() > 1) {
-      if (words.get(1).equals("-c") && words.size() > 2) {
-        run(ShellBlock.parse(command.file(), words.get(2), command.line(), command.conditional()));
-        return;
-      }
-      words = words.subList(1, words.size());
-    }
-    ShellBlock body =
-        functions.containsKey(words.getFirst())
-            ? functions.get(words.getFirst())
-            : script(words.getFirst());
-    if (body == null) {
-      commands.add(new ShellCommand(command.file(), command.line(), words, command.conditional()));
-      return;
-    }
-    Map<String, String> before = new HashMap<>(variables);
-    before.keySet().removeIf(name -> !name.matches("[0-9@*]"));
-    setArguments(words.subList(1, words.size()));
-    run(new ShellBlock(body.file(), body.statements(), command.conditional()));
-    setArguments(List.of());
-    variables.putAll(before);
-  }
-
-  private @Nullable ShellBlock script(String path) {
-    return !path.contains("/")
-        ? null
-        : finder.find(origin.file(), path).stream()
-            .filter(source ->
-                source
-                    .text()
-                    .lines()
-                    .limit(1)
-                    .allMatch(line -> !line.startsWith("#!") || line.matches(".*sh\\b.*")))
-            .findFirst()
-            .map(source -> ShellBlock.parse(source.name(), source.text(), 1, false))
-            .orElse(null);
-  }
-
-  private void setArguments(List<String> arguments) {
-    variables.keySet().removeIf(name -> name.matches("[0-9]"));
-    for (int i = 0; i < arguments.size(); i++) {
-      variables.put(Integer.toString(i + 1), arguments.get(i));
-    }
-    variables.put("@", String.join(" ", arguments));
-    variables.put("*", String.join(" ", arguments));
-  }
-
-  private void enter(ShellBlock body) throws Malformed {
-    steps += 1 + body.statements().size();
-    if (++depth > MAX_DEPTH || steps > MAX_STEPS) {
+    try {
+      trace.calls.follow(new Place(origin.file(), origin.line()), commandLine);
+    } catch (ShellFlow.TooLong _) {
       throw new Malformed(
           origin.file(),
           origin.line(),
           0,
           "this script is recursive or too long: import without it");
     }
+    return trace.output.commands();
+  }
+
+  private void run(ShellNode node) {
+    flow.step(() -> visit(node));
+  }
+
+  private void visit(ShellNode node) {
+    switch (node) {
+      case Simple command -> simple(command);
+      case Redirected redirected -> redirected(redirected);
+      case Sequence(List<ShellNode> commands) when commands.isEmpty() -> status(Truth.YES);
+      case Sequence(List<ShellNode> commands) -> commands.forEach(this::run);
+      case Pipeline(List<ShellNode> commands) -> pipeline(commands);
+      case Not(ShellNode command) -> {
+        run(command);
+        status(flow.state().status.not());
+      }
+      case Chain(ShellNode left, boolean and, ShellNode right) -> {
+        run(left);
+        Runnable next = () -> run(right);
+        flow.branch(and ? next : () -> {}, and ? () -> {} : next);
+      }
+      case If(ShellNode condition, ShellNode then, ShellNode otherwise) -> {
+        run(condition);
+        flow.branch(() -> run(then), () -> run(otherwise));
+      }
+      case Case(Word value, List<Arm> arms) -> select(words.string(value), arms);
+      case For loop -> flow.loop(() -> each(loop));
+      case While(ShellNode condition, ShellNode body) ->
+          flow.loop(() -> flow.repeat(() -> run(condition), () -> run(body)));
+      case Definition function -> {
+        flow.state().functions.put(function.name(), function);
+        status(Truth.YES);
+      }
+      case Comparison(Place at, List<Word> terms) ->
+          ShellBuiltins.decide(flow, output, at, compare(terms));
+      case Unreadable(Place at, String why) ->
+          output.add(at, List.of(ShellCommand.UNREADABLE, why));
+    }
+  }
+
+  private void status(Truth status) {
+    flow.state().status = status;
+  }
+
+  private void simple(Simple command) {
+    calls.run(command);
+    if (command.words().isEmpty()) {
+      // An assignment has the status of its last command substitution.
+      boolean plain =
+          command.assignments().stream()
+              .flatMap(assignment -> assignment.values().stream())
+              .flatMap(word -> word.parts().stream())
+              .noneMatch(part -> part instanceof Substitution);
+      status(plain ? Truth.YES : Truth.UNKNOWN);
+    }
+  }
+
+  private String substitute(ShellNode commands) {
+    Truth before = flow.state().status;
+    String text = output.capture(() -> flow.subshell(() -> run(commands)));
+    status(flow.state().status == before ? before : Truth.UNKNOWN);
+    return text;
+  }
+
+  private void redirected(Redirected node) {
+    boolean standard = false;
+    boolean file = false;
+    for (Redirect redirect : node.redirects()) {
+      String target = ShellValues.shown(words.string(redirect.target()));
+      String operator = redirect.operator();
+      boolean descriptor = operator.endsWith("&") && target.matches("[0-9]+|-");
+      standard |= operator.matches("[1&]?>.*");
+      file |= operator.contains(">") && !descriptor && ShellOutput.matters(target);
+    }
+    output.redirect(node.at(), standard, file, () -> run(node.body()));
+    boolean reads = node.redirects().stream().anyMatch(r -> r.operator().matches("[0-9]*<"));
+    if (reads && node.body() instanceof Simple simple && simple.words().isEmpty()) {
+      output.add(node.at(), List.of("cat")); // $(<file) prints the file
+    }
+    if ((file || reads) && flow.state().status == Truth.YES) {
+      status(Truth.UNKNOWN); // the file may fail to open
+    }
+  }
+
+  private void pipeline(List<ShellNode> commands) {
+    for (ShellNode command : commands.subList(0, commands.size() - 1)) {
+      output.capture(() -> flow.subshell(() -> run(command)));
+    }
+    flow.subshell(() -> run(commands.getLast()));
+    if (commands.size() > 1) {
+      status(Truth.UNKNOWN); // it depends on pipefail
+    }
+  }
+
+  private void select(String value, List<Arm> arms) {
+    if (arms.isEmpty()) {
+      status(Truth.YES);
+      return;
+    }
+    Truth matches = Truth.NO;
+    for (Word pattern : arms.getFirst().patterns()) {
+      matches = matches.or(ShellConditions.matches(value, words.pattern(pattern)));
+    }
+    status(matches);
+    flow.branch(() -> enter(value, arms), () -> select(value, arms.subList(1, arms.size())));
+  }
+
+  private void enter(String value, List<Arm> arms) {
+    run(arms.getFirst().body());
+    List<Arm> rest = arms.subList(1, arms.size());
+    String end = rest.isEmpty() ? ";;" : arms.getFirst().end();
+    if (end.equals(";&")) {
+      flow.step(() -> enter(value, rest));
+    } else if (end.equals(";;&")) {
+      flow.step(() -> select(value, rest));
+    }
+  }
+
+  private void each(For loop) {
+    List<String> items = words.fields(loop.items());
+    if (items.isEmpty()) {
+      status(Truth.YES);
+    }
+    for (String item : items) {
+      Runnable body =
+          () -> {
+            flow.state().set(loop.name(), ShellValues.element(List.of(item), 0));
+            run(loop.body());
+          };
+      if (item.contains(ShellValues.SEVERAL)) {
+        flow.repeat(() -> status(Truth.UNKNOWN), body);
+      } else {
+        flow.pass(body);
+      }
+    }
+  }
+
+  private Truth compare(List<Word> terms) {
+    if (terms.size() != 3) {
+      return ShellConditions.compare(terms.stream().map(words::string).toList());
+    }
+    String left = words.string(terms.getFirst());
+    String operator = words.string(terms.get(1));
+    if (!operator.matches("==?|!=")) {
+      return ShellConditions.compare(List.of(left, operator, words.string(terms.getLast())));
+    }
+    Truth matches = ShellConditions.matches(left, words.pattern(terms.getLast()));
+    return operator.equals("!=") ? matches.not() : matches;
   }
 }
