@@ -61,6 +61,7 @@ record AddressPairs(Layout layout, Remarks findings) {
             "the address " + kept.id() + " covers both the cloud and the interface");
     new ConsumableSettings(dropped.id(), dropped.meta().without("resource-stickiness"))
         .dismissRest(findings, "those of " + kept.id() + " apply");
+    Addresses.reportOnFail(dropped, Settings.NONE, findings);
     layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
     layout.merged().put(dropped.id(), kept.id());

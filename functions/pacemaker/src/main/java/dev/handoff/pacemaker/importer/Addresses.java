@@ -1,6 +1,8 @@
 package dev.handoff.pacemaker.importer;
 
+import dev.handoff.pacemaker.model.Entry.Operation;
 import dev.handoff.pacemaker.model.Entry.Primitive;
+import dev.handoff.pacemaker.model.Settings;
 import dev.handoff.pacemaker.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,8 +89,24 @@ final class Addresses {
     if (!fields.isEmpty()) {
       reportRest(settings);
       primitive.operations().forEach(op -> remarks.operationNotNeeded(primitive.id(), op.name()));
+      reportOnFail(primitive, conversion.from().defaults().operations(), remarks);
     }
     return fields;
+  }
+
+  /** Names each on-fail that is not one of Pacemaker's defaults. */
+  static void reportOnFail(Primitive address, Settings defaults, Remarks remarks) {
+    for (Operation operation : address.operations()) {
+      Setting onFail = operation.settings().orElse(defaults).get("on-fail");
+      String usual = operation.name().equals("stop") ? "(?i)restart|block|fence" : "(?i)restart";
+      if (onFail != null && !onFail.value().matches(usual)) {
+        remarks.changed(
+            onFail.line(),
+            "%s: %s on-fail=%s"
+                .formatted(address.id(), operation.name(), Quoting.shortened(onFail.value())),
+            "an address has no on-fail: the controller moves and checks it by itself");
+      }
+    }
   }
 
   private void reportRest(ConsumableSettings settings) {
@@ -181,6 +199,10 @@ final class Addresses {
         ip == null
             ? Field.toFillIn("address", nextPlaceholder(), "the private address")
             : Field.of("address", ip.value()));
+    settings
+        .takeAll(name ->
+            name.equals("nic") && !PrivateIps.isNetworkCard(primitive.parameters().value(name, "")))
+        .reportRest(remarks, _ -> PrivateIps.OTHER_DEVICE);
     int prefix = mask == null ? HOST_PREFIX : prefix(mask.value());
     if (mask != null && prefix == 0) {
       remarks.leftOut(
@@ -216,10 +238,7 @@ final class Addresses {
     if (!IPV4.matcher(mask).matches()) {
       return 0;
     }
-    long bits = 0;
-    for (String octet : mask.split("\\.", -1)) {
-      bits = bits << 8 | Integer.parseInt(octet);
-    }
+    long bits = PrivateIps.bits(mask);
     int ones = Long.bitCount(bits);
     return bits == (0xffff_ffffL << (32 - ones) & 0xffff_ffffL) ? ones : 0;
   }

@@ -75,7 +75,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
         "it runs on every node at all times (runs: everywhere)"
             + (host == null ? "" : ", also where " + host.id() + " is not"));
     for (ConfiguredConstraint constraint : constraints) {
-      report(constraint, together, follows || clone.of() instanceof Group);
+      report(constraint, clone, together, follows || clone.of() instanceof Group);
     }
   }
 
@@ -106,7 +106,8 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
    * @param movesHost whether a node that the clone prefers can change the node of its host, or of
    *     its instances: findings/pacemaker-cloned-group-loses-node.sh
    */
-  private void report(ConfiguredConstraint constraint, Set<String> together, boolean movesHost)
+  private void report(
+      ConfiguredConstraint constraint, Clone clone, Set<String> together, boolean movesHost)
       throws Malformed {
     boolean kept =
         switch (constraint) {
@@ -115,7 +116,20 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
           default -> !Layout.isMandatory(constraint) || together.containsAll(constraint.ends());
         };
     remarks.about(constraint.ends().getFirst());
-    if (kept) {
+    Set<String> own = Layout.ids(clone);
+    boolean waited =
+        constraint instanceof Order
+            && Layout.isMandatory(constraint)
+            && !own.contains(constraint.ends().getLast());
+    if (kept && waited) {
+      remarks.changed(
+          constraint.line(),
+          constraint.describe(),
+          "the service also runs where "
+              + constraint.ends().getLast()
+              + " is not; if it binds an address of the group, a standby needs"
+              + " net.ipv4.ip_nonlocal_bind=1, or the service must bind the wildcard address");
+    } else if (kept) {
       remarks.notNeeded(constraint, "the service runs on every node");
     } else {
       remarks.leftOut(

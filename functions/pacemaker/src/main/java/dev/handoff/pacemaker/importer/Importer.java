@@ -56,9 +56,9 @@ public final class Importer {
    */
   public ImportResult read(Path path, Path... more) {
     try {
-      List<Source> sources = new ArrayList<>(List.of(load(file, path)));
+      List<Source> sources = new ArrayList<>(List.of(load(file, path, more.length > 0)));
       for (Path other : more) {
-        sources.add(load(other.toString(), other));
+        sources.add(load(other.toString(), other, true));
       }
       return converted(sources, new NearbyFiles(sources));
     } catch (Malformed e) {
@@ -69,15 +69,15 @@ public final class Importer {
   /** Imports a configuration. */
   public ImportResult read(byte[] bytes) {
     try {
-      return converted(List.of(decoded(file, bytes)), (_, _) -> List.of());
+      return converted(List.of(decoded(file, bytes, false)), (_, _) -> List.of());
     } catch (Malformed e) {
       return new ImportResult.Refused(e.describe(file));
     }
   }
 
-  private static Source load(String name, Path path) throws Malformed {
+  private static Source load(String name, Path path, boolean keepalived) throws Malformed {
     try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
-      return decoded(name, in.readNBytes(MAX_BYTES + 1));
+      return decoded(name, in.readNBytes(MAX_BYTES + 1), keepalived);
     } catch (NoSuchFileException e) {
       throw new Malformed(name, 0, 0, "there is no such file");
     } catch (IOException e) {
@@ -128,7 +128,7 @@ public final class Importer {
             + " prints");
   }
 
-  private static Source decoded(String name, byte[] bytes) throws Malformed {
+  private static Source decoded(String name, byte[] bytes, boolean keepalived) throws Malformed {
     if (bytes.length > MAX_BYTES) {
       throw new Malformed(
           name, 0, 0, "larger than " + (MAX_BYTES >> 20) + " MB: too large for a configuration");
@@ -137,6 +137,11 @@ public final class Importer {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
     } catch (CharacterCodingException e) {
+      // keepalived and the shell read bytes, so a comment may have any encoding.
+      String text = new String(bytes, StandardCharsets.UTF_8);
+      if ((keepalived || ConfReader.recognizes(text)) && text.indexOf(0) < 0) {
+        return new Source(name, text);
+      }
       throw new Malformed(name, 0, 0, "not UTF-8 text");
     }
   }

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 final class KeepalivedImport {
   /** Keywords that concern only VRRP or the keepalived process. */
   private static final String NOT_NEEDED =
-      "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|vrrp_(?!instance|sync_group|track_file).*|dont_track_primary|enable_script_security|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries";
+      "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
+          + "|enable_script_security|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
+          + "|vrrp_(script|track_process|version|strict|garp_.*|min_garp|gna_interval|mcast_group[46]"
+          + "|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*|down_timer_adverts|iptables|ipsets"
+          + "|(rt_)?priority|no_swap|cpu_affinity|rlimit_rttime|process_name|netlink_.*|rx_bufs_.*)";
 
   private final Remarks remarks;
   private final Names names;
@@ -143,13 +147,19 @@ final class KeepalivedImport {
                       _ ->
                           new VrrpGroup(
                               names.allocate(owner.word(1), owner.line()), remarks, finder)));
-      group.addInstance(node, conf, instance);
-      if (!owner.equals(instance)) {
-        group.addBlock(conf, owner);
+      boolean inSyncGroup = !owner.equals(instance);
+      group.addInstance(node, conf, instance, inSyncGroup && !allowsWeights(owner));
+      if (inSyncGroup) {
+        group.addBlock(conf, owner, false);
       }
       instance.items("unicast_peer");
       reportRest(instance);
     }
+  }
+
+  private static boolean allowsWeights(Directive sync) {
+    return !sync.take("sync_group_tracking_weight").isEmpty()
+        || !sync.take("global_tracking").isEmpty();
   }
 
   /** Names the peers whose configuration was not given. A cluster has at least two nodes. */
@@ -210,6 +220,8 @@ final class KeepalivedImport {
           "Handoff does not manage a node's own routing: add a service of type command";
       case "track_interface", "track_file", "vrrp_track_file" ->
           "write a probe and a location rule";
+      case "notify_fifo", "notify_fifo_script", "vrrp_notify_fifo", "vrrp_notify_fifo_script" ->
+          "what the reader of the FIFO does is not converted: add its addresses and services";
       case "preempt_delay" ->
           "a group returns at once, or never with resource-stickiness: INFINITY";
       case "user", "script_user" -> "the beacon runs checks as root";
@@ -218,7 +230,7 @@ final class KeepalivedImport {
           keyword.matches("smtp_.*|notification_email.*")
               ? "notifications are sent to the topic in 'alerts'"
               : keyword.startsWith("@")
-                  ? "lines for one host are not read: give each node its own file"
+                  ? "the host of this file is not known: give each node its own file, with its name as router_id"
                   : "Handoff has no such setting";
     };
   }

@@ -1,5 +1,6 @@
 package dev.handoff.pacemaker.importer;
 
+import dev.handoff.pacemaker.keepalived.ConfReader;
 import dev.handoff.pacemaker.keepalived.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,11 +31,7 @@ record NearbyFiles(List<Source> given) implements Source.Finder {
       return List.of();
     }
     // An included file may be in a subfolder of the configuration that includes it.
-    Path file = Path.of(from).toAbsolutePath();
-    Stream<String> outer =
-        given.stream()
-            .map(Source::name)
-            .filter(name -> file.startsWith(Path.of(name).toAbsolutePath().resolveSibling("")));
+    Stream<String> outer = given.stream().map(Source::name).filter(name -> isBelow(from, name));
     for (String conf : Stream.concat(Stream.of(from), outer).distinct().toList()) {
       for (int i = 0; i < parts.size(); i++) {
         List<Source> found =
@@ -48,10 +45,41 @@ record NearbyFiles(List<Source> given) implements Source.Finder {
         }
       }
     }
-    return given.stream()
-        .filter(source -> ("/" + source.name()).endsWith("/" + parts.getLast()))
-        .limit(1)
-        .toList();
+    List<Source> named =
+        given.stream()
+            .filter(source -> ("/" + source.name()).endsWith("/" + parts.getLast()))
+            .distinct()
+            .toList();
+    return named.size() > 1 ? ofNode(from, named) : named;
+  }
+
+  /**
+   * Chooses among files of the same name: the one below the node's folder, or else by the order of
+   * the nodes. Returns none if that is not clear, so that the caller reports the line.
+   */
+  private List<Source> ofNode(String from, List<Source> named) {
+    List<String> confs =
+        given.stream().filter(s -> ConfReader.recognizes(s.text())).map(Source::name).toList();
+    List<String> own =
+        confs.contains(from)
+            ? List.of(from)
+            : confs.stream().filter(conf -> isBelow(from, conf)).toList();
+    if (own.size() != 1) {
+      return List.of();
+    }
+    List<Source> below = named.stream().filter(s -> isBelow(s.name(), own.getFirst())).toList();
+    if (below.size() == 1) {
+      return below;
+    }
+    return named.size() == confs.size()
+        ? List.of(named.get(confs.indexOf(own.getFirst())))
+        : List.of();
+  }
+
+  private static boolean isBelow(String file, String conf) {
+    return Path.of(file)
+        .toAbsolutePath()
+        .startsWith(Path.of(conf).toAbsolutePath().resolveSibling(""));
   }
 
   private static List<Source> matching(

@@ -6,24 +6,34 @@ import dev.handoff.pacemaker.keepalived.ShellCommand;
 import dev.handoff.pacemaker.keepalived.ShellTrace;
 import dev.handoff.pacemaker.keepalived.Source;
 import dev.handoff.pacemaker.model.Malformed;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Converts the notify scripts of one group into addresses and services, and reports the rest. */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
   private static final String WITHOUT_EFFECT =
       "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|grep|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|arping";
-  private static final String CLOUD_HOUSEKEEPING =
-      "describe-.*|disassociate-address|unassign-private-ip.*|delete-route|get|list|list-vnics";
 
   private final VrrpAddresses addresses;
   private final Remarks remarks;
   private final Source.Finder finder;
-  private final Set<ShellCommand> onMaster = new LinkedHashSet<>();
+
+  /** The commands for MASTER, each with the configurations of the nodes that run it. */
+  private final Map<ShellCommand, Set<Directive>> onMaster = new LinkedHashMap<>();
+
+  private final Set<ShellCommand> onBackup = new LinkedHashSet<>();
   private final Set<ShellCommand> onLeaving = new LinkedHashSet<>();
+
+  /** The units that the scripts control, by where they run. */
+  record Units(Set<String> onOwner, Set<String> everywhere) {}
 
   NotifyScripts(VrrpAddresses addresses, Remarks remarks, Source.Finder finder) {
     this.addresses = addresses;
@@ -32,9 +42,9 @@ final class NotifyScripts {
   }
 
   /** Reads the notify lines of an instance or a sync group. */
-  void read(Directive block) throws Malformed {
+  void read(Directive conf, Directive block) throws Malformed {
     for (String state : STATES) {
-      Set<ShellCommand> commands = state.equals("MASTER") ? onMaster : onLeaving;
+      List<ShellCommand> commands = new ArrayList<>();
       for (Directive line : block.take("notify_" + state.toLowerCase(Locale.ROOT))) {
         commands.addAll(ShellTrace.of(line, line.word(1), finder));
       }
@@ -47,34 +57,86 @@ final class NotifyScripts {
                 String.join(" ", line.word(1), type, block.word(1), state, "$PRIORITY"),
                 finder));
       }
+      if (state.equals("MASTER")) {
+        commands.forEach(c -> onMaster.computeIfAbsent(c, _ -> new HashSet<>()).add(conf));
+      } else {
+        onLeaving.addAll(commands);
+      }
+      if (state.equals("BACKUP")) {
+        onBackup.addAll(commands);
+      }
     }
   }
 
-  /** Adds the addresses, and returns the units that a master starts and any other node stops. */
-  Set<String> convert() {
-    Set<String> units = new LinkedHashSet<>();
-    onMaster.forEach(command -> units.addAll(units(command, "start|restart")));
-    units.retainAll(
-        onLeaving.stream().flatMap(command -> units(command, "stop").stream()).toList());
-    onMaster.removeIf(c -> isIpAddress(c) && addresses.addLocal(c.value("add")));
-    for (ShellCommand command : onMaster) {
+  /** Adds the addresses, and returns the units that a master starts. */
+  Units convert() {
+    Units units = sortUnits();
+    List<ShellCommand> rest = new ArrayList<>();
+    onMaster.forEach((command, confs) -> {
+      if (isIpAddress(command)) {
+        addresses.addLocal(command, confs);
+      }
+    });
+    onMaster.forEach((command, confs) -> {
       remarks.in(command.file());
-      if (!(command.program().matches("aws|oci") && addresses.addCall(command))
-          && !controls(command, "start|restart", units)) {
-        report(command);
+      if (isIpAddress(command) && addresses.has(command.value("add"))) {
+        return;
+      }
+      if (!(command.program().matches("aws|oci") && addresses.addCall(command, confs))
+          && !starts(command, units)) {
+        rest.add(command);
       } else if (command.conditional()) {
         remarks.changed(
             command.line(),
             command.summary(),
             "the script does this under a condition; Handoff does it at every failover");
       }
-    }
+    });
     for (ShellCommand command : onLeaving) {
-      if (!onMaster.contains(command) && !controls(command, "stop", units)) {
-        report(command);
+      if (!onMaster.containsKey(command) && !leaves(command, units)) {
+        rest.add(command);
       }
     }
+    rest.forEach(this::report);
     return units;
+  }
+
+  private Units sortUnits() {
+    Set<String> onOwner = new LinkedHashSet<>(units(onMaster.keySet().stream(), "start|restart"));
+    Set<String> everywhere = new LinkedHashSet<>(onOwner);
+    everywhere.retainAll(units(onBackup.stream().filter(c -> !c.conditional()), "start|restart"));
+    onOwner.removeAll(everywhere);
+    onOwner.retainAll(units(onLeaving.stream(), "stop"));
+    return new Units(onOwner, everywhere);
+  }
+
+  /** A failover does not restart a unit that runs everywhere, so only its start is covered. */
+  private static boolean starts(ShellCommand command, Units units) {
+    Set<String> all = new HashSet<>(units.onOwner());
+    all.addAll(units.everywhere());
+    return controls(command, "start", all) || controls(command, "restart", units.onOwner());
+  }
+
+  /** Returns whether the services cover a command for a state other than MASTER. */
+  private boolean leaves(ShellCommand command, Units units) {
+    remarks.in(command.file());
+    if (!onBackup.contains(command) && controls(command, "stop", units.everywhere())) {
+      remarks.changed(
+          command.line(),
+          command.summary(),
+          "a backup starts it too, so it runs on every node at all times (runs: everywhere)");
+      return true;
+    }
+    if (!controls(command, "stop", units.onOwner())) {
+      return controls(command, "start", units.everywhere());
+    }
+    if (!units(onBackup.stream(), "stop").containsAll(units(command, "stop"))) {
+      remarks.changed(
+          command.line(),
+          command.summary(),
+          "keepalived leaves it running on a backup; here it runs only on the owner");
+    }
+    return true;
   }
 
   private static boolean controls(ShellCommand command, String verbs, Set<String> services) {
@@ -85,6 +147,10 @@ final class NotifyScripts {
   private static boolean isIpAddress(ShellCommand command) {
     return command.program().equals("ip")
         && command.words().stream().anyMatch(word -> word.matches("a|addr|address"));
+  }
+
+  private static List<String> units(Stream<ShellCommand> commands, String verbs) {
+    return commands.flatMap(command -> units(command, verbs).stream()).toList();
   }
 
   private static List<String> units(ShellCommand command, String verbs) {
@@ -105,19 +171,27 @@ final class NotifyScripts {
     return units.stream().allMatch(Formats.UNIT::matches) ? units : List.of();
   }
 
+  /** Returns whether a cloud call only asks about machines or their network. */
+  private static boolean isLookup(ShellCommand call) {
+    boolean aws = call.program().equals("aws");
+    return call.words().stream().anyMatch(word -> word.matches(aws ? "ec2" : "network|compute"))
+        && call.words().stream()
+            .anyMatch(word -> word.matches(aws ? "describe-.*" : "get|list|list-vnics"));
+  }
+
   private void report(ShellCommand command) {
     remarks.in(command.file());
     String text = String.join(" ", command.words());
     boolean housekeeping =
         command.program().matches("aws|oci")
-            ? command.words().stream().anyMatch(word -> word.matches(CLOUD_HOUSEKEEPING))
+            ? isLookup(command) || addresses.isReleasedBy(command)
             : (command.program().matches("curl|wget") && text.contains("//169.254.169.254/"))
                 || (isIpAddress(command) && command.words().stream().anyMatch(addresses::has));
     if (command.unreadable()) {
       remarks.leftOut(
           command.line(), command.program(), "it cannot be parsed: " + command.words().getLast());
-    } else if (housekeeping
-        || (command.program().matches(WITHOUT_EFFECT) && !command.writesFile())) {
+    } else if ((housekeeping || command.program().matches(WITHOUT_EFFECT))
+        && !command.writesFile()) {
       remarks.lineNotNeeded(
           command.line(), command.summary().replaceFirst("^(echo|printf|logger) .*", "$1"));
     } else if (!remarks.unsupportedCloud(command.line(), command.summary(), command.program())) {

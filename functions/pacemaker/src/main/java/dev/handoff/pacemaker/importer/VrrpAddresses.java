@@ -4,6 +4,7 @@ import dev.handoff.pacemaker.importer.Remark.Kind;
 import dev.handoff.pacemaker.keepalived.Directive;
 import dev.handoff.pacemaker.keepalived.ShellCommand;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ final class VrrpAddresses {
 
   private static final Pattern OCI_DESTINATION = Pattern.compile(IP + "/[0-9]{1,2}");
 
+  private static final Pattern OCI_TARGET =
+      Pattern.compile("(?i)network-?entity-?id\\W*?([\\w$][^\"',\\\\]*)");
+
   private final String group;
   private final Remarks remarks;
 
@@ -30,6 +34,8 @@ final class VrrpAddresses {
   private final Map<String, Set<String>> routes = new LinkedHashMap<>();
   private final Map<String, List<Field>> publicIps = new LinkedHashMap<>();
   private final Set<String> publicAddresses = new HashSet<>();
+  private final Map<String, String> otherDevices = new HashMap<>();
+  private final VrrpMoves moves = new VrrpMoves();
   private boolean oci;
 
   VrrpAddresses(String group, Remarks remarks) {
@@ -43,14 +49,27 @@ final class VrrpAddresses {
 
   /** Returns whether the group has this address. A prefix is optional. */
   boolean has(String address) {
-    return privateIps.containsKey(address.split("/", 2)[0]);
+    return privateIps.containsKey(withoutPrefix(address));
   }
 
-  /** Adds a line of {@code virtual_ipaddress}. */
-  void add(Directive line) {
-    if (!addLocal(line.word(0))) {
+  private static String withoutPrefix(String address) {
+    return address.split("/", 2)[0];
+  }
+
+  /**
+   * Adds a line of {@code virtual_ipaddress}.
+   *
+   * @param device the interface of its instance
+   */
+  void add(Directive conf, Directive line, String device) {
+    int dev = line.words().indexOf("dev");
+    if (addLocal(line.word(0), dev < 0 ? device : line.word(dev + 1))) {
+      moves.add(withoutPrefix(line.word(0)), line.file(), line.line(), Set.of(conf), "");
+    } else {
       remarks.add(Kind.LEFT_OUT, line, line.word(0), "a private-ip is an IPv4 address");
-    } else if (line.words().size() > 1) {
+      return;
+    }
+    if (line.words().size() > 1) {
       remarks.add(
           Kind.CHANGED,
           line,
@@ -59,47 +78,85 @@ final class VrrpAddresses {
     }
   }
 
-  /** Adds an address on the owner's interface; returns false if it is not IPv4. */
-  boolean addLocal(String address) {
+  /** Adds the address of {@code ip address add}; returns false if there is no IPv4 address. */
+  boolean addLocal(ShellCommand call, Set<Directive> confs) {
+    boolean valid = addLocal(call.value("add"), call.value("dev"));
+    if (valid) {
+      moved(withoutPrefix(call.value("add")), call, confs, "");
+    }
+    return valid;
+  }
+
+  private boolean addLocal(String address, String device) {
     boolean valid = address.matches(IP + "(/([1-9]|[12][0-9]|3[0-2]))?");
     if (valid) {
       String[] parts = (address + "/32").split("/", -1);
       privateIps.put(parts[0], parts[1]);
+      if (!PrivateIps.isNetworkCard(device)) {
+        otherDevices.put(parts[0], device);
+      }
     }
     return valid;
   }
 
   /** Adds what a call of {@code aws} or {@code oci} moves; returns false if it moves nothing. */
-  boolean addCall(ShellCommand call) {
+  boolean addCall(ShellCommand call, Set<Directive> confs) {
     List<String> words = call.words();
     oci |= call.program().equals("oci");
     if (words.contains("associate-address")) {
-      elasticIp(call);
+      elasticIp(call, confs);
     } else if (words.contains("assign-private-ip-addresses")
         || words.contains("assign-private-ip")) {
-      assigned(call);
+      assigned(call, confs);
     } else if (words.contains("replace-route") || words.contains("create-route")) {
-      route(call);
+      route(call, confs);
     } else if (words.containsAll(List.of("public-ip", "update"))) {
       Field id = id(call, "--public-ip-id", "id", "ocid1.publicip.");
       publicIps.put(id.yaml(), List.of(Field.of("type", "public-ip"), id));
+      moved(id.yaml(), call, confs, target(call));
       bindsToPrimary(call, "--private-ip-id");
     } else {
-      return words.containsAll(List.of("route-table", "update")) && ociRoutes(call);
+      return words.containsAll(List.of("route-table", "update")) && ociRoutes(call, confs);
     }
     return true;
   }
 
-  private void assigned(ShellCommand call) {
+  /** Returns whether a cloud call gives up one of the group's addresses. */
+  boolean isReleasedBy(ShellCommand call) {
+    List<String> words = call.words();
+    return (words.contains("delete-route") && routes.containsKey(destination(call)))
+        || (words.contains("disassociate-address") && !publicIps.isEmpty())
+        || (words.stream().anyMatch(word -> word.startsWith("unassign-private-ip"))
+            && has(call.value("--private-ip-addresses") + call.value("--ip-address")));
+  }
+
+  private void moved(String what, ShellCommand call, Set<Directive> confs, String target) {
+    moves.add(what, call.file(), call.line(), confs, target);
+  }
+
+  /** Returns the machine or interface that a call names, or "". */
+  private static String target(ShellCommand call) {
+    return call.value("--instance-id")
+        + call.value("--network-interface-id")
+        + call.value("--vnic-id")
+        + call.value("--private-ip-id");
+  }
+
+  private void assigned(ShellCommand call, Set<Directive> confs) {
     String option = call.program().equals("oci") ? "--ip-address" : "--private-ip-addresses";
     List<String> ips = call.values(option);
-    ips.stream().filter(ip -> ip.matches(IP)).forEach(ip -> privateIps.putIfAbsent(ip, ""));
+    ips.stream()
+        .filter(ip -> ip.matches(IP))
+        .forEach(ip -> {
+          privateIps.putIfAbsent(ip, "");
+          moved(ip, call, confs, target(call));
+        });
     if (ips.isEmpty() || !ips.stream().allMatch(ip -> ip.matches(IP))) {
       unknown(call, option);
     }
   }
 
-  private void elasticIp(ShellCommand call) {
+  private void elasticIp(ShellCommand call, Set<Directive> confs) {
     Field allocation = id(call, "--allocation-id", "allocation", "eipalloc-");
     List<Field> fields = new ArrayList<>(List.of(Field.of("type", "elastic-ip"), allocation));
     String target = call.value("--private-ip-address");
@@ -110,6 +167,7 @@ final class VrrpAddresses {
     }
     publicAddresses.add(call.value("--public-ip"));
     publicIps.put(allocation.yaml(), fields);
+    moved(allocation.yaml(), call, confs, target(call));
   }
 
   private void bindsToPrimary(ShellCommand call, String option) {
@@ -121,38 +179,66 @@ final class VrrpAddresses {
     }
   }
 
-  private void route(ShellCommand call) {
-    String destination =
-        call.value("--destination-cidr-block")
-            + call.value("--destination-ipv6-cidr-block")
-            + call.value("--destination-prefix-list-id");
-    if (destination.matches(IP + "/[0-9]{1,2}|[0-9a-f:]+:[0-9a-f]*/[0-9]{1,3}|pl-" + ID)) {
-      routes
-          .computeIfAbsent(destination, _ -> new TreeSet<>())
-          .add(id(call, "--route-table-id", "tables", "rtb-").yaml());
-    } else {
+  private static String destination(ShellCommand call) {
+    return call.value("--destination-cidr-block")
+        + call.value("--destination-ipv6-cidr-block")
+        + call.value("--destination-prefix-list-id");
+  }
+
+  private void route(ShellCommand call, Set<Directive> confs) {
+    String destination = destination(call);
+    if (!destination.matches(IP + "/[0-9]{1,2}|[0-9a-f:]+:[0-9a-f]*/[0-9]{1,3}|pl-" + ID)) {
       unknown(call, "--destination-cidr-block");
+    } else if (target(call).isEmpty()) {
+      notToANode(call, destination);
+    } else {
+      addRoute(
+          destination, id(call, "--route-table-id", "tables", "rtb-"), call, confs, target(call));
     }
   }
 
   /** The call replaces all rules of a table. Only those that point to a private IP move. */
-  private boolean ociRoutes(ShellCommand call) {
+  private boolean ociRoutes(ShellCommand call, Set<Directive> confs) {
     boolean found = false;
     for (String rule : String.join("", call.values("--route-rules")).split("}", -1)) {
       Matcher destination = OCI_DESTINATION.matcher(rule);
-      if (!rule.contains("ocid1.privateip.") && !rule.contains("$")) {
+      Matcher entity = OCI_TARGET.matcher(rule);
+      String target = entity.find() ? entity.group(1) : "";
+      if (target.isEmpty() && !rule.contains("$")) {
         continue;
       }
-      if (destination.find()) {
-        routes
-            .computeIfAbsent(destination.group(), _ -> new TreeSet<>())
-            .add(id(call, "--rt-id", "tables", "ocid1.routetable.").yaml());
+      if (!target.matches("(?s)|ocid1\\.privateip\\..*|.*\\$.*")) {
+        notToANode(call, destination.find() ? destination.group() : Quoting.shortened(target));
+      } else if (destination.find()) {
+        addRoute(
+            destination.group(),
+            id(call, "--rt-id", "tables", "ocid1.routetable."),
+            call,
+            confs,
+            target);
       } else {
         unknown(call, "--route-rules");
       }
       found = true;
     }
     return found;
+  }
+
+  private void addRoute(
+      String destination, Field table, ShellCommand call, Set<Directive> confs, String target) {
+    routes.computeIfAbsent(destination, _ -> new TreeSet<>()).add(table.yaml());
+    moved(routeName(destination, table.yaml()), call, confs, target);
+  }
+
+  private static String routeName(String destination, String table) {
+    return "the route to " + destination + " in " + table;
+  }
+
+  private void notToANode(ShellCommand call, String destination) {
+    remarks.leftOut(
+        call.line(),
+        "the route to " + destination,
+        "its target is not a node: a failover leaves this route as it is");
   }
 
   private Field id(ShellCommand call, String option, String key, String prefix) {
@@ -175,27 +261,30 @@ final class VrrpAddresses {
         "its value is not written in the script: add it to the spec");
   }
 
+  /** Compares the nodes, once all addresses are added. Drops routes that lead to none of them. */
+  void compare(int nodes) {
+    moves.report(remarks, nodes);
+    routes.forEach((destination, tables) ->
+        tables.removeIf(table -> moves.hasFixedTarget(routeName(destination, table))));
+    routes.values().removeIf(Set::isEmpty);
+  }
+
   /** Returns the fields of each address, its type first. */
   List<List<Field>> resources() {
     List<List<Field>> resources = new ArrayList<>();
-    privateIps.forEach((ip, prefix) -> {
-      if (!routes.containsKey(ip + "/32") && !publicAddresses.contains(ip)) {
-        if (!ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
-          remarks.leftOut(
-              0,
-              ip,
-              "it looks like a public address: unless it is in the nodes' subnet, use an elastic-ip"
-                  + " or a public-ip");
-        }
+    Map<String, String> assigned = new LinkedHashMap<>(privateIps);
+    assigned
+        .keySet()
+        .removeIf(ip -> routes.containsKey(ip + "/32") || publicAddresses.contains(ip));
+    PrivateIps.report(assigned, otherDevices, remarks);
+    assigned.forEach((ip, prefix) ->
         resources.add(
             Stream.of(
                     Field.of("type", "private-ip"),
                     Field.of("address", ip),
                     Field.of("prefix", prefix))
                 .filter(field -> !field.yaml().isEmpty())
-                .toList());
-      }
-    });
+                .toList()));
     routes.forEach((destination, tables) ->
         resources.add(
             List.of(

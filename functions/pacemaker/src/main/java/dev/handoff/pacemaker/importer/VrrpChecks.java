@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * location rules, so that their weights add up.
  */
 final class VrrpChecks {
+  /** Without -x, pgrep and pkill also match a part of a name. */
   private static final Pattern PROCESS =
-      Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0|pidof|pgrep(?: -x)?) (\\w[\\w.-]*)");
+      Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
   /**
    * A check.
@@ -55,8 +56,8 @@ final class VrrpChecks {
     this.remarks = remarks;
   }
 
-  /** Reads the checks that an instance or a sync group tracks. */
-  void read(Directive conf, Directive block) throws Malformed {
+  /** Reads the checks of an instance or a sync group. A fixed priority ignores weighted scripts. */
+  void read(Directive conf, Directive block, boolean fixedPriority) throws Malformed {
     for (String kind : List.of("script", "process")) {
       for (Directive use : block.items("track_" + kind)) {
         List<Directive> found =
@@ -71,17 +72,38 @@ final class VrrpChecks {
           continue;
         }
         Tracked check = check(found.getFirst(), use, kind);
-        Tracked known = checks.putIfAbsent(use.word(0), check);
-        trackers.computeIfAbsent(use.word(0), _ -> new HashSet<>()).add(conf);
-        if (known != null
-            && (!known.monitor().equals(check.monitor()) || known.weight() != check.weight())) {
+        if (fixedPriority && kind.equals("script") && check.weight() != 0) {
           remarks.add(
-              Kind.LEFT_OUT,
-              check.at(),
+              Kind.NOT_NEEDED,
+              use,
               use.word(0),
-              "all nodes have the same checks: the spec has that of " + known.at().file());
+              "keepalived ignores a weighted script of an instance in a sync group or with priority 255");
+        } else {
+          add(conf, use.word(0), check);
         }
       }
+    }
+  }
+
+  private void add(Directive conf, String name, Tracked check) {
+    if (check.monitor().startsWith("{command")) {
+      remarks.add(
+          Kind.NOTE,
+          check.at(),
+          name,
+          "the beacon runs it as root once beacon.yaml allows "
+              + check.asks().getFirst()
+              + "; it must report by its exit code, not by stopping keepalived");
+    }
+    Tracked known = checks.putIfAbsent(name, check);
+    trackers.computeIfAbsent(name, _ -> new HashSet<>()).add(conf);
+    if (known != null
+        && (!known.monitor().equals(check.monitor()) || known.weight() != check.weight())) {
+      remarks.add(
+          Kind.LEFT_OUT,
+          check.at(),
+          name,
+          "all nodes have the same checks: the spec has that of " + known.at().file());
     }
   }
 
@@ -97,10 +119,6 @@ final class VrrpChecks {
                 + (quorum > 1 ? ", at-least: " + quorum : "")
                 + "}"
             : "command: " + asks.stream().map(Quoting::yaml).toList();
-    if (!process.matches()) {
-      noteCommand(block, use, asks);
-    }
-
     double interval = block.number("interval", 1);
     double timeout = block.number("timeout", interval);
     // A failure must still count when the next check has ended.
@@ -159,21 +177,34 @@ final class VrrpChecks {
     });
   }
 
+  /** Returns whether the command line of a weighted check contains such an address. */
+  boolean mention(Predicate<String> address) {
+    return checks.values().stream()
+        .filter(check -> check.weight() != 0)
+        .flatMap(check -> Stream.of(check.asks().toString().split("[^0-9.]+", -1)))
+        .anyMatch(address);
+  }
+
   /**
    * Turns the weighted checks into probes, unless there is only one and it always moves the group.
    *
    * @param gap the difference between the two highest priorities
+   * @param mayBan whether the group preempts, and its checks can pass on a standby
    */
-  void convertWeights(String group, int gap, boolean preempts, Names names) {
+  void convertWeights(String group, int gap, boolean mayBan, Names names) {
     List<Tracked> weighted = checks.values().stream().filter(check -> check.weight() != 0).toList();
     for (Tracked check : weighted) {
       String name = check.at().word(1);
       String what = name + ": weight " + check.weight();
       int score = Math.abs(check.weight());
-      if (weighted.size() == 1 && preempts && score > gap) {
+      if (weighted.size() == 1 && mayBan && score > gap) {
         remarks.add(
             Kind.CHANGED, check.at(), what, "a node where the check fails cannot have the group");
         return;
+      }
+      if (String.join(" ", check.asks()).matches(".*\\b(pgrep|pkill)\\b.* -(\\w*f|-full).*")) {
+        remarks.add(
+            Kind.LEFT_OUT, check.at(), name, "-f also finds the probe's own shell: use a script");
       }
       // A penalty for a failure ranks the nodes like a bonus for a success, which never bans one.
       String attribute = names.generated("ok-" + name);
@@ -243,15 +274,5 @@ final class VrrpChecks {
         : text.matches(".*[|&;<>$`\\[].*")
             ? List.of("/bin/sh", "-c", text)
             : ShellWords.split(text);
-  }
-
-  private void noteCommand(Directive block, Directive use, List<String> asks) {
-    remarks.add(
-        Kind.NOTE,
-        block,
-        use.word(0),
-        "the beacon runs it as root once beacon.yaml allows "
-            + asks.getFirst()
-            + "; it must report by its exit code, not by stopping keepalived");
   }
 }

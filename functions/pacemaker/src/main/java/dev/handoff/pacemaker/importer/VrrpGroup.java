@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -43,11 +42,17 @@ final class VrrpGroup {
     return addresses.usesOci();
   }
 
-  /** Adds an instance of a node's configuration. */
-  void addInstance(String node, Directive conf, Directive instance) throws Malformed {
-    addBlock(conf, instance);
-    instance.items("virtual_ipaddress").forEach(addresses::add);
-    instance.items("virtual_ipaddress_excluded").forEach(addresses::add);
+  /**
+   * Adds an instance of a node's configuration.
+   *
+   * @param synced whether it is in a sync group that does not allow weights
+   */
+  void addInstance(String node, Directive conf, Directive instance, boolean synced)
+      throws Malformed {
+    addBlock(conf, instance, synced || instance.number("priority", 100) == 255);
+    String device = instance.peek("interface");
+    instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, ip, device));
+    instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, ip, device));
     boolean master = instance.value("state", "BACKUP").equals("MASTER");
     List<Directive> nopreempt = instance.take("nopreempt");
     instance.take("preempt");
@@ -83,31 +88,32 @@ final class VrrpGroup {
                 "a node is lost after 8 s without a beat; 'beat' changes that"));
   }
 
-  /** Adds the checks and scripts of an instance or a sync group. */
-  void addBlock(Directive conf, Directive block) throws Malformed {
+  /**
+   * Adds the checks and scripts of an instance or a sync group.
+   *
+   * @param fixedPriority whether keepalived ignores the block's weighted scripts
+   */
+  void addBlock(Directive conf, Directive block, boolean fixedPriority) throws Malformed {
     remarks.about(name);
-    checks.read(conf, block);
-    scripts.read(block);
+    checks.read(conf, block, fixedPriority);
+    scripts.read(conf, block);
   }
 
   /** Returns the group's fields; empty if it has no resources. */
   List<Field> fields(Names names) {
     remarks.about(name);
-    Set<String> units = scripts.convert();
+    NotifyScripts.Units units = scripts.convert();
+    addresses.compare(roles.size());
     List<Role> ranked =
         roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
     Role first = ranked.getFirst();
     checks.reportPartial(ranked.size());
-    Map<String, List<Field>> services = new LinkedHashMap<>();
-    units.forEach(unit ->
-        services.put(
-            unit,
-            Stream.concat(
-                    Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
-                    checks.monitorsOf(unit).stream())
-                .toList()));
+    Map<String, List<Field>> services = services(units);
     int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
-    checks.convertWeights(name, gap, ranked.getLast().preempts(), names);
+    // A check may fail on every standby if it needs something that only the owner has.
+    boolean mayBan =
+        ranked.getLast().preempts() && units.onOwner().isEmpty() && !checks.mention(addresses::has);
+    checks.convertWeights(name, gap, mayBan, names);
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     BiConsumer<String, List<Field>> add =
         (id, fields) -> resources.put(names.allocate(id, 0), fields);
@@ -130,6 +136,24 @@ final class VrrpGroup {
     return first.preempts()
         ? List.of(Field.of("resources", resources))
         : List.of(Field.of("resource-stickiness", "INFINITY"), Field.of("resources", resources));
+  }
+
+  private Map<String, List<Field>> services(NotifyScripts.Units units) {
+    Map<String, List<Field>> services = new LinkedHashMap<>();
+    for (String unit : units.everywhere()) {
+      services.put(unit, systemd(unit, List.of(Field.of("runs", "everywhere"))));
+    }
+    for (String unit : units.onOwner()) {
+      services.put(unit, systemd(unit, checks.monitorsOf(unit)));
+    }
+    return services;
+  }
+
+  private static List<Field> systemd(String unit, List<Field> more) {
+    return Stream.concat(
+            Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
+            more.stream())
+        .toList();
   }
 
   /**

@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the syntax of keepalived.conf(5): blocks, comments, {@code include} and {@code $NAME=}. */
+/**
+ * Reads the syntax of keepalived.conf(5): blocks, comments, {@code include}, {@code $NAME=} and
+ * {@code @host}.
+ */
 public final class ConfReader {
   private static final int MAX_DEPTH = 16;
   private static final int MAX_LINES = 20_000;
@@ -21,18 +24,24 @@ public final class ConfReader {
           "(?m)^["
               + " \\t]*+(vrrp_instance|vrrp_script|vrrp_sync_group|global_defs|virtual_server|include)\\b");
   private static final Pattern WORD =
-      Pattern.compile("([\"'])(.*?)\\1|[#!].*|[{}]|[^\\s{}\"#!]+|\"");
+      Pattern.compile("([\"'])((?:\\\\.|(?!\\1).)*+)\\1|[#!].*|[{}]|[^\\s{}\"#!]+|\"");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(\\W)");
+  private static final Pattern CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
+  private static final Pattern ROUTER_ID =
+      Pattern.compile("(?m)^[ \\t]*+(?:global_defs[ \\t{]++)?router_id[ \\t\"]++([\\w.-]++)");
   private static final Pattern DEFINITION = Pattern.compile("\\$(\\w+)\\s*=(.*)");
   private static final Pattern USE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
 
   private final Source.Finder finder;
+  private final String host;
   private final Deque<Directive> open = new ArrayDeque<>();
   private final Map<String, String> definitions = new HashMap<>();
   private @Nullable Directive last;
   private int lines;
   private int includeDepth;
 
-  private ConfReader(Source.Finder finder) {
+  private ConfReader(Source.Finder finder, String host) {
+    this.host = host;
     this.finder = finder;
   }
 
@@ -47,7 +56,7 @@ public final class ConfReader {
    * @throws Malformed if braces or quotes do not match, or if it is too large
    */
   public static Directive read(Source source, Source.Finder finder) throws Malformed {
-    ConfReader reader = new ConfReader(finder);
+    ConfReader reader = new ConfReader(finder, host(source.text()));
     reader.open.push(new Directive(source.name(), 0, List.of()));
     reader.file(source);
     Directive block = reader.open.pop();
@@ -57,10 +66,39 @@ public final class ConfReader {
     return block;
   }
 
+  /** A file does not name its host. Its router_id stands for it if a condition uses that name. */
+  private static String host(String text) {
+    Matcher id = ROUTER_ID.matcher(text);
+    String name = id.find() ? id.group(1) : "";
+    boolean used =
+        text.lines().map(CONDITION::matcher).anyMatch(c -> c.matches() && c.group(2).equals(name));
+    return used ? name : "";
+  }
+
+  /** Applies the condition of a line. If the host is not known, the line stays, to be reported. */
+  private String forHost(String line) {
+    Matcher condition = CONDITION.matcher(line);
+    if (!condition.matches()) {
+      return line;
+    }
+    if (!host.isEmpty()) {
+      boolean applies = condition.group(2).equals(host) == condition.group(1).isEmpty();
+      return applies ? condition.group(3) : "";
+    }
+    Matcher definition = DEFINITION.matcher(condition.group(3));
+    if (!definition.matches()) {
+      return line;
+    }
+    // The first value keeps the rest of the file readable. It may be a password: do not report it.
+    definitions.putIfAbsent(definition.group(1), definition.group(2).strip());
+    return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
+  }
+
   private void file(Source source) throws Malformed {
     int number = 0;
-    for (String raw : source.text().lines().toList()) {
+    for (String written : source.text().lines().toList()) {
       number++;
+      String raw = written.length() > MAX_LENGTH ? written : forHost(written);
       String line =
           raw.length() > MAX_LENGTH
               ? raw
@@ -89,8 +127,11 @@ public final class ConfReader {
     Matcher word = WORD.matcher(text);
     while (word.find() && !word.group().matches("[#!].*")) {
       String token = word.group();
+      if (token.contains("\uFFFD")) {
+        throw new Malformed(file, number, word.start() + 1, "not UTF-8 text");
+      }
       if (!token.matches("[{}\"]")) {
-        words.add(word.group(1) == null ? token : word.group(2));
+        words.add(word.group(1) == null ? token : ESCAPE.matcher(word.group(2)).replaceAll("$1"));
         continue;
       }
       directive(file, number, words);

@@ -67,6 +67,14 @@ public final class Directive {
     return found.isEmpty() ? otherwise : found.getLast().word(1);
   }
 
+  /** Returns the last value of a setting, or "", without taking it. */
+  public String peek(String keyword) {
+    return children.stream()
+        .filter(child -> child.word(0).equals(keyword))
+        .map(child -> child.word(1))
+        .reduce("", (_, later) -> later);
+  }
+
   /**
    * Takes a numeric setting.
    *
