@@ -17,6 +17,12 @@ controller/handover/Handovers:
   - name: overlaps while another node holds the group
     was: "if (c.group().overlap() && !next.otherHolders().isEmpty()) {"
     becomes: "if (false) {"
+  - name: fences a holder whose standby order is not stored yet
+    was: "withTimeToStop(c, now))"
+    becomes: "now)"
+  - name: counts the wait for a release as time of the move
+    was: "Objects.requireNonNullElse(moving.moved(), c.now())"
+    becomes: "c.now()"
   - name: starts services before the address has moved
     was: "new Phase.Moving(handover, null, c.group().overlap())"
     becomes: "new Phase.Moving(handover, null, true)"

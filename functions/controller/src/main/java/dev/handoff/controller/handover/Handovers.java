@@ -52,7 +52,7 @@ public final class Handovers {
             ? AddressCheck.answered(c, stored)
             : stored;
     if (!now.otherHolders().isEmpty() && !now.isRestored()) {
-      now = Holders.withoutClear(c, now);
+      now = Holders.withoutClear(c, withTimeToStop(c, now));
     }
     Optional<Cause> cause = HandoverStart.cause(c, now);
     if (cause.isPresent()) {
@@ -67,6 +67,19 @@ public final class Handovers {
       case Phase.Settled _, Phase.PartiallyActive _ ->
           now.inactive().containsAll(placed.inactive()) ? active(c, now) : settle(c, placed);
     };
+  }
+
+  /** A reachable holder's time to stop runs only once its standby order is stored. */
+  private static Assignment withTimeToStop(HandoverContext c, Assignment now) {
+    if (now.phase() instanceof Phase.Releasing(Handover handover, _)) {
+      for (String node : now.otherHolders()) {
+        Order order = c.orders().get(node);
+        if (c.report(node).isPresent() && (order == null || order.epoch() < now.epoch())) {
+          return now.in(HandoverStart.releasing(c, handover));
+        }
+      }
+    }
+    return now;
   }
 
   /** Waits for the other holders or fences them, and then moves the addresses. */

@@ -152,6 +152,31 @@ class HandoversTest {
   }
 
   @Test
+  void reachableHolderIsNotPoweredOffBeforeItsStandbyOrderIsStored() {
+    scenario.fencing().ownedBy("node-b").in(new Phase.Releasing(AWAY, NOON.minusSeconds(1)));
+    scenario.heldBy("node-a", 4).chosen("node-b", BETTER);
+    scenario.prints("node-a", web(4, Progress.ACTIVE), httpd(State.RUNNING));
+
+    scenario.reported("node-a", 4, Role.ACTIVE);
+    Assignment waiting = assertInstanceOf(Step.WaitForNode.class, scenario.advance()).next();
+    assertEquals(new Phase.Releasing(AWAY, NOON.plusSeconds(5)), waiting.phase());
+
+    scenario.reported("node-a", 5, Role.STANDBY);
+    assertEquals(new Step.PowerOff(scenario.assignment, "node-a"), scenario.advance());
+  }
+
+  @Test
+  void startKeepsTheTimeAtWhichTheAddressesArrived() {
+    scenario.places.put("eip", new Place.AtNode("node-a"));
+    scenario.in(new Phase.Moving(AWAY, null, false, NOON.minusSeconds(3)));
+    scenario.prints("node-a", web(5, Progress.STANDBY), httpd(State.STOPPED));
+
+    Phase next = scenario.advance().next().phase();
+
+    assertEquals(NOON.minusSeconds(3), assertInstanceOf(Phase.Starting.class, next).moved());
+  }
+
+  @Test
   void whatIsStoppedMayChangeWhileTheGroupIsHandedOver() {
     scenario.in(STARTING).prints("node-a", web(5, Progress.STARTING), httpd(State.STARTING));
     scenario.chosen("node-a", BETTER, "httpd");

@@ -250,8 +250,8 @@ final class Simulation {
 
   /**
    * Whether a converged cluster may still change: an operator constraint will expire, a group is
-   * parked, a live node has not reported yet and so was not eligible, or a group waits for a lost
-   * node that is not yet known to be lost.
+   * parked, a live node has not reported yet or is still off after a fence, or a group waits for a
+   * lost node that is not yet known to be lost.
    */
   private boolean isUndecided(ClusterSpec spec) {
     RecordStore.Row row = cloud.records().row(spec.cluster());
@@ -272,9 +272,14 @@ final class Simulation {
         .anyMatch(node -> {
           NodeRecord.Presence presence = record.node(node).presence();
           return isAlive(record.spec(), node)
-              ? presence != NodeRecord.Presence.PRESENT
+              ? presence != NodeRecord.Presence.PRESENT || isOff(record.spec(), node)
               : presence == NodeRecord.Presence.PRESENT;
         });
+  }
+
+  private boolean isOff(ClusterSpec spec, String node) {
+    Machine machine = machines.getOrDefault(spec.cluster(), Map.of()).get(node);
+    return machine != null && !machine.isOn();
   }
 
   private static boolean forgetsFailures(ClusterSpec spec) {
