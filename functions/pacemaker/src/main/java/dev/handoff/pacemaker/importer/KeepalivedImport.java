@@ -68,8 +68,9 @@ final class KeepalivedImport {
     Map<String, List<Field>> groups = new LinkedHashMap<>();
     List<String> locations = new ArrayList<>();
     Map<String, List<Field>> probes = new LinkedHashMap<>();
+    NodeInterface shared = new NodeInterface();
     for (VrrpGroup group : new LinkedHashSet<>(routers.values())) {
-      List<Field> fields = group.fields(names);
+      List<Field> fields = group.fields(names, shared);
       if (!fields.isEmpty()) {
         groups.put(group.name(), fields);
         nodes.forEach(node -> locations.add(group.location(node, confs.containsKey(node))));

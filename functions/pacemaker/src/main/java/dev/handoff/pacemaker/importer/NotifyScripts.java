@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /** Converts the notify scripts of one group into addresses and services, and reports the rest. */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
-  private static final String WITHOUT_EFFECT =
-      "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|grep|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|arping";
 
   private final VrrpAddresses addresses;
   private final Remarks remarks;
@@ -171,29 +169,24 @@ final class NotifyScripts {
     return units.stream().allMatch(Formats.UNIT::matches) ? units : List.of();
   }
 
-  /** Returns whether a cloud call only asks about machines or their network. */
-  private static boolean isLookup(ShellCommand call) {
-    boolean aws = call.program().equals("aws");
-    return call.words().stream().anyMatch(word -> word.matches(aws ? "ec2" : "network|compute"))
-        && call.words().stream()
-            .anyMatch(word -> word.matches(aws ? "describe-.*" : "get|list|list-vnics"));
-  }
-
   private void report(ShellCommand command) {
     remarks.in(command.file());
     String text = String.join(" ", command.words());
-    boolean housekeeping =
+    boolean covered =
         command.program().matches("aws|oci")
-            ? isLookup(command) || addresses.isReleasedBy(command)
-            : (command.program().matches("curl|wget") && text.contains("//169.254.169.254/"))
-                || (isIpAddress(command) && command.words().stream().anyMatch(addresses::has));
+            ? addresses.isReleasedBy(command)
+            : isIpAddress(command) && command.words().stream().anyMatch(addresses::has);
     if (command.unreadable()) {
       remarks.leftOut(
           command.line(), command.program(), "it cannot be parsed: " + command.words().getLast());
-    } else if ((housekeeping || command.program().matches(WITHOUT_EFFECT))
-        && !command.writesFile()) {
+    } else if ((covered || Housekeeping.covers(command)) && !command.writesFile()) {
       remarks.lineNotNeeded(
           command.line(), command.summary().replaceFirst("^(echo|printf|logger) .*", "$1"));
+    } else if (text.matches("(?s)(\\S*python[0-9.]* (-\\w )*)?\\S+\\.py( .*)?")) {
+      remarks.leftOut(
+          command.line(),
+          text.replaceFirst("(?s).*?([^/ ]+\\.py)( .*)?", "$1"),
+          "Python is not read: add the addresses and services that this script moves");
     } else if (!remarks.unsupportedCloud(command.line(), command.summary(), command.program())) {
       remarks.leftOut(
           command.line(),

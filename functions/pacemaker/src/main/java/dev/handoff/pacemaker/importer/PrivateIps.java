@@ -1,6 +1,9 @@
 package dev.handoff.pacemaker.importer;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Tells which private addresses a cloud can assign to a node. */
 final class PrivateIps {
@@ -21,29 +24,58 @@ final class PrivateIps {
    * Reports the addresses of one group that its nodes may be unable to get.
    *
    * @param prefixes the prefix of each address; empty if it is not known
-   * @param otherDevices the device of each address that is not on a network card
+   * @param devices the devices of each address on all nodes
    */
   static void report(
-      Map<String, String> prefixes, Map<String, String> otherDevices, Remarks remarks) {
+      Map<String, String> prefixes,
+      Map<String, Set<String>> devices,
+      Predicate<String> outsideSubnet,
+      NodeInterface shared,
+      Remarks remarks) {
     String first = "";
     for (Map.Entry<String, String> entry : prefixes.entrySet()) {
       String ip = entry.getKey();
-      if (otherDevices.containsKey(ip)) {
-        remarks.leftOut(0, ip + " on " + otherDevices.get(ip), OTHER_DEVICE);
+      Set<String> names = devices.getOrDefault(ip, Set.of());
+      List<String> others = names.stream().filter(name -> !isNetworkCard(name)).toList();
+      if (others.isEmpty() && names.stream().allMatch(name -> name.matches("\\w+"))) {
+        shared.compare("device", ip, names, 0, remarks);
+      }
+      if (!others.isEmpty()) {
+        remarks.leftOut(0, ip + " on " + others.getFirst(), OTHER_DEVICE);
       } else if (!ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
         remarks.leftOut(
             0,
             ip,
             "it looks like a public address: unless it is in the nodes' subnet, use an elastic-ip"
                 + " or a public-ip");
+      } else if (outsideSubnet.test(ip)) {
+        remarks.leftOut(
+            0,
+            ip,
+            "it seems to be outside the nodes' subnet, so the cloud cannot assign it: delete the"
+                + " private-ip, or replace it with a route that has 'loopback: true'");
       } else if (!entry.getValue().matches("|32")) {
         first = first.isEmpty() ? ip : first;
-        if (((bits(first) ^ bits(ip)) >> (32 - Integer.parseInt(entry.getValue()))) != 0) {
+        if (!contains(first + "/" + entry.getValue(), ip)) {
           remarks.leftOut(
               0, ip, "it is in another subnet than " + first + ": one interface cannot have both");
         }
       }
     }
+  }
+
+  /** A subnet is at most a /16. A wider route may include the subnet, a narrower one hardly. */
+  static boolean isOutside(String ip, Set<String> nodes, Set<String> routes) {
+    String address = Addresses.IPV4.pattern();
+    return nodes.stream().anyMatch(node -> node.matches(address) && !contains(node + "/16", ip))
+        || routes.stream()
+            .anyMatch(
+                route -> route.matches(address + "/(1[7-9]|2.|3[01])") && contains(route, ip));
+  }
+
+  private static boolean contains(String network, String ip) {
+    String[] parts = network.split("/", 2);
+    return ((bits(parts[0]) ^ bits(ip)) >> (32 - Integer.parseInt(parts[1]))) == 0;
   }
 
   static long bits(String address) {

@@ -1,5 +1,7 @@
 package dev.handoff.pacemaker.importer;
 
+import static dev.handoff.pacemaker.importer.VrrpMoves.target;
+
 import dev.handoff.pacemaker.importer.Remark.Kind;
 import dev.handoff.pacemaker.keepalived.Directive;
 import dev.handoff.pacemaker.keepalived.ShellCommand;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +37,8 @@ final class VrrpAddresses {
   private final Map<String, Set<String>> routes = new LinkedHashMap<>();
   private final Map<String, List<Field>> publicIps = new LinkedHashMap<>();
   private final Set<String> publicAddresses = new HashSet<>();
-  private final Map<String, String> otherDevices = new HashMap<>();
+  private final Map<String, Set<String>> devices = new HashMap<>();
+  private final Set<String> sources = new HashSet<>();
   private final VrrpMoves moves = new VrrpMoves();
   private boolean oci;
 
@@ -56,15 +60,12 @@ final class VrrpAddresses {
     return address.split("/", 2)[0];
   }
 
-  /**
-   * Adds a line of {@code virtual_ipaddress}.
-   *
-   * @param device the interface of its instance
-   */
-  void add(Directive conf, Directive line, String device) {
+  /** Adds a line of an instance's {@code virtual_ipaddress}. */
+  void add(Directive conf, Directive instance, Directive line) {
+    sources.add(withoutPrefix(instance.peek("unicast_src_ip")));
     int dev = line.words().indexOf("dev");
-    if (addLocal(line.word(0), dev < 0 ? device : line.word(dev + 1))) {
-      moves.add(withoutPrefix(line.word(0)), line.file(), line.line(), Set.of(conf), "");
+    if (addLocal(line.word(0), dev < 0 ? instance.peek("interface") : line.word(dev + 1))) {
+      moves.add(withoutPrefix(line.word(0)), line.file(), line.line(), Set.of(conf));
     } else {
       remarks.add(Kind.LEFT_OUT, line, line.word(0), "a private-ip is an IPv4 address");
       return;
@@ -82,7 +83,7 @@ final class VrrpAddresses {
   boolean addLocal(ShellCommand call, Set<Directive> confs) {
     boolean valid = addLocal(call.value("add"), call.value("dev"));
     if (valid) {
-      moved(withoutPrefix(call.value("add")), call, confs, "");
+      moves.add(withoutPrefix(call.value("add")), call, confs, "");
     }
     return valid;
   }
@@ -92,9 +93,7 @@ final class VrrpAddresses {
     if (valid) {
       String[] parts = (address + "/32").split("/", -1);
       privateIps.put(parts[0], parts[1]);
-      if (!PrivateIps.isNetworkCard(device)) {
-        otherDevices.put(parts[0], device);
-      }
+      devices.computeIfAbsent(parts[0], _ -> new TreeSet<>()).add(device);
     }
     return valid;
   }
@@ -107,13 +106,13 @@ final class VrrpAddresses {
       elasticIp(call, confs);
     } else if (words.contains("assign-private-ip-addresses")
         || words.contains("assign-private-ip")) {
-      assigned(call, confs);
+      assign(call, confs);
     } else if (words.contains("replace-route") || words.contains("create-route")) {
       route(call, confs);
     } else if (words.containsAll(List.of("public-ip", "update"))) {
       Field id = id(call, "--public-ip-id", "id", "ocid1.publicip.");
       publicIps.put(id.yaml(), List.of(Field.of("type", "public-ip"), id));
-      moved(id.yaml(), call, confs, target(call));
+      moves.add(id.yaml(), call, confs, target(call));
       bindsToPrimary(call, "--private-ip-id");
     } else {
       return words.containsAll(List.of("route-table", "update")) && ociRoutes(call, confs);
@@ -130,26 +129,14 @@ final class VrrpAddresses {
             && has(call.value("--private-ip-addresses") + call.value("--ip-address")));
   }
 
-  private void moved(String what, ShellCommand call, Set<Directive> confs, String target) {
-    moves.add(what, call.file(), call.line(), confs, target);
-  }
-
-  /** Returns the machine or interface that a call names, or "". */
-  private static String target(ShellCommand call) {
-    return call.value("--instance-id")
-        + call.value("--network-interface-id")
-        + call.value("--vnic-id")
-        + call.value("--private-ip-id");
-  }
-
-  private void assigned(ShellCommand call, Set<Directive> confs) {
+  private void assign(ShellCommand call, Set<Directive> confs) {
     String option = call.program().equals("oci") ? "--ip-address" : "--private-ip-addresses";
     List<String> ips = call.values(option);
     ips.stream()
         .filter(ip -> ip.matches(IP))
         .forEach(ip -> {
           privateIps.putIfAbsent(ip, "");
-          moved(ip, call, confs, target(call));
+          moves.add(ip, call, confs, target(call));
         });
     if (ips.isEmpty() || !ips.stream().allMatch(ip -> ip.matches(IP))) {
       unknown(call, option);
@@ -167,15 +154,16 @@ final class VrrpAddresses {
     }
     publicAddresses.add(call.value("--public-ip"));
     publicIps.put(allocation.yaml(), fields);
-    moved(allocation.yaml(), call, confs, target(call));
+    moves.add(allocation.yaml(), call, confs, target(call));
   }
 
   private void bindsToPrimary(ShellCommand call, String option) {
-    if (!call.value(option).isEmpty()) {
-      remarks.changed(
-          call.line(),
-          call.summary() + " " + option,
-          "the address goes to the primary private IP of the owner's interface");
+    String what = call.summary() + " " + option;
+    String why = "the address goes to the primary private IP of the owner's interface";
+    if (!call.value(option).isEmpty() && privateIps.isEmpty()) {
+      remarks.changed(call.line(), what, why);
+    } else if (!call.value(option).isEmpty()) {
+      remarks.leftOut(call.line(), what, why + ": set its 'private-ip' if it needs the shared one");
     }
   }
 
@@ -227,7 +215,7 @@ final class VrrpAddresses {
   private void addRoute(
       String destination, Field table, ShellCommand call, Set<Directive> confs, String target) {
     routes.computeIfAbsent(destination, _ -> new TreeSet<>()).add(table.yaml());
-    moved(routeName(destination, table.yaml()), call, confs, target);
+    moves.add(routeName(destination, table.yaml()), call, confs, target);
   }
 
   private static String routeName(String destination, String table) {
@@ -262,29 +250,35 @@ final class VrrpAddresses {
   }
 
   /** Compares the nodes, once all addresses are added. Drops routes that lead to none of them. */
-  void compare(int nodes) {
-    moves.report(remarks, nodes);
+  void compare(int nodes, NodeInterface shared) {
+    moves.report(remarks, nodes, shared);
     routes.forEach((destination, tables) ->
         tables.removeIf(table -> moves.hasFixedTarget(routeName(destination, table))));
     routes.values().removeIf(Set::isEmpty);
+    Predicate<String> outside = ip -> PrivateIps.isOutside(ip, sources, routes.keySet());
+    PrivateIps.report(assigned(), devices, outside, shared, remarks);
+  }
+
+  private Map<String, String> assigned() {
+    Map<String, String> assigned = new LinkedHashMap<>(privateIps);
+    assigned
+        .keySet()
+        .removeIf(ip -> routes.containsKey(ip + "/32") || publicAddresses.contains(ip));
+    return assigned;
   }
 
   /** Returns the fields of each address, its type first. */
   List<List<Field>> resources() {
     List<List<Field>> resources = new ArrayList<>();
-    Map<String, String> assigned = new LinkedHashMap<>(privateIps);
-    assigned
-        .keySet()
-        .removeIf(ip -> routes.containsKey(ip + "/32") || publicAddresses.contains(ip));
-    PrivateIps.report(assigned, otherDevices, remarks);
-    assigned.forEach((ip, prefix) ->
-        resources.add(
-            Stream.of(
-                    Field.of("type", "private-ip"),
-                    Field.of("address", ip),
-                    Field.of("prefix", prefix))
-                .filter(field -> !field.yaml().isEmpty())
-                .toList()));
+    assigned()
+        .forEach((ip, prefix) ->
+            resources.add(
+                Stream.of(
+                        Field.of("type", "private-ip"),
+                        Field.of("address", ip),
+                        Field.of("prefix", prefix))
+                    .filter(field -> !field.yaml().isEmpty())
+                    .toList()));
     routes.forEach((destination, tables) ->
         resources.add(
             List.of(

@@ -50,9 +50,8 @@ final class VrrpGroup {
   void addInstance(String node, Directive conf, Directive instance, boolean synced)
       throws Malformed {
     addBlock(conf, instance, synced || instance.number("priority", 100) == 255);
-    String device = instance.peek("interface");
-    instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, ip, device));
-    instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, ip, device));
+    instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, instance, ip));
+    instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, instance, ip));
     boolean master = instance.value("state", "BACKUP").equals("MASTER");
     List<Directive> nopreempt = instance.take("nopreempt");
     instance.take("preempt");
@@ -100,10 +99,10 @@ final class VrrpGroup {
   }
 
   /** Returns the group's fields; empty if it has no resources. */
-  List<Field> fields(Names names) {
+  List<Field> fields(Names names, NodeInterface shared) {
     remarks.about(name);
     NotifyScripts.Units units = scripts.convert();
-    addresses.compare(roles.size());
+    addresses.compare(roles.size(), shared);
     List<Role> ranked =
         roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
     Role first = ranked.getFirst();

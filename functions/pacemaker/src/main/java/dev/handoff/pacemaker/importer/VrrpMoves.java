@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.importer;
 
 import dev.handoff.pacemaker.keepalived.Directive;
+import dev.handoff.pacemaker.keepalived.ShellCommand;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,7 +12,8 @@ import java.util.Set;
  * is only the same if every node takes the address for itself.
  */
 final class VrrpMoves {
-  private record Move(String file, int line, Set<Directive> confs, Set<String> targets) {
+  private record Move(
+      String file, int line, Set<Directive> confs, Set<String> targets, Set<String> interfaces) {
     /** One id cannot stand for each of several nodes. */
     boolean hasFixedTarget() {
       return confs.size() > 1 && targets.size() == 1 && !targets.toString().contains("$");
@@ -20,19 +22,40 @@ final class VrrpMoves {
 
   private final Map<String, Move> moves = new LinkedHashMap<>();
 
+  /** Returns the machine or interface that a call names, or "". */
+  static String target(ShellCommand call) {
+    return call.value("--instance-id") + networkInterface(call) + call.value("--private-ip-id");
+  }
+
+  private static String networkInterface(ShellCommand call) {
+    return call.value("--network-interface-id") + call.value("--vnic-id");
+  }
+
   /**
    * Records a move.
    *
    * @param confs the configurations of the nodes that make it
    * @param target the id that the address goes to; empty if none is named
    */
-  void add(String what, String file, int line, Set<Directive> confs, String target) {
-    Move move =
-        moves.computeIfAbsent(what, _ -> new Move(file, line, new HashSet<>(), new HashSet<>()));
+  void add(String what, ShellCommand call, Set<Directive> confs, String target) {
+    Move move = move(what, call.file(), call.line());
     move.confs().addAll(confs);
     if (!target.isEmpty()) {
       move.targets().add(target);
     }
+    // An unknown id that no variable holds cannot be compared with another.
+    if (!networkInterface(call).matches("|\\$\\?")) {
+      move.interfaces().add(networkInterface(call));
+    }
+  }
+
+  void add(String what, String file, int line, Set<Directive> confs) {
+    move(what, file, line).confs().addAll(confs);
+  }
+
+  private Move move(String what, String file, int line) {
+    return moves.computeIfAbsent(
+        what, _ -> new Move(file, line, new HashSet<>(), new HashSet<>(), new HashSet<>()));
   }
 
   boolean hasFixedTarget(String what) {
@@ -41,7 +64,7 @@ final class VrrpMoves {
   }
 
   /** Reports the addresses that not all of these nodes take for themselves. */
-  void report(Remarks remarks, int nodes) {
+  void report(Remarks remarks, int nodes, NodeInterface shared) {
     moves.forEach((what, move) -> {
       remarks.in(move.file());
       if (move.hasFixedTarget()) {
@@ -56,6 +79,8 @@ final class VrrpMoves {
             move.line(),
             what,
             "only some nodes take it; here every owner does: check that each node can have it");
+      } else {
+        shared.compare("id", what, move.interfaces(), move.line(), remarks);
       }
     });
   }

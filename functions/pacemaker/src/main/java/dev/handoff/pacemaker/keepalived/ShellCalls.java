@@ -120,12 +120,17 @@ final class ShellCalls {
           .filter(word -> word.matches("(?s)\\w+=.*"))
           .map(word -> word.split("=", 2))
           .forEach(pair -> environment.put(pair[0], List.of(pair[1])));
-      with(environment, () -> program(at, rest(words, wrapped)));
+      behind(
+          program,
+          words.subList(1, wrapped),
+          () -> with(environment, () -> program(at, rest(words, wrapped))));
       if (first.equals("exec")) {
         flow.leave("exit");
       } else if (!program.matches("command|builtin")) {
         flow.state().status = Truth.UNKNOWN;
       }
+    } else if (program.matches("su|runuser") && words.subList(0, words.size() - 1).contains("-c")) {
+      behind(program, words, () -> process(at, words.get(words.indexOf("-c") + 1), List.of("sh")));
     } else if (program.matches("(ba|da|k)?sh")) {
       shell(at, words);
     } else if (first.matches("source|\\.") && words.size() > 1) {
@@ -136,6 +141,17 @@ final class ShellCalls {
       script(at, words, false);
     } else if (!ShellBuiltins.run(flow, output, at, first, rest(words, 1))) {
       output.add(at, words);
+    }
+  }
+
+  private void behind(String wrapper, List<String> arguments, Runnable command) {
+    if (ShellWrappers.clearsEnvironment(wrapper, arguments)) {
+      flow.subshell(() -> {
+        flow.state().clearExports();
+        command.run();
+      });
+    } else {
+      command.run();
     }
   }
 

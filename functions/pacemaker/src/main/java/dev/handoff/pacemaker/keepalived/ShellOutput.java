@@ -10,7 +10,7 @@ import java.util.Set;
 final class ShellOutput {
   private static final int MAX_LENGTH = 8_192;
   private static final String LOG =
-      "(?s)/dev/(null|std(out|err)|tty.*|console|kmsg|fd/.*)|.*(/log/|\\.log).*";
+      "(?s)/dev/(null|std(out|err)|tty.*|console|kmsg|fd/.*)|.*(/log/|\\.log).*|.*(/lock/.*|\\.lock)";
 
   /** Where output goes, and how many doubts there were when that was decided. */
   private record Target(StringBuilder text, boolean file, int doubts) {}
@@ -54,7 +54,7 @@ final class ShellOutput {
 
   /** Knows the commands with which scripts find their own folder. */
   private String printed(String program, List<String> arguments) {
-    List<String> operands = arguments.stream().filter(word -> !word.matches("--|-[fP]")).toList();
+    List<String> operands = arguments.stream().filter(word -> !word.matches("--|-[fpPv]")).toList();
     String path = operands.size() == 1 ? operands.getFirst() : "";
     String mark = ShellValues.known(path) ? "" : ShellValues.ASSUMED;
     boolean named = path.matches("(?s).+/[^/]+");
@@ -68,6 +68,8 @@ final class ShellOutput {
       case "dirname" ->
           named ? path.substring(0, path.lastIndexOf('/')) + mark + "\n" : ShellValues.UNKNOWN;
       case "basename" -> named ? ShellCommand.program(path) + mark + "\n" : ShellValues.UNKNOWN;
+      case "which", "command", "type" ->
+          path.matches("\\w+") ? ShellValues.assumed("/usr/bin/" + path) : ShellValues.UNKNOWN;
       case "readlink", "realpath" -> named ? ShellValues.assumed(path) + "\n" : ShellValues.UNKNOWN;
       default -> ShellValues.UNKNOWN;
     };

@@ -111,6 +111,10 @@ final class ShellState {
     functions.clear();
   }
 
+  void clearExports() {
+    variables.keySet().removeIf(name -> name.startsWith(EXPORT));
+  }
+
   /** Keeps only what also holds on another path. */
   void join(ShellState other) {
     status = status == other.status ? status : Truth.UNKNOWN;
@@ -127,7 +131,7 @@ final class ShellState {
           name,
           single && !value.isEmpty()
               ? value.stream().map(ShellValues::assumed).toList()
-              : List.of(ShellValues.UNKNOWN_WORDS));
+              : List.of(ShellValues.UNKNOWN + name.replace(" ", "") + ShellValues.SEVERAL));
     }
     Map<String, Definition> all = new HashMap<>(functions);
     all.putAll(other.functions);

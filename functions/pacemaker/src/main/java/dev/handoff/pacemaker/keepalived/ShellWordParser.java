@@ -179,7 +179,8 @@ final class ShellWordParser {
           raw(BACKQUOTED, "`").replaceAll(quoted ? "\\\\([$`\\\\\"])" : "\\\\([$`\\\\])", "$1");
       return List.of(new Substitution(new ShellParser(in.inner(start, text)).script(), quoted));
     } else if (!quoted && (in.skip("<(") || in.skip(">("))) {
-      return List.of(UNKNOWN, new Substitution(commands.listBefore(")"), true));
+      return List.of(
+          new Text("/dev/fd/", true), UNKNOWN, new Substitution(commands.listBefore(")"), true));
     } else if (!quoted && !in.take(EXTENDED_GLOB).isEmpty()) {
       return parenthesized();
     }

@@ -94,6 +94,8 @@ public final class ShellWords {
     String name = assignment.name();
     if (!assignment.array()) {
       String value = string(assignment.values().getFirst());
+      // The name tells unknown values apart, such as the ids of two interfaces.
+      value = value.equals(ShellValues.UNKNOWN) ? value + name : value;
       return List.of(assignment.append() ? flow.state().value(name) + value : value);
     }
     List<String> values = fields(assignment.values());

@@ -37,6 +37,16 @@ final class ShellWrappers {
 
   private ShellWrappers() {}
 
+  static boolean clearsEnvironment(String program, List<String> arguments) {
+    return switch (program) {
+      case "sudo" ->
+          arguments.stream().noneMatch(word -> word.matches("-[Hinb]*E.*|--preserve-env"));
+      case "env" -> arguments.stream().anyMatch(word -> word.matches("-i?|--ignore-environment"));
+      case "su", "runuser" -> arguments.stream().anyMatch(word -> word.matches("-l?|--login"));
+      default -> false;
+    };
+  }
+
   /** Returns the index of the command that a wrapper starts; 0 if this is no such call. */
   static int commandIndex(String program, List<String> words) {
     Usage usage = USAGES.get(program);

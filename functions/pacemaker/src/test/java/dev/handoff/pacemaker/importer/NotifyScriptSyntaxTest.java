@@ -191,6 +191,39 @@ final class NotifyScriptSyntaxTest {
     assertMovesWithoutLoss(wrapper + " MOVE");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "export A=eipalloc-2; sudo -u ha /etc/bin/take.sh",
+        "A=eipalloc-2 env -i /etc/bin/take.sh",
+        "export A=eipalloc-2; su - ha -c /etc/bin/take.sh"
+      })
+  void aWrapperMayDropExportedVariables(String script) throws IOException {
+    write("take.sh", ASSOCIATE + "${A:-eipalloc-1}");
+
+    assertMovesWithoutLoss(script);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sudo -E", "sudo A=$A", "env -i A=$A", "sudo true;", "su ha -c"})
+  void aWrapperMayPassVariablesOn(String wrapper) throws IOException {
+    write("take.sh", ASSOCIATE + "$A");
+
+    assertMovesWithoutLoss("export A=eipalloc-1; " + wrapper + " /etc/bin/take.sh");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"su - ha -c 'MOVE'", "runuser -l ha -c \"MOVE\""})
+  void followsTheCommandOfAnotherUser(String script) throws IOException {
+    assertMovesWithoutLoss(script);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"which aws", "command -v aws", "type -p aws"})
+  void followsAProgramThatIsLookedUp(String lookup) throws IOException {
+    assertMovesWithoutLoss("A=$(" + lookup + ")\n" + MOVE.replace("aws", "$A"));
+  }
+
   @Test
   void anEmptyVariableGivesItsDefault() throws IOException {
     assertMovesWithoutLoss("A=\"\"\n" + ASSOCIATE + "${A:-eipalloc-1}");
