@@ -19,6 +19,17 @@ import java.util.stream.Stream;
 /** Converts the notify scripts of one group into addresses and services, and reports the rest. */
 final class NotifyScripts {
   private static final List<String> STATES = List.of("MASTER", "BACKUP", "FAULT", "STOP");
+  private static final String MOVES =
+      "associate-address|assign-private-ip.*|(replace|create)-route|update";
+  private static final List<String> ADDRESS_OPTIONS =
+      List.of(
+          "--allocation-id",
+          "--private-ip-addresses",
+          "--route-table-id",
+          "--destination-cidr-block",
+          "--ip-address",
+          "--public-ip-id",
+          "--rt-id");
 
   private final VrrpAddresses addresses;
   private final Remarks remarks;
@@ -83,6 +94,11 @@ final class NotifyScripts {
       if (!(command.program().matches("aws|oci") && addresses.addCall(command, confs))
           && !starts(command, units)) {
         rest.add(command);
+      } else if (isOneOfSeveral(command)) {
+        remarks.leftOut(
+            command.line(),
+            command.summary(),
+            "the script chooses between several addresses; the spec moves all of them: keep those that follow every owner");
       } else if (command.conditional()) {
         remarks.changed(
             command.line(),
@@ -97,6 +113,22 @@ final class NotifyScripts {
     }
     rest.forEach(this::report);
     return units;
+  }
+
+  /** Returns whether other branches of the script move addresses, but not this call's. */
+  private boolean isOneOfSeveral(ShellCommand call) {
+    List<List<String>> instead =
+        onMaster.keySet().stream()
+            .filter(other ->
+                other.excludes(call)
+                    && other.words().stream().anyMatch(word -> word.matches(MOVES)))
+            .map(NotifyScripts::addressIn)
+            .toList();
+    return !addressIn(call).isEmpty() && !instead.isEmpty() && !instead.contains(addressIn(call));
+  }
+
+  private static List<String> addressIn(ShellCommand call) {
+    return ADDRESS_OPTIONS.stream().flatMap(option -> call.values(option).stream()).toList();
   }
 
   private Units sortUnits() {

@@ -1,6 +1,7 @@
 package dev.handoff.pacemaker.keepalived;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,14 +12,30 @@ import java.util.stream.Stream;
  *     contains {@code $}
  * @param conditional whether it depends on a condition that could not be evaluated
  * @param writesFile whether its output goes to a file that is not a log
+ * @param choices the branch that it lies in, for each if or case that could not be evaluated
  */
 public record ShellCommand(
-    String file, int line, List<String> words, boolean conditional, boolean writesFile) {
+    String file,
+    int line,
+    List<String> words,
+    boolean conditional,
+    boolean writesFile,
+    Map<Object, Boolean> choices) {
   /** The program that stands for text that could not be parsed. Its argument says why. */
   static final String UNREADABLE = "the script from here on";
 
   public ShellCommand {
     words = List.copyOf(words);
+    choices = Map.copyOf(choices);
+  }
+
+  /** Returns whether the two commands lie in different branches of one if or case. */
+  public boolean excludes(ShellCommand other) {
+    return choices.entrySet().stream()
+        .anyMatch(choice ->
+            !choice
+                .getValue()
+                .equals(other.choices.getOrDefault(choice.getKey(), choice.getValue())));
   }
 
   /** Returns the program without its directory. */

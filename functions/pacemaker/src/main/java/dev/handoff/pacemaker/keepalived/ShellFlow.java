@@ -1,7 +1,9 @@
 package dev.handoff.pacemaker.keepalived;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Follows the paths through a script. If a condition is not known, it follows both branches and
@@ -19,6 +21,7 @@ final class ShellFlow {
   private record Jump(String target, ShellState state) {}
 
   private final List<Jump> jumps = new ArrayList<>();
+  private final Map<Object, Boolean> choices = new HashMap<>();
   private ShellState state = new ShellState();
   private boolean running = true;
   private int openBranches;
@@ -73,6 +76,25 @@ final class ShellFlow {
     step(failure);
     openBranches--;
     land("join", from);
+  }
+
+  /** Like {@link #branch}, but notes which branch of this if or case each command lies in. */
+  void choose(Object statement, Runnable success, Runnable failure) {
+    if (state.status != Truth.UNKNOWN) {
+      branch(success, failure);
+      return;
+    }
+    branch(() -> within(statement, true, success), () -> within(statement, false, failure));
+  }
+
+  private void within(Object statement, boolean success, Runnable body) {
+    choices.put(statement, success);
+    body.run();
+    choices.remove(statement);
+  }
+
+  Map<Object, Boolean> choices() {
+    return choices;
   }
 
   /** Runs the passes of a loop, as the target of {@code break}. */

@@ -45,7 +45,8 @@ final class ShellOutput {
     writers += target.file() ? 1 : 0;
     // A repetition that may not happen, such as a retry, does not make a command conditional.
     if (seen.add(List.of(at, shown, writes)) || flow.doubts() == 0) {
-      commands.add(new ShellCommand(at.file(), at.line(), shown, flow.doubts() > 0, writes));
+      commands.add(
+          new ShellCommand(at.file(), at.line(), shown, flow.doubts() > 0, writes, flow.choices()));
     }
     print(printed(program, words.subList(1, words.size())));
     flow.state().status =
@@ -105,7 +106,9 @@ final class ShellOutput {
     int before = writers;
     with(redirected, body);
     if (file && writers == before) {
-      commands.add(new ShellCommand(at.file(), at.line(), List.of(">"), flow.doubts() > 0, true));
+      commands.add(
+          new ShellCommand(
+              at.file(), at.line(), List.of(">"), flow.doubts() > 0, true, flow.choices()));
     }
   }
 

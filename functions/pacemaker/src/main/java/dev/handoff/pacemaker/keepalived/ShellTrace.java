@@ -82,7 +82,7 @@ public final class ShellTrace {
       }
       case If(ShellNode condition, ShellNode then, ShellNode otherwise) -> {
         run(condition);
-        flow.branch(() -> run(then), () -> run(otherwise));
+        flow.choose(condition, () -> run(then), () -> run(otherwise));
       }
       case Case(Word value, List<Arm> arms) -> select(words.string(value), arms);
       case For loop -> flow.loop(() -> each(loop));
@@ -163,7 +163,10 @@ public final class ShellTrace {
       matches = matches.or(ShellConditions.matches(value, words.pattern(pattern)));
     }
     status(matches);
-    flow.branch(() -> enter(value, arms), () -> select(value, arms.subList(1, arms.size())));
+    flow.choose(
+        arms.getFirst(),
+        () -> enter(value, arms),
+        () -> select(value, arms.subList(1, arms.size())));
   }
 
   private void enter(String value, List<Arm> arms) {

@@ -21,6 +21,9 @@ final class CloudScriptsTest {
   private static final String ROUTE =
       "aws ec2 replace-route --route-table-id rtb-1 --destination-cidr-block 10.9.0.0/24"
           + " --network-interface-id ";
+  private static final String MOVE =
+      "move() { aws ec2 ${2:-replace}-route --route-table-id $1 --destination-cidr-block 0.0.0.0/0"
+          + " --instance-id i-NODE; }\n";
 
   @TempDir Path folder = Path.of("");
 
@@ -59,6 +62,27 @@ final class CloudScriptsTest {
   private static void assertMarked(Imported imported, String loss) {
     assertSpecContains(imported, loss);
     assertFalse(imported.complete());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "case $(hostname) in *a) move rtb-1;; *b) move rtb-2;; esac",
+        "if [ $(hostname) = a ]; then move rtb-1; else move rtb-2; fi"
+      })
+  void choiceBetweenAddressesIsMarked(String choice) throws IOException {
+    assertMarked(onMaster(MOVE + choice), "the script chooses between several addresses");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "if [ $(hostname) = a ]; then move rtb-1; move rtb-2; fi",
+        "move rtb-1 || exit 1; move rtb-2",
+        "for t in rtb-1 rtb-2; do if [ $(hostname) = a ]; then move $t; else move $t create; fi; done"
+      })
+  void conditionThatChoosesNoAddressIsNoLoss(String script) throws IOException {
+    assertComplete(onMaster(MOVE + script));
   }
 
   @ParameterizedTest
