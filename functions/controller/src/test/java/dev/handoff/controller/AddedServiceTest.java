@@ -63,6 +63,8 @@ class AddedServiceTest {
   @Test
   void newOwnersPlanOmitsTheServiceAndTheFormerOwnerStopsIt() {
     addWorkerWhileNodeBIsSlow();
+    cluster.node("node-a").reports(new ResourceReport("worker", State.RUNNING, 0, null));
+    cluster.advance(1);
     cluster.node("node-a").ignoresOrders(true);
 
     cluster.operate(new OperatorCommand.Move("web", "node-b", null));

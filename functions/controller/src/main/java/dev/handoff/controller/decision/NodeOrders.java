@@ -8,6 +8,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives a node's orders from the record. */
@@ -84,7 +85,14 @@ public final class NodeOrders {
         assignment.epoch(),
         active ? Role.ACTIVE : Role.STANDBY,
         record.node(node).forgiven(group),
-        active ? assignment.inactive() : List.of());
+        active ? stopped(assignment) : List.of());
+  }
+
+  /** A node obeys an order before it has the plan that omits the services which await a probe. */
+  private static List<String> stopped(Assignment assignment) {
+    return Stream.concat(assignment.inactive().stream(), assignment.awaitingProbes().stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns the spec for a node. For an owner it omits services that await other nodes' probes. */

@@ -78,8 +78,10 @@ final class LinkEvidence {
   private Optional<String> failsafeWitness(String node, Beat beat) {
     NodeReading reading = evidence.readings().get(node);
     Orders orders = reading == null ? null : reading.orders();
-    List<Assignment> owned =
-        record.groups().values().stream().filter(group -> node.equals(group.owner())).toList();
+    List<String> owned =
+        record.groups().keySet().stream()
+            .filter(group -> node.equals(record.group(group).owner()))
+            .toList();
     boolean settledOwner =
         record.node(node).presence() == NodeRecord.Presence.PRESENT
             && orders != null
@@ -87,11 +89,21 @@ final class LinkEvidence {
             && orders.planVersion().equals(beat.planVersion())
             && orders.orders().stream().allMatch(order -> hasCarriedOut(beat, order))
             && !owned.isEmpty()
-            && owned.stream().allMatch(group -> group.ordersStart(node, beat.boot()));
+            && owned.stream().allMatch(group -> hasItsStartOrder(beat, group));
     boolean heardByAll = livePeers(node).allMatch(peer -> report(peer).state(node).isUp());
     return livePeers(node)
         .filter(peer -> settledOwner && heardByAll && report(peer).state(node) == State.FAILSAFE)
         .findFirst();
+  }
+
+  /** During a handover the stored orders may lag behind the record, so the beat must show it. */
+  private boolean hasItsStartOrder(Beat beat, String group) {
+    Assignment assignment = record.group(group);
+    return assignment.ordersStart(beat.node(), beat.boot())
+        && (assignment.phase().handoverUnderWay() == null
+            || beat.group(group)
+                .filter(report -> report.epoch() == assignment.epoch())
+                .isPresent());
   }
 
   private static boolean hasCarriedOut(Beat beat, Order order) {

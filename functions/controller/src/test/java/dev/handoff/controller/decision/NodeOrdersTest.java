@@ -78,6 +78,13 @@ class NodeOrdersTest {
         reported("n1", "boot-1", new Phase.Moving(handover(new Cause.Drift()), null, true)));
   }
 
+  @Test
+  void startOrderKeepsAServiceDownThatAwaitsAProbe() {
+    Assignment awaiting = owned(SETTLED).withAwaitingProbes(List.of("httpd"));
+
+    assertEquals(List.of("httpd"), order(Samples.spec("c", 2), "n1", "boot-1", awaiting).stopped());
+  }
+
   private static Cause failed() {
     return new Cause.NodeSilent("n2");
   }
@@ -91,17 +98,17 @@ class NodeOrdersTest {
   }
 
   private static Role reported(ClusterSpec spec, String node, String boot, Phase phase) {
+    return order(spec, node, boot, owned(phase)).role();
+  }
+
+  private static Assignment owned(Phase phase) {
+    return new Assignment(3, "n1", "boot-1", phase, null, List.of(), null);
+  }
+
+  private static Order order(ClusterSpec spec, String node, String boot, Assignment front) {
     ClusterRecord record =
         new ClusterRecord(
-            spec,
-            Map.of(),
-            Map.of("front", new Assignment(3, "n1", "boot-1", phase, null, List.of(), null)),
-            List.of(),
-            false,
-            null,
-            null,
-            1,
-            List.of());
-    return NodeOrders.of(record, 9, node, boot, "plan").orders().getFirst().role();
+            spec, Map.of(), Map.of("front", front), List.of(), false, null, null, 1, List.of());
+    return NodeOrders.of(record, 9, node, boot, "plan").orders().getFirst();
   }
 }

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
@@ -48,6 +50,7 @@ class LinkEvidenceTest {
   private Peer ofB = about(State.LOST, 7);
   private Peer ofC = about(State.LOST, 7);
   private Set<String> silentInTheStore = Set.of();
+  private Assignment assignment = Assignment.NONE.handedTo("a", "boot", new Phase.Settled());
   private Order order = new Order("web", 1, Role.ACTIVE, Map.of());
 
   @Test
@@ -124,6 +127,18 @@ class LinkEvidenceTest {
   }
 
   @Test
+  void startOrderThatIsNotStoredYetEndsFailsafe() {
+    failsafe();
+    var handover = new Phase.Handover(null, new Cause.FirstStart(), Instant.EPOCH, Duration.ZERO);
+    Phase moving = new Phase.Moving(handover, null, true);
+    assignment = assignment.in(moving);
+    assertTrue(judge().canTakeGroups());
+
+    assignment = assignment.handedTo("a", "boot", moving);
+    assertTrue(judge().isOffline());
+  }
+
+  @Test
   void forgivenFailureDoesNotEndFailsafe() {
     failsafe();
     order = order.forgiving(Map.of("httpd", 1L));
@@ -154,8 +169,7 @@ class LinkEvidenceTest {
     record =
         record
             .withNodes(Map.of("a", NodeRecord.UNSEEN.present(NodeRecord.Presence.PRESENT)))
-            .withGroups(
-                Map.of("web", record.group("web").handedTo("a", "boot", new Phase.Settled())));
+            .withGroups(Map.of("web", assignment));
     Map<String, NodeReading> readings = new TreeMap<>();
     Map<String, LivenessVerdict> verdicts = new TreeMap<>();
     for (Beat beat : List.of(beat("a", ofA), beat("b", List.of(ofB)), beat("c", List.of(ofC)))) {
