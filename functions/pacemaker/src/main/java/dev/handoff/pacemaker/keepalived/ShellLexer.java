@@ -81,19 +81,19 @@ final class ShellLexer {
     return at == text.length();
   }
 
-  /** Returns whether the very next characters match. Blanks count. */
+  /** Returns whether the next characters match. Blanks count. */
   boolean sees(Pattern pattern) {
     return !match(pattern).isEmpty();
   }
 
-  /** Consumes the very next characters if they match; returns "" otherwise. */
+  /** Consumes the next characters if they match; returns "" otherwise. */
   String take(Pattern pattern) {
     String found = match(pattern);
     skip(found);
     return found;
   }
 
-  /** Consumes the very next characters if they are these. */
+  /** Consumes the next characters if they are these. */
   boolean skip(String characters) {
     if (!text.startsWith(characters, at)) {
       return false;
