@@ -9,10 +9,12 @@ import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.json.Json;
@@ -86,6 +88,19 @@ class ClusterViewBuilderTest {
     assertTrue(StatusText.lines(view).toString().contains("online; link: node-a up"));
     assertTrue(Json.write(view).contains("\"link\":{\"node-a\":\"up\"}"));
     assertFalse(StatusText.lines(view(Presence.SILENT, beat)).toString().contains("link:"));
+  }
+
+  @Test
+  void showsThatTheStartWaitsForAHolderAfterTheAddressesHaveMoved() {
+    var handover = new Phase.Handover("node-b", new Cause.NodeSilent("node-b"), NOW, Duration.ZERO);
+    Assignment moved =
+        Assignment.NONE
+            .withHolders(Map.of("node-b", new Holder(1, "boot-1", false)))
+            .handedTo("node-a", "boot-1", new Phase.Moving(handover, null, false, NOW));
+
+    assertEquals(
+        "waits until node-b must have stopped: " + handover.cause().describe(),
+        view(moved, Presence.SILENT, beat()).groups().getFirst().detail());
   }
 
   @Test
@@ -173,6 +188,10 @@ class ClusterViewBuilderTest {
   private static ClusterView view(Presence nodeB, Beat beat) {
     Assignment served =
         new Assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    return view(served.withAwaitingProbes(List.of("worker")), nodeB, beat);
+  }
+
+  private static ClusterView view(Assignment front, Presence nodeB, Beat beat) {
     ClusterRecord record =
         new ClusterRecord(
             SPEC,
@@ -181,7 +200,7 @@ class ClusterViewBuilderTest {
                 NodeRecord.UNSEEN.present(Presence.PRESENT),
                 "node-b",
                 NodeRecord.UNSEEN.present(nodeB)),
-            Map.of("front", served.withAwaitingProbes(List.of("worker"))),
+            Map.of("front", front),
             List.of(),
             false,
             null,

@@ -140,6 +140,18 @@ class LinkInBeaconTest {
     }
   }
 
+  @Test
+  void metricsShowAPeerInFailsafe() throws Exception {
+    var echo = new LinkMessage(1, receive().sentAt(), true, 1, 0, LinkMessage.Mode.FAILSAFE);
+
+    peer.send(
+        ByteBuffer.wrap(codecs.outgoing().encode(echo)), LinkConfig.parse(endpoint.address()));
+
+    while (!metrics().contains("handoff_link_failsafe{peer=\"b\"} 1")) {
+      receive();
+    }
+  }
+
   private Set<String> metrics() throws IOException {
     byte[] text = MetricsSocket.fetch(MetricsSocket.of(folder.resolve("state")));
     return Set.copyOf(new String(text, StandardCharsets.UTF_8).lines().toList());

@@ -163,6 +163,7 @@ public final class ChaosCommand extends BaseCommand {
 
   private void printTraces(Chaos chaos, Result result) {
     for (Violation violation : result.violations()) {
+      err().println("... shrinking seed " + result.scene().seed() + "; this can take minutes");
       List<String> trace = Trace.of(chaos, result, violation);
       if (json) {
         out().println(violation(result, violation, trace));

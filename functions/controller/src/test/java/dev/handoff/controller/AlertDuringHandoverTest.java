@@ -1,0 +1,49 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.alert.Alerts;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What an alert says about a group whose addresses move from a lost node-a to node-b. */
+class AlertDuringHandoverTest {
+
+  @Test
+  void saysThatTheAddressesAreMoving() {
+    String text = alertText(null);
+
+    assertTrue(text.contains("its addresses are moving to node-b"), text);
+  }
+
+  @Test
+  void saysThatTheStartWaitsForTheLostNodeAfterTheAddressesHaveMoved() {
+    String text = alertText(TestCluster.NOON);
+
+    assertTrue(text.contains("waits until node-a must have stopped"), text);
+  }
+
+  private static String alertText(@Nullable Instant moved) {
+    Instant now = TestCluster.NOON;
+    ClusterRecord served = TestCluster.serving(Specs.twoNodes().spec()).record();
+    var handover = new Phase.Handover("node-a", new Cause.NodeSilent("node-a"), now, Duration.ZERO);
+    Assignment moving =
+        served
+            .group("web")
+            .handedTo("node-b", "boot", new Phase.Moving(handover, null, false, moved));
+    var lost = new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(5));
+    var entry = new JournalEntry(served.spec().cluster(), 1, now, lost);
+    return Alerts.of(entry, served.withGroups(Map.of("web", moving)), Map.of())
+        .orElseThrow()
+        .text();
+  }
+}
