@@ -13,6 +13,7 @@ import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.beacon.loop.Identity;
 import dev.handoff.beacon.metrics.Meter;
 import dev.handoff.beacon.metrics.MetricsSocket;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.GuardedTransport;
 import dev.handoff.beacon.transport.Transport;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A running beacon. The thread that calls {@link #run} drives the loop. Each blocking task gets its
- * own virtual thread.
+ * own thread.
  */
 public final class BeaconProcess {
 
@@ -59,6 +60,9 @@ public final class BeaconProcess {
 
   /** How far the loop's clock is ahead of Java's. */
   private volatile long ahead;
+
+  private long nextCollection;
+  private long nextLogTrim;
 
   /**
    * Creates a beacon that does nothing yet.
@@ -105,27 +109,34 @@ public final class BeaconProcess {
   }
 
   private void run(BeaconLoop loop, Meter meter) throws InterruptedException {
+    nextCollection = clock.now() + FIRST_COLLECTION;
     boolean running = true;
-    long collection = clock.now() + FIRST_COLLECTION;
-    long logTrim = clock.now();
     while (running) {
-      List<Event> happened = next(Math.min(loop.nextWake(), watchdog.nextWake()));
-      long now = clock.now();
-      List<Action> actions = loop.handle(happened, now);
-      perform(actions);
-      meter.note(happened, actions, now);
-      ahead = now - System.nanoTime();
-      watchdog.tick(clock.nowFast());
-      if (now >= logTrim) {
-        runAsync(state::trimLogs);
-        logTrim = now + LOG_TRIM_INTERVAL;
-      }
-      if (now > collection) {
-        Runtime.getRuntime().gc();
-        collection = now + NEXT_COLLECTION;
-      }
-      running = actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
+      running = step(loop, meter);
     }
+  }
+
+  /**
+   * Runs one iteration, and returns whether another one follows. It is a method of its own, because
+   * the JVM would take hours to compile the body of so slow a loop.
+   */
+  private boolean step(BeaconLoop loop, Meter meter) throws InterruptedException {
+    List<Event> happened = next(Math.min(loop.nextWake(), watchdog.nextWake()));
+    long now = clock.now();
+    List<Action> actions = loop.handle(happened, now);
+    perform(actions);
+    meter.note(happened, actions, now);
+    ahead = now - System.nanoTime();
+    watchdog.tick(clock.nowFast());
+    if (now >= nextLogTrim) {
+      Background.run(state::trimLogs);
+      nextLogTrim = now + LOG_TRIM_INTERVAL;
+    }
+    if (now > nextCollection) {
+      Runtime.getRuntime().gc();
+      nextCollection = now + NEXT_COLLECTION;
+    }
+    return actions.isEmpty() || !(actions.getLast() instanceof Action.Exit);
   }
 
   /** Runs on the client's thread, which must not use the loop's clock. */
@@ -165,13 +176,11 @@ public final class BeaconProcess {
   private void perform(List<Action> actions) {
     Action.Publish beat = first(Action.Publish.class, actions);
     Action.ReadPeers reading = first(Action.ReadPeers.class, actions);
-    if (beat == null || reading == null) {
-      actions.forEach(this::perform);
-      return;
-    }
     for (Action action : actions) {
-      if (action.equals(beat)) {
-        runAsync(() -> store.exchange(beat, reading));
+      if (beat == null || reading == null) {
+        perform(action);
+      } else if (action.equals(beat)) {
+        Background.run(() -> store.exchange(beat, reading));
       } else if (!action.equals(reading)) {
         perform(action);
       }
@@ -189,10 +198,10 @@ public final class BeaconProcess {
 
   private void perform(Action action) {
     switch (action) {
-      case Action.Publish a -> runAsync(() -> store.publish(a));
-      case Action.ReadPeers a -> runAsync(() -> store.readPeers(a));
-      case Action.FetchPlan a -> runAsync(() -> plans.fetch(a));
-      case Action.PollOrders a -> runAsync(() -> store.pollOrders(a));
+      case Action.Publish a -> Background.run(() -> store.publish(a));
+      case Action.ReadPeers a -> Background.run(() -> store.readPeers(a));
+      case Action.FetchPlan a -> Background.run(() -> plans.fetch(a));
+      case Action.PollOrders a -> Background.run(() -> store.pollOrders(a));
       case Action.ConfigureLink a -> link.configure(a);
       case Action.SendToPeer a -> link.send(a);
       case Action.Inspect a -> host.inspect(a);
@@ -204,14 +213,10 @@ public final class BeaconProcess {
       case Action.Abandon a -> host.kill(a.task());
       case Action.RenewLease a -> lifetimes.renewLease(a);
       case Action.Remember a -> remember(a);
-      case Action.Reboot a -> runAsync(() -> reboot(a));
+      case Action.Reboot a -> Background.run(() -> reboot(a));
       case Action.Log a -> log(a.text());
       case Action.Exit _ -> log("ended");
     }
-  }
-
-  private static void runAsync(Runnable work) {
-    Thread.startVirtualThread(work);
   }
 
   /**

@@ -5,65 +5,94 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 
 /**
  * Monotonic time since boot, in nanoseconds. Unlike Java's clock it keeps running while the machine
  * is suspended, so the beacon can detect a suspend.
+ *
+ * <p>The kernel adds the length of a suspend to its uptime and to the wall clock (see
+ * clock_gettime(2)). The uptime is costly to read, so it is read only after the wall clock has
+ * jumped.
  */
 final class MachineClock {
 
   /** The kernel's uptime has a resolution of 10 ms. Smaller jumps do not count as a suspend. */
   private static final long JUMP = Duration.ofMillis(100).toNanos();
 
+  /** The wall clock has a resolution of 1 ms. A larger jump may be a suspend. */
+  private static final long WALL_JUMP = Duration.ofMillis(10).toNanos();
+
+  private static final long NANOS_PER_MILLI = Duration.ofMillis(1).toNanos();
   private static final long NANOS_PER_HUNDREDTH = Duration.ofMillis(10).toNanos();
 
-  /** Kept open, because it is read at every event; null without Linux's /proc. */
-  private final @Nullable RandomAccessFile uptime;
+  private final LongSupplier monotonic;
+  private final LongSupplier wallMillis;
+  private final LongSupplier uptime;
 
-  private final byte[] buffer = new byte[32];
+  /** How far this clock is ahead of the monotonic one. */
   private long offset;
 
+  /** How far the wall clock was ahead of the monotonic one when the uptime was last read. */
+  private long wallOffset;
+
   MachineClock() {
-    uptime = open();
-    offset = Math.max(0, uptime(System.nanoTime()) - System.nanoTime());
+    this(System::nanoTime, System::currentTimeMillis, kernelUptime());
+  }
+
+  /**
+   * @param monotonic nanoseconds; stands still during a suspend
+   * @param uptime nanoseconds since boot, including suspends; zero: unknown
+   */
+  MachineClock(LongSupplier monotonic, LongSupplier wallMillis, LongSupplier uptime) {
+    this.monotonic = monotonic;
+    this.wallMillis = wallMillis;
+    this.uptime = uptime;
+    wallOffset = wallOffset();
+    offset = Math.max(0, uptime.getAsLong() - monotonic.getAsLong());
   }
 
   /** Returns the time. It never decreases. */
   long now() {
-    long now = nowFast();
-    long ahead = uptime(now) - now;
-    if (ahead > JUMP) {
-      offset += ahead;
+    long current = wallOffset();
+    if (Math.abs(current - wallOffset) > WALL_JUMP) {
+      wallOffset = current;
+      long ahead = uptime.getAsLong() - nowFast();
+      if (ahead > JUMP) {
+        offset += ahead;
+      }
     }
     return nowFast();
   }
 
   /** Returns the time without checking for a suspend. */
   long nowFast() {
-    return System.nanoTime() + offset;
+    return monotonic.getAsLong() + offset;
   }
 
-  private static @Nullable RandomAccessFile open() {
+  private long wallOffset() {
+    return wallMillis.getAsLong() * NANOS_PER_MILLI - monotonic.getAsLong();
+  }
+
+  /** The file stays open, so that reading it needs no free descriptor. */
+  private static LongSupplier kernelUptime() {
     try {
-      return new RandomAccessFile("/proc/uptime", "r");
+      RandomAccessFile file = new RandomAccessFile("/proc/uptime", "r");
+      return () -> read(file);
     } catch (FileNotFoundException _) {
-      return null;
+      return () -> 0;
     }
   }
 
-  /** Returns the time since boot, including suspends. */
-  private long uptime(long unknown) {
-    if (uptime == null) {
-      return unknown;
-    }
+  private static long read(RandomAccessFile file) {
+    byte[] buffer = new byte[32];
     try {
-      uptime.seek(0);
-      int length = Math.max(0, uptime.read(buffer));
+      file.seek(0);
+      int length = Math.max(0, file.read(buffer));
       return hundredths(new String(buffer, 0, length, StandardCharsets.ISO_8859_1))
           * NANOS_PER_HUNDREDTH;
     } catch (IOException _) {
-      return unknown;
+      return 0;
     }
   }
 

@@ -4,6 +4,7 @@ import dev.handoff.beacon.host.Host;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.FloatingAddresses;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport;
@@ -78,7 +79,7 @@ final class PlanLoader {
     newest = plan;
     FloatingAddresses.follow(plan);
     events.accept(new Event.PlanArrived(plan));
-    Thread.startVirtualThread(this::manageUnits);
+    Background.run(this::manageUnits);
   }
 
   /** Synchronized, so that systemd ends up with the newest plan. */

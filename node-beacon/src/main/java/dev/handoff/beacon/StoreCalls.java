@@ -3,6 +3,7 @@ package dev.handoff.beacon;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
@@ -59,7 +60,7 @@ final class StoreCalls {
   void exchange(Action.Publish beat, Action.ReadPeers reading) {
     Optional<Reply> both = transport.exchange(stamped(beat), reading.peers());
     if (both.isEmpty()) {
-      Thread.startVirtualThread(() -> readPeers(reading));
+      Background.run(() -> readPeers(reading));
       publish(beat);
       return;
     }

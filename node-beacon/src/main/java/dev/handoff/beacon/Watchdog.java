@@ -73,7 +73,8 @@ final class Watchdog {
       send("READY=1");
       due = systemd != null && interval > 0 ? now : due;
     }
-    if (now >= due) {
+    // A keep-alive may be a little early, so that a busy loop need not wake up for it.
+    if (now >= due - interval / 10) {
       due = now + interval;
       send("WATCHDOG=1");
     }

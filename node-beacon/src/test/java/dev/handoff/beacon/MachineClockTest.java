@@ -12,6 +12,57 @@ import org.junit.jupiter.api.Test;
 
 class MachineClockTest {
 
+  private static final Duration HOUR = Duration.ofHours(1);
+
+  private Duration monotonic = Duration.ofSeconds(5);
+  private Duration wall = Duration.ofDays(20_000);
+  private Duration uptime = Duration.ofSeconds(60);
+  private int uptimeReads;
+
+  @Test
+  void countsASuspend() {
+    MachineClock clock = clock();
+
+    wall = wall.plusMillis(150);
+    uptime = uptime.plusMillis(150);
+
+    assertEquals(uptime.toNanos(), clock.now());
+  }
+
+  @Test
+  void ignoresThatTheWallClockIsSet() {
+    MachineClock clock = clock();
+
+    wall = wall.plus(HOUR);
+
+    assertEquals(uptime.toNanos(), clock.now());
+  }
+
+  @Test
+  void countsASuspendAfterWhichTheWallClockIsSetBack() {
+    MachineClock clock = clock();
+
+    wall = wall.minus(HOUR);
+    uptime = uptime.plusSeconds(30);
+
+    assertEquals(uptime.toNanos(), clock.now());
+  }
+
+  @Test
+  void readsTheUptimeOnlyOncePerJump() {
+    MachineClock clock = clock();
+    wall = wall.plus(HOUR);
+    clock.now();
+    uptimeReads = 0;
+
+    monotonic = monotonic.plus(HOUR);
+    wall = wall.plus(HOUR);
+    uptime = uptime.plus(HOUR);
+
+    assertEquals(uptime.toNanos(), clock.now());
+    assertEquals(0, uptimeReads);
+  }
+
   @Test
   void readsTheKernelsUptime() {
     assertEquals(123456, MachineClock.hundredths("1234.56 2345.67\n"));
@@ -40,5 +91,15 @@ class MachineClockTest {
     double after = Double.parseDouble(Files.readString(file).split(" ", -1)[0]);
     double seconds = now / (double) Duration.ofSeconds(1).toNanos();
     assertTrue(before - 0.2 <= seconds && seconds <= after + 0.2, () -> seconds + " s");
+  }
+
+  private MachineClock clock() {
+    return new MachineClock(
+        () -> monotonic.toNanos(),
+        () -> wall.toMillis(),
+        () -> {
+          uptimeReads++;
+          return uptime.toNanos();
+        });
   }
 }

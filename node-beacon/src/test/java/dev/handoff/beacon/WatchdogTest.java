@@ -41,6 +41,17 @@ class WatchdogTest {
   }
 
   @Test
+  void sendsAKeepAliveEarlyIfTheLoopIsAwakeAnyway() {
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
+    watchdog.tick(seconds(100));
+    notifications.clear();
+
+    watchdog.tick(seconds(103) - Duration.ofMillis(250).toNanos());
+
+    assertEquals(List.of("WATCHDOG=1"), notifications);
+  }
+
+  @Test
   void sendsNoKeepAliveWhileLoopHangs() {
     Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
     watchdog.tick(seconds(100));

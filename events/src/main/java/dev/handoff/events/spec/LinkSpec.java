@@ -13,7 +13,7 @@ import java.time.Duration;
 public record LinkSpec(int port, Duration interval, Duration timeout) {
 
   public static final LinkSpec DEFAULT =
-      new LinkSpec(7447, Duration.ofMillis(200), Duration.ofSeconds(1));
+      new LinkSpec(7447, Duration.ofMillis(250), Duration.ofSeconds(1));
 
   /** Every node sends to every other, and each beat lists all of them. */
   public static final int MAX_NODES = 16;

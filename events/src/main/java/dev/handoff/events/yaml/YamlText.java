@@ -2,7 +2,6 @@ package dev.handoff.events.yaml;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -13,15 +12,17 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.parser.Parser;
+import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** From a file to the tree of its one YAML document, with limits against hostile input. */
 public final class YamlText {
@@ -122,14 +123,16 @@ public final class YamlText {
     options.setNestingDepthLimit(MAX_DEPTH);
     options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setAllowRecursiveKeys(false);
-    Iterator<Node> documents = new Yaml(options).composeAll(new StringReader(text)).iterator();
-    Node root = documents.hasNext() ? documents.next() : null;
+    // The class Yaml would also load the code that builds and writes objects: 0.5 MB in the beacon.
+    Parser parser = new ParserImpl(new StreamReader(text), options);
+    Composer documents = new Composer(parser, new Resolver(), options);
+    Node root = documents.checkNode() ? documents.getNode() : null;
     if (root == null || Scalars.isNull(root)) {
       problems.add(Place.START, "the file is empty", "a " + what);
       return null;
     }
-    if (documents.hasNext()) {
-      Place second = Place.of(documents.next());
+    if (documents.checkNode()) {
+      Place second = Place.of(documents.getNode());
       problems.add(second, "a second document begins here", "one " + what + " in a file");
       return null;
     }

@@ -214,13 +214,7 @@ final class AddressDriver implements ServiceDriver {
       return;
     }
     List<String> command = List.of("arping", "-U", "-c", "2", "-I", nic, kind.address());
-    Thread.startVirtualThread(() -> {
-      try {
-        CommandRun.run(command, new Task(0));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    });
+    Task.inBackground(() -> CommandRun.run(command, new Task(0)));
   }
 
   /** Returns why the address must not be removed, or null. */

@@ -1,11 +1,14 @@
 package dev.handoff.beacon.host;
 
+import dev.handoff.beacon.threads.Background;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a command without a shell and keeps the tail of its output.
@@ -70,9 +73,13 @@ final class CommandRun {
     }
     ProcessTree tree = new ProcessTree(SupervisedPid.of(process.pid()));
     task.onKill(tree::kill);
-    Thread reader = Thread.startVirtualThread(() -> drain(process.getInputStream(), tail));
+    CountDownLatch drained = new CountDownLatch(1);
+    Background.run(() -> {
+      drain(process.getInputStream(), tail);
+      drained.countDown();
+    });
     int code = process.waitFor();
-    reader.join(drain);
+    drained.await(drain.toNanos(), TimeUnit.NANOSECONDS);
     return new Result.Exited(code, tail.text());
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.loop.Measurement;
+import dev.handoff.beacon.threads.Background;
 import java.io.File;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,14 +23,11 @@ final class DiskSpace {
     }
     CompletableFuture<Measurement> answer = new CompletableFuture<>();
     task.onKill(() -> answer.complete(new Measurement.Unknown("no answer from " + path)));
-    Thread.ofPlatform()
-        .daemon()
-        .name("disk " + path)
-        .start(() -> {
-          Measurement found = query(new File(path));
-          unanswered.remove(path);
-          answer.complete(found);
-        });
+    Background.run(() -> {
+      Measurement found = query(new File(path));
+      unanswered.remove(path);
+      answer.complete(found);
+    });
     try {
       return answer.get();
     } catch (ExecutionException e) {

@@ -6,6 +6,7 @@ import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.Measurement;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor.Check;
@@ -20,8 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the loop's actions on this machine. Each task runs on its own virtual thread and reports
- * its result as an event. Never blocks the loop's thread.
+ * Executes the loop's actions on this machine. Each task runs on its own thread and reports its
+ * result as an event. Never blocks the loop's thread.
  */
 public final class Host {
 
@@ -148,7 +149,7 @@ public final class Host {
   public void kill(long number) {
     Task task = tasks.get(number);
     if (task != null) {
-      Thread.startVirtualThread(task::kill);
+      Background.run(task::kill);
     }
   }
 
@@ -197,7 +198,7 @@ public final class Host {
   private void begin(long number, Task.Work<Event> work, Function<String, Event> onError) {
     Task task = new Task(number);
     tasks.put(number, task);
-    Thread.startVirtualThread(() -> execute(task, work, onError));
+    Background.run(() -> execute(task, work, onError));
   }
 
   private void execute(Task task, Task.Work<Event> work, Function<String, Event> onError) {

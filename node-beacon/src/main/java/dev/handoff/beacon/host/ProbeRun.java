@@ -3,6 +3,7 @@ package dev.handoff.beacon.host;
 import dev.handoff.beacon.host.CommandRun.Result;
 import dev.handoff.beacon.loop.Measurement;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
@@ -78,8 +77,8 @@ final class ProbeRun {
   private static Measurement countReachable(List<Callable<TaskResult>> checks, int multiplier)
       throws InterruptedException {
     List<TaskResult> outcomes = new ArrayList<>();
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<TaskResult> answer : threads.invokeAll(checks)) {
+    try {
+      for (Future<TaskResult> answer : checks.stream().map(Background::submit).toList()) {
         outcomes.add(answer.get());
       }
     } catch (ExecutionException e) {

@@ -72,12 +72,10 @@ final class ProcessTree {
         || (mark != null && stat.started() >= leader.started() && mark.isOn(pid));
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
   private List<Long> members() {
     List<Long> members = new ArrayList<>();
     try (DirectoryStream<Path> numbers = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path number : numbers) {
-        Thread.yield(); // Heartbeats share the one carrier thread with this scan.
         long pid = Long.parseLong(number.getFileName().toString());
         if (ProcessStat.of(pid).filter(stat -> isMember(pid, stat)).isPresent()) {
           members.add(pid);

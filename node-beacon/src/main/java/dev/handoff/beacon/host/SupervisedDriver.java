@@ -2,14 +2,15 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Service;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class SupervisedDriver implements ServiceDriver {
       if (known.isEmpty()) {
         state.running(service.name(), pid);
       }
-      Thread.startVirtualThread(() -> watchAdopted(pid, service, task));
+      Background.run(() -> watchAdopted(pid, service, task));
       return new InspectionResult.Runs();
     }
     // The leader is gone, but its children may still hold its port.
@@ -73,30 +74,44 @@ final class SupervisedDriver implements ServiceDriver {
   }
 
   @Override
-  public TaskResult start(Service service, Task task) throws InterruptedException {
-    Kind.Supervised kind = (Kind.Supervised) service.kind();
+  public TaskResult start(Service service, Task task) {
     // Checked up front, because the process group leader could only report an exit code.
     String refused = refusal(service);
     if (refused != null) {
       return new TaskResult.Failed(refused);
     }
-    Path log = state.log(service.name());
-    Process process;
+    CompletableFuture<TaskResult> started = new CompletableFuture<>();
+    Background.run(() -> supervise(service, task, started));
+    return started.join();
+  }
+
+  /**
+   * Starts the process and waits for its exit, on one thread. A program that asks for a signal when
+   * its parent dies (prctl(2), PR_SET_PDEATHSIG) gets it when the thread that started it ends.
+   */
+  private void supervise(Service service, Task task, CompletableFuture<TaskResult> started) {
     try {
-      process =
-          builder(kind, state.mark(service.name())).redirectOutput(ServiceLog.open(log)).start();
+      Process process =
+          builder((Kind.Supervised) service.kind(), state.mark(service.name()))
+              .redirectOutput(ServiceLog.open(state.log(service.name())))
+              .start();
+      state.running(service.name(), SupervisedPid.of(process.pid()));
+      long waitMillis = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
+      if (forking.remove(service.name())
+          && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
+          && wentIntoBackground(process, service)) {
+        started.complete(new TaskResult.Failed(IN_BACKGROUND));
+        return;
+      }
+      started.complete(TaskResult.OK);
+      watchChild(process, service, task);
     } catch (IOException e) {
-      return new TaskResult.Failed(String.valueOf(e.getMessage()));
+      started.complete(new TaskResult.Failed(String.valueOf(e.getMessage())));
+    } catch (InterruptedException | RuntimeException | LinkageError e) {
+      if (!started.completeExceptionally(e)) {
+        throw new IllegalStateException("cannot watch " + service.name(), e);
+      }
     }
-    state.running(service.name(), SupervisedPid.of(process.pid()));
-    long waitMillis = Math.min(FORKS_WITHIN.toMillis(), service.startTimeout().toMillis() / 2);
-    if (forking.remove(service.name())
-        && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
-        && wentIntoBackground(process, service)) {
-      return new TaskResult.Failed(IN_BACKGROUND);
-    }
-    Thread.startVirtualThread(() -> watchChild(process, service, task));
-    return TaskResult.OK;
   }
 
   @Override
@@ -162,15 +177,11 @@ final class SupervisedDriver implements ServiceDriver {
     return forked;
   }
 
-  private void watchChild(Process process, Service service, Task task) {
-    try {
-      boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
-      int code = process.waitFor();
-      exits.exited(
-          task.number(), forked ? IN_BACKGROUND : withLogTail(ExitStatusText.of(code), service));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private void watchChild(Process process, Service service, Task task) throws InterruptedException {
+    boolean forked = process.waitFor(FORKS_WITHIN) && wentIntoBackground(process, service);
+    int code = process.waitFor();
+    exits.exited(
+        task.number(), forked ? IN_BACKGROUND : withLogTail(ExitStatusText.of(code), service));
   }
 
   private void watchAdopted(SupervisedPid pid, Service service, Task task) {

@@ -2,11 +2,11 @@ package dev.handoff.beacon.host;
 
 import dev.handoff.beacon.loop.InspectionResult;
 import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Kind;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +88,7 @@ final class SystemdDriver implements ServiceDriver {
 
   /** In the background, because a reload can take longer than a monitor may. */
   private void restoreDropIns() {
-    Task.after(Duration.ZERO, () -> applyAndReload(units::restore));
+    Task.inBackground(() -> applyAndReload(units::restore));
   }
 
   @Override
@@ -161,10 +161,11 @@ final class SystemdDriver implements ServiceDriver {
     }
     // Killing the unit ends the job that systemctl waits for.
     Task.Step kill = () -> systemctl.run(new Task(0), unit, "kill", "--signal=SIGKILL");
-    task.onKill(() -> Task.after(Duration.ZERO, kill));
-    Thread timer = Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
+    task.onKill(() -> Task.inBackground(kill));
+    Runnable cancelTimer =
+        Task.after(service.stopTimeout().dividedBy(2), () -> stopOutOfOrder(unit));
     TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
-    timer.interrupt();
+    cancelTimer.run();
     return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
         ? TaskResult.OK
         : stopped;
@@ -258,7 +259,7 @@ final class SystemdDriver implements ServiceDriver {
     UnitWatch watch = new UnitWatch(() -> watched(service, alarm), alarm);
     PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
     endWatch(runs.put(service.name(), new Run(unit(service), watch, restart)));
-    Thread.startVirtualThread(watch);
+    Background.run(watch);
   }
 
   private static void endWatch(@Nullable Run run) {

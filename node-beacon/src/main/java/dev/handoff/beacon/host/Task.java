@@ -1,8 +1,11 @@
 package dev.handoff.beacon.host;
 
+import dev.handoff.beacon.threads.Background;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** A unit of work that can be killed. */
 final class Task {
@@ -21,11 +24,11 @@ final class Task {
   /** Runs a subtask and kills it after the timeout. */
   static <T> T within(Duration limit, Work<T> work) throws InterruptedException {
     Task task = new Task(0);
-    Thread timer = after(limit, task::kill);
+    Runnable cancelTimer = after(limit, task::kill);
     try {
       return work.run(task);
     } finally {
-      timer.interrupt();
+      cancelTimer.run();
     }
   }
 
@@ -39,11 +42,25 @@ final class Task {
     void run() throws InterruptedException;
   }
 
-  /** Runs a step in the background after a delay, unless the returned thread is interrupted. */
-  static Thread after(Duration delay, Step step) {
-    return Thread.startVirtualThread(() -> {
+  /**
+   * Runs a step in the background after a delay.
+   *
+   * @return cancels the step, unless it has begun
+   */
+  static Runnable after(Duration delay, Step step) {
+    CountDownLatch cancelled = new CountDownLatch(1);
+    inBackground(() -> {
+      if (!cancelled.await(delay.toNanos(), TimeUnit.NANOSECONDS)) {
+        step.run();
+      }
+    });
+    return cancelled::countDown;
+  }
+
+  /** Runs a step in the background. */
+  static void inBackground(Step step) {
+    Background.run(() -> {
       try {
-        Thread.sleep(delay);
         step.run();
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();

@@ -110,14 +110,18 @@ public final class LinkSocket implements AutoCloseable {
     ByteBuffer buffer = ByteBuffer.allocateDirect(DatagramCodec.MAX_SIZE);
     byte[] datagram = new byte[DatagramCodec.MAX_SIZE];
     while (socket.isOpen()) {
-      try {
-        socket.receive(buffer.clear());
-        buffer.get(0, datagram, 0, buffer.position());
-        deliver(datagram, buffer.position());
-      } catch (IOException _) {
-        // The socket was closed, or the kernel is short of memory.
-        LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
-      }
+      receiveOne(socket, buffer, datagram);
+    }
+  }
+
+  private void receiveOne(DatagramChannel socket, ByteBuffer buffer, byte[] datagram) {
+    try {
+      socket.receive(buffer.clear());
+      buffer.get(0, datagram, 0, buffer.position());
+      deliver(datagram, buffer.position());
+    } catch (IOException _) {
+      // The socket was closed, or the kernel is short of memory.
+      LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
     }
   }
 

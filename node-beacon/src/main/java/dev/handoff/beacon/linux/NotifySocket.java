@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -52,13 +54,13 @@ public final class NotifySocket {
       socket = CLibrary.socket(AF_UNIX, SOCK_DGRAM, 0);
     }
     byte[] text = message.getBytes(StandardCharsets.UTF_8);
+    // The length of a path includes its terminator; that of an abstract name does not.
+    int length = FAMILY + name.length + (name[0] == 0 ? 0 : 1);
+    ByteBuffer fields = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
+    fields.putShort((short) AF_UNIX).put(name);
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment address = arena.allocate(FAMILY + MAX_PATH_BYTES + 1, Short.BYTES);
-      address.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
-      MemorySegment.copy(name, 0, address, ValueLayout.JAVA_BYTE, FAMILY, name.length);
+      MemorySegment address = arena.allocateFrom(ValueLayout.JAVA_BYTE, fields.array());
       MemorySegment bytes = arena.allocateFrom(ValueLayout.JAVA_BYTE, text);
-      // The length of a path includes its terminator; that of an abstract name does not.
-      int length = FAMILY + name.length + (name[0] == 0 ? 0 : 1);
       if (CLibrary.sendTo(socket, bytes, address, length) != text.length) {
         throw new IOException("sendto " + path + " did not take the message");
       }

@@ -87,13 +87,17 @@ public final class Meter {
    * @param actions its output
    */
   public synchronized void note(List<Event> events, List<Action> actions, long now) {
-    events.forEach(event -> onEvent(event, now));
+    for (Event event : events) {
+      onEvent(event, now);
+    }
     for (Action action : actions) {
       if (action instanceof Action.Remember remember) {
         failures = remember.failures(); // needed by a restart in the same iteration
       }
     }
-    actions.forEach(action -> onAction(action, now));
+    for (Action action : actions) {
+      onAction(action, now);
+    }
   }
 
   /** Sets the number of rejected datagrams, which the loop never sees. */

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.metrics;
 
+import dev.handoff.beacon.threads.Background;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.StandardProtocolFamily;
@@ -55,7 +56,7 @@ public final class MetricsSocket implements AutoCloseable {
     try {
       MetricsSocket socket = new MetricsSocket(path, text, log);
       socket.bind();
-      Thread.startVirtualThread(socket::serve);
+      Background.run(socket::serve);
       return socket;
     } catch (IOException e) {
       log.accept("cannot serve metrics at " + path + ": " + e.getMessage());
@@ -89,7 +90,7 @@ public final class MetricsSocket implements AutoCloseable {
     while (server.isOpen()) {
       try {
         SocketChannel client = server.accept();
-        Thread.startVirtualThread(() -> answer(client));
+        Background.run(() -> answer(client));
       } catch (IOException _) {
         if (!paused()) {
           return;

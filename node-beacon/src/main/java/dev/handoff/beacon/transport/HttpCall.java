@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -35,25 +36,21 @@ public final class HttpCall {
   /**
    * The server's answer, whatever its status.
    *
-   * @param headers by their names as the server spells them
+   * @param headers returns the value for a name
    */
-  public record Response(int status, String body, Map<String, List<String>> headers) {
+  public record Response(int status, String body, Function<String, @Nullable String> headers) {
 
     Response(int status, String body) {
-      this(status, body, Map.of());
+      this(status, body, _ -> null);
     }
 
     public boolean isOk() {
       return status == 200;
     }
 
-    /** Returns the first value of a header, ignoring case, or null. */
+    /** Returns the value of a header, ignoring case, or null. */
     public @Nullable String header(String name) {
-      return headers.entrySet().stream()
-          .filter(header -> name.equalsIgnoreCase(header.getKey()) && !header.getValue().isEmpty())
-          .map(header -> header.getValue().getFirst())
-          .findFirst()
-          .orElse(null);
+      return headers.apply(name);
     }
   }
 
@@ -115,7 +112,7 @@ public final class HttpCall {
     int status = connection.getResponseCode();
     InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
     if (stream == null) {
-      return new Response(status, "", connection.getHeaderFields());
+      return new Response(status, "", connection::getHeaderField);
     }
     try (stream) {
       byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
@@ -124,7 +121,7 @@ public final class HttpCall {
         throw new TooLarge();
       }
       return new Response(
-          status, new String(bytes, StandardCharsets.UTF_8), connection.getHeaderFields());
+          status, new String(bytes, StandardCharsets.UTF_8), connection::getHeaderField);
     }
   }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,28 @@ class SupervisedDriverTest {
     assertEquals(TaskResult.OK, driver.check(sh(""), new Task(2)));
     String file = Files.readString(folder.resolve("state/services/web.pid"));
     assertTrue(file.startsWith(pid.pid() + " " + pid.started() + " "), file);
+  }
+
+  @Test
+  void processWithAParentDeathSignalOutlivesTheCallersThread() throws Exception {
+    assumeTrue(Programs.find("setpriv", null).isPresent(), "setpriv is part of util-linux");
+    Path go = folder.resolve("go");
+    Path ready = folder.resolve("ready");
+    String script = "touch %s; until [ -e %s ]; do sleep 0.05; done; exit 7".formatted(ready, go);
+    Service service =
+        Plans.process("web", List.of("setpriv", "--pdeathsig", "KILL", "sh", "-c", script));
+    var caller =
+        new FutureTask<>(() -> {
+          TaskResult result = start(service);
+          waitUntil("the signal is set", () -> Files.exists(ready));
+          return result;
+        });
+
+    Thread.ofPlatform().start(caller).join();
+    Files.createFile(go);
+
+    assertEquals(TaskResult.OK, caller.get());
+    assertEquals(new Exits.Exit(1, "exited with 7"), exits.await());
   }
 
   @Test

@@ -30,7 +30,7 @@ final class DynamoDbCall {
 
   /**
    * @param endpoint for example {@code https://dynamodb.eu-central-1.amazonaws.com}
-   * @param clock signs calls, and is corrected by the answers
+   * @param clock signs calls, and is corrected by refusals
    */
   DynamoDbCall(
       CachedValue<URI> endpoint,
@@ -59,8 +59,7 @@ final class DynamoDbCall {
       URI url = base.getPath().isEmpty() ? base.resolve("/") : base;
       String body = input.toString();
       Response answer = post(url, operation, body);
-      boolean clockWasWrong = clock.adjust(answer.header("date"));
-      if (!answer.isOk() && clockWasWrong) {
+      if (!answer.isOk() && clock.adjust(answer.header("date"))) {
         answer = post(url, operation, body);
       }
       JsonObject output = JsonParser.parseString(answer.body()).getAsJsonObject();

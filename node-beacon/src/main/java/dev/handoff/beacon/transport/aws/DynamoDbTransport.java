@@ -46,6 +46,11 @@ public final class DynamoDbTransport implements Transport {
   private final NodeTable table;
   private final NodeKey key;
 
+  /** Nearly every read finds the same orders as the one before, so they are parsed only once. */
+  private volatile @Nullable ParsedOrders parsed;
+
+  private record ParsedOrders(String json, Orders orders) {}
+
   /**
    * @param key of this node's items
    */
@@ -138,16 +143,25 @@ public final class DynamoDbTransport implements Transport {
     return new Reply.Acknowledged(found, batch.unread().isEmpty() ? beats(peers, batch) : null);
   }
 
-  private static @Nullable Orders orders(ItemKey key, Batch batch) throws StoreUnavailable {
+  private @Nullable Orders orders(ItemKey key, Batch batch) throws StoreUnavailable {
     if (batch.unread().contains(key)) {
       throw new StoreUnavailable("BatchGetItem left the orders out: the table is throttled");
     }
     String json = batch.text(key, "orders");
     try {
-      return json == null ? null : Json.read(json, Orders.class);
+      return json == null ? null : parse(json);
     } catch (MalformedEvent e) {
       throw new StoreUnavailable("the store's orders are malformed: " + e.getMessage(), e);
     }
+  }
+
+  private Orders parse(String json) throws MalformedEvent {
+    ParsedOrders last = parsed;
+    if (last == null || !last.json.equals(json)) {
+      last = new ParsedOrders(json, Json.read(json, Orders.class));
+      parsed = last;
+    }
+    return last.orders;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.handoff.beacon.transport.oci;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.loop.PeerBeat;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import dev.handoff.beacon.transport.StoreUnavailable;
@@ -80,7 +81,7 @@ public final class OciTransport implements Transport {
     String node = beacon.node();
     StoreHttp http = new StoreHttp(config.paths());
     ServerClock clock = new ServerClock(InstantSource.system());
-    HostEnvironment here = new HostEnvironment(System::nanoTime, Thread::startVirtualThread, log);
+    HostEnvironment here = new HostEnvironment(System::nanoTime, Background::run, log);
     SessionTokenCache kept = SessionTokenCache.in(beacon.stateDirectory());
     OciCredentials credentials =
         switch (config.identity()) {

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.transport.aws;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -95,6 +96,21 @@ class DynamoDbTransportTest {
     put("controller/" + node, "orders", "orders", Json.write(orders));
 
     assertEquals(orders, transport.orders());
+  }
+
+  @Test
+  void pollSeesAChangeThatKeepsTheRevision() throws Exception {
+    put(
+        "controller/" + node,
+        "orders",
+        "orders",
+        Json.write(new Orders("boot", 3, "v1", List.of(), List.of())));
+    transport.orders();
+    Orders changed = new Orders("boot", 3, "v2", List.of(), List.of());
+
+    put("controller/" + node, "orders", "orders", Json.write(changed));
+
+    assertEquals("v2", requireNonNull(transport.orders()).planVersion());
   }
 
   @Test

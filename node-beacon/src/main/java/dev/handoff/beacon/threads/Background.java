@@ -1,0 +1,60 @@
+package dev.handoff.beacon.threads;
+
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Runs each piece of blocking work on its own daemon thread. Idle threads are reused, and end after
+ * a minute. Thread-safe.
+ *
+ * <p>These are platform threads. The beacon has few tasks at a time, and a virtual thread needs
+ * about twice as many wake-ups for each of them; see docs/engineering/footprint.md.
+ */
+public final class Background {
+
+  private static final Background SHARED =
+      new Background(
+          Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("task-", 1).factory()));
+
+  private final Executor threads;
+  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+
+  Background(Executor threads) {
+    this.threads = threads;
+  }
+
+  /**
+   * Starts the work and returns at once. If the machine has no thread left, the work waits for the
+   * next one that becomes free.
+   */
+  public static void run(Runnable work) {
+    SHARED.start(work);
+  }
+
+  /** Like {@link #run}, for work that the caller waits for. */
+  public static <T> Future<T> submit(Callable<T> work) {
+    FutureTask<T> future = new FutureTask<>(work);
+    run(future);
+    return future;
+  }
+
+  void start(Runnable work) {
+    waiting.add(work);
+    try {
+      threads.execute(this::runWaiting);
+    } catch (OutOfMemoryError _) {
+      // The JVM cannot create a thread. The beats must continue on the threads that exist.
+    }
+  }
+
+  private void runWaiting() {
+    for (Runnable work = waiting.poll(); work != null; work = waiting.poll()) {
+      work.run();
+    }
+  }
+}

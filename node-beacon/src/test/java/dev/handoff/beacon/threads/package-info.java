@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.beacon.threads;
+
+import org.jspecify.annotations.NullMarked;
