@@ -117,7 +117,7 @@ public final class BeaconProcess {
   }
 
   /**
-   * Runs one iteration, and returns whether another one follows. It is a method of its own, because
+   * Runs one iteration, and returns whether another one follows. It is a separate method, because
    * the JVM would take hours to compile the body of so slow a loop.
    */
   private boolean step(BeaconLoop loop, Meter meter) throws InterruptedException {

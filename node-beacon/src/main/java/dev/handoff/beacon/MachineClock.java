@@ -41,7 +41,7 @@ final class MachineClock {
   }
 
   /**
-   * @param monotonic nanoseconds; stands still during a suspend
+   * @param monotonic nanoseconds; does not advance during a suspend
    * @param uptime nanoseconds since boot, including suspends; zero: unknown
    */
   MachineClock(LongSupplier monotonic, LongSupplier wallMillis, LongSupplier uptime) {

@@ -123,7 +123,7 @@ public final class YamlText {
     options.setNestingDepthLimit(MAX_DEPTH);
     options.setMaxAliasesForCollections(MAX_ALIASES);
     options.setAllowRecursiveKeys(false);
-    // The class Yaml would also load the code that builds and writes objects: 0.5 MB in the beacon.
+    // The class Yaml would also load code for Java objects, which costs the beacon memory.
     Parser parser = new ParserImpl(new StreamReader(text), options);
     Composer documents = new Composer(parser, new Resolver(), options);
     Node root = documents.checkNode() ? documents.getNode() : null;
