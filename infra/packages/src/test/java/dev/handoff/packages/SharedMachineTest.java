@@ -212,6 +212,6 @@ class SharedMachineTest extends SingleNodeCase {
 
     crash("base");
 
-    assertEquals(1, failures());
+    assertEquals(Map.of("base", 1L, "bound", 0L), failuresByService());
   }
 }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -101,6 +102,11 @@ abstract class SingleNodeCase {
 
   long failures() {
     return cloud.beats().getLast().resources().stream().mapToLong(ResourceReport::failures).sum();
+  }
+
+  Map<String, Long> failuresByService() {
+    return cloud.beats().getLast().resources().stream()
+        .collect(Collectors.toMap(ResourceReport::resource, ResourceReport::failures));
   }
 
   boolean hasLeft() {

@@ -37,4 +37,12 @@ final class PlannedRestart {
     return now - since < service.stopTimeout().plus(service.startTimeout()).toNanos()
         && (unit.hasJob() || (unit.text("Result").equals("success") && installing.getAsBoolean()));
   }
+
+  /**
+   * Returns whether the unit was first observed down less than the stop timeout ago. systemd cannot
+   * answer this, because it unloads a stopped unit together with its timestamps.
+   */
+  synchronized boolean hasJustStopped(Service service, long now) {
+    return downSince != null && now - downSince < service.stopTimeout().toNanos();
+  }
 }

@@ -224,10 +224,12 @@ final class SystemdDriver implements ServiceDriver {
   private TaskResult unlessBoundToAFailure(Service service, TaskResult failure, Task task)
       throws InterruptedException {
     UnitProperties unit = systemctl.show(unit(service), task).unit();
+    Run own = runs.get(service.name());
     // The limit matters where the other unit's failure restarts nothing.
     boolean justStopped =
         unit.text("Result").equals("success")
-            && System.nanoTime() - unit.inactiveSince() < service.stopTimeout().toNanos();
+            && own != null
+            && own.restart().hasJustStopped(service, System.nanoTime());
     String bindsTo = justStopped ? unit.text("BindsTo") : "";
     for (Run run : bindsTo.isEmpty() ? List.<Run>of() : runs.values()) {
       UnitProperties other = systemctl.show(run.unit(), task).unit();

@@ -16,7 +16,7 @@ record UnitProperties(Map<String, String> values) {
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
-          + "BindsTo,Id,ActiveExitTimestampMonotonic";
+          + "BindsTo,Id";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -67,11 +67,6 @@ record UnitProperties(Map<String, String> values) {
   /** When it last became active, on the clock of {@link System#nanoTime} (CLOCK_MONOTONIC). */
   long activeSince() {
     return number("ActiveEnterTimestampMonotonic") * 1000;
-  }
-
-  /** When it last ceased to be active, on the same clock. */
-  long inactiveSince() {
-    return number("ActiveExitTimestampMonotonic") * 1000;
   }
 
   /** The process id of its main process; zero: it has none. */

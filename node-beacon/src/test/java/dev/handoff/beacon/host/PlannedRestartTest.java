@@ -34,4 +34,16 @@ class PlannedRestartTest {
 
     assertEquals(excused, restart.observe(WEB, unit, Duration.ofSeconds(seconds).toNanos()));
   }
+
+  @ParameterizedTest
+  @CsvSource({"inactive, 2, true", "inactive, 3, false", "active, 0, false"})
+  void aUnitHasJustStoppedForOneStopTimeout(String state, int seconds, boolean expected) {
+    PlannedRestart restart = new PlannedRestart(0, () -> false);
+    UnitProperties unit = UnitProperties.parse("ActiveState=" + state);
+    long now = Duration.ofSeconds(seconds).toNanos();
+    restart.observe(WEB, unit, 0);
+    restart.observe(WEB, unit, now);
+
+    assertEquals(expected, restart.hasJustStopped(WEB, now));
+  }
 }

@@ -134,7 +134,7 @@ class NetworkNamespacesTest {
     scenario.recordAction("ip addr del");
     node.removeAddress();
 
-    stage.await("the address", () -> scenario.path().size() == 3);
+    stage.await("the address", node::hasAddress);
     stage.await("the group", () -> stage.control().isUp(node.name()));
     scenario.assertRestored();
     assertEquals(before, node.web());

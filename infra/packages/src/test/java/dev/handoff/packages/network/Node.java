@@ -185,6 +185,10 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   /** As a restart of systemd-networkd does. */
+  boolean hasAddress() throws IOException {
+    return Sampler.hasAddress(addresses());
+  }
+
   void removeAddress() throws IOException, InterruptedException {
     Wires.ip("-n", namespace, "addr", "del", Wires.VIP + "/24", "dev", "data");
   }

@@ -41,7 +41,7 @@ final class Sampler {
       while (!closed) {
         int on = NONE;
         for (int i = 0; i < machines.size(); i++) {
-          on |= Files.readString(machines.get(i)).contains(LOCAL) ? 1 << i : 0;
+          on |= hasAddress(machines.get(i)) ? 1 << i : 0;
         }
         add(new Sample(System.nanoTime(), on));
         next = Math.max(next + POLL_INTERVAL, System.nanoTime());
@@ -50,6 +50,11 @@ final class Sampler {
     } catch (IOException e) {
       broken = String.valueOf(e);
     }
+  }
+
+  /** Returns whether a machine's routing table lists the VIP as its own. */
+  static boolean hasAddress(Path table) throws IOException {
+    return Files.readString(table).contains(LOCAL);
   }
 
   private synchronized void add(Sample sample) {
