@@ -47,13 +47,19 @@ public final class SelfSigned {
    */
   public static KeyStore pair(Path file, String algorithm, String subject, String... more)
       throws Exception {
+    return add(file, "server", algorithm, subject, more);
+  }
+
+  /** Like {@link #pair}, with another alias. The file may hold other keys. */
+  public static KeyStore add(
+      Path file, String alias, String algorithm, String subject, String... more) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
                 "-alias",
-                "server",
+                alias,
                 "-keyalg",
                 algorithm,
                 "-dname",
@@ -70,6 +76,11 @@ public final class SelfSigned {
     Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, keytool.waitFor(), output);
+    return load(file);
+  }
+
+  /** Reads the keys that this class has written. */
+  public static KeyStore load(Path file) throws Exception {
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       keys.load(in, PASSWORD);

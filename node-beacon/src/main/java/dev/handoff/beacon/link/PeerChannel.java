@@ -4,9 +4,11 @@ import dev.handoff.beacon.config.LinkConfig;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
+import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
@@ -49,7 +51,11 @@ final class PeerChannel {
   }
 
   static DatagramChannel bind(InetSocketAddress address) throws IOException {
-    DatagramChannel channel = DatagramChannel.open();
+    // For IPv4 on a dual-stack socket, the kernel looks up the route of every datagram.
+    DatagramChannel channel =
+        address.getAddress() instanceof Inet4Address
+            ? DatagramChannel.open(StandardProtocolFamily.INET)
+            : DatagramChannel.open();
     try {
       return channel.bind(address);
     } catch (IOException | UnsupportedAddressTypeException e) {

@@ -155,11 +155,12 @@ final class PeerLink {
       return;
     }
     nextSend = Nanos.after(now, spec.interval());
-    sessions.forEach((node, session) -> {
-      if (session.peer().endpoint() != null) {
-        out.add(new Action.SendToPeer(node, session.send(beat, nudges, mode, now)));
+    for (LinkSession session : sessions.values()) {
+      LinkPeer peer = session.peer();
+      if (peer.endpoint() != null) {
+        out.add(new Action.SendToPeer(peer.node(), session.send(beat, nudges, mode, now)));
       }
-    });
+    }
   }
 
   /**

@@ -175,11 +175,11 @@ public final class Meter {
       }
       case Action.RunMonitor a -> {
         int place = a.service().monitors().indexOf(a.monitor()) + 1;
-        String check = Kebab.of(a.monitor().check().getClass());
+        Class<?> check = a.monitor().check().getClass();
         MonitorCount count =
             service(a.service().name())
                 .monitors
-                .computeIfAbsent(place, _ -> new MonitorCount(check));
+                .computeIfAbsent(place, _ -> new MonitorCount(Kebab.of(check)));
         runs.put(a.task(), new Run(count, now, a.monitor().timeout().toNanos()));
       }
       case Action.Abandon a -> abandoned(a.task(), now);

@@ -80,6 +80,9 @@ public final class HttpCall {
       Duration timeout,
       @Nullable SSLSocketFactory sockets)
       throws IOException {
+    if ("https".equals(url.getScheme())) {
+      CompactTrustManager.install();
+    }
     HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
     if (sockets != null && connection instanceof HttpsURLConnection tls) {
       tls.setSSLSocketFactory(sockets);
