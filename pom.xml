@@ -19,6 +19,7 @@
   </licenses>
 
   <modules>
+    <module>test-support</module>
     <module>events</module>
     <module>node-beacon</module>
     <module>functions/placement</module>
@@ -44,6 +45,7 @@
     <maven.compiler.release>25</maven.compiler.release>
 
     <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
     <aws.version>2.59.7</aws.version>
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
@@ -83,6 +85,9 @@
     <test.jvm.flags/>
     <!-- Test classes are spread over that many JVMs. More than one where tests mostly wait for real time to pass. -->
     <test.jvms>1</test.jvms>
+    <!-- The JUnit tag of @Slow and @Requires. The profile "full" runs these tests too. -->
+    <test.excluded>full</test.excluded>
+    <test.level>default</test.level>
 
     <pitest.version>1.20.4</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -94,6 +99,11 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
         <artifactId>events</artifactId>
@@ -600,44 +610,16 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+            <!-- Without "path": DynamoDB Local's manifest lists jars that Maven keeps elsewhere. -->
+            <arg>-Xlint:all,-processing,-serial,-classfile,-path</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <!-- Inlines string concatenation. Otherwise each call site generates a class on
                  first use, which costs the beacon and Lambda memory and startup time. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -647,6 +629,10 @@
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
+          <excludedGroups>${test.excluded}</excludedGroups>
+          <systemPropertyVariables>
+            <handoff.level>${test.level}</handoff.level>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
@@ -654,39 +640,91 @@
 
   <profiles>
     <profile>
-      <!-- The launcher builds without tests, and so skips these downloads. -->
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!handoff.launcher</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
+      <!-- The full level: Error Prone, all seeds, and the tests marked @Slow or @Requires. -->
+      <id>full</id>
+      <properties>
+        <test.excluded/>
+        <test.level>full</test.level>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The compiler does not notice new arguments. It would keep the classes of an
+                 earlier build, and Error Prone would see nothing. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Error Prone runs in Maven's JVM, with the exports of .mvn/jvm.config. -->
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>error-prone-jdk</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,26)</version>
+                      <message>The full level runs Error Prone in Maven's own JVM. Set JAVA_HOME to a JDK 25.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- The build of ./handoff: plain javac inside Maven. It has its own folder, so that
-           a normal build still compiles everything with Error Prone. -->
+      <!-- The build of ./handoff. It has its own folder, so it does not disturb running tests. -->
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/launcher</directory>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>false</fork>
-              <compilerArgs combine.self="override">
-                <arg>-XDstringConcat=inline</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
-          </plugin>
-        </plugins>
       </build>
     </profile>
     <profile>

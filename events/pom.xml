@@ -80,6 +80,11 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.networknt</groupId>
           <artifactId>json-schema-validator</artifactId>
         </dependency>

@@ -81,20 +81,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- DynamoDB Local's manifest names libraries beside it that Maven keeps elsewhere. -->
-                <arg>-Xlint:-path</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -116,6 +102,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>

@@ -163,15 +163,6 @@
               </annotationProcessorPaths>
             </configuration>
           </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
-                <arg>-Xlint:-path</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -255,15 +246,15 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
           <artifactId>events</artifactId>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -153,20 +153,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
-                <arg>-Xlint:-path</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- The licence of DynamoDB Local keeps it out of all that is shipped. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
@@ -260,6 +246,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>

@@ -83,6 +83,11 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
           <artifactId>events</artifactId>

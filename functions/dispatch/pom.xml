@@ -80,8 +80,8 @@
       </activation>
       <dependencies>
         <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

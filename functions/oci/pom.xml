@@ -230,6 +230,11 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Generates hostile input from a seed. -->
           <groupId>dev.handoff</groupId>
           <artifactId>events</artifactId>
@@ -247,11 +252,6 @@
           <!-- Runs real beacons against the local server, to test both sides of the protocol. -->
           <groupId>dev.handoff</groupId>
           <artifactId>node-beacon</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -56,6 +56,11 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
           <artifactId>controller</artifactId>
           <scope>test</scope>
         </dependency>

@@ -52,6 +52,11 @@
       <dependencies>
         <dependency>
           <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
           <artifactId>dispatch</artifactId>
           <scope>test</scope>
         </dependency>

@@ -26,20 +26,6 @@
     </resources>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- DynamoDB Local's manifest lists about eighty missing jars. -->
-                <arg>-Xlint:-path</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <environmentVariables>
@@ -79,6 +65,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <!-- Records the requests that local servers get. -->
           <groupId>dev.handoff</groupId>
@@ -230,11 +221,6 @@
           <!-- Templates are YAML. -->
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.junit.jupiter</groupId>
-          <artifactId>junit-jupiter</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>
