@@ -224,6 +224,11 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
         <!-- Silences SLF4J's warning about a missing binding. -->
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>

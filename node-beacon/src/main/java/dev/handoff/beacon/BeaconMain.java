@@ -7,16 +7,18 @@ import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.beacon.host.HostHeader;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.host.Transports;
+import dev.handoff.beacon.log.BeaconLog;
 import dev.handoff.beacon.metrics.MetricsSocket;
 import dev.handoff.beacon.transport.Transport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Runs a node's beacon ({@code run}, the default), runs every check of its plan once ({@code
@@ -69,25 +71,26 @@ public final class BeaconMain {
         switch (command) {
           case "check" -> check(options, System.out, System.err);
           case "metrics" -> metrics(options, System.out, System.err);
-          default -> run(options, System.err);
+          default -> run(options);
         });
   }
 
   /**
-   * Runs a beacon until shutdown.
+   * Runs a beacon until shutdown. It logs to standard error.
    *
-   * @param log receives log messages
    * @return the exit code
    */
-  public static int run(List<String> args, PrintStream log) {
-    BeaconConfig config = readConfig(args, log);
+  public static int run(List<String> args) {
+    Logger log = BeaconLog.open();
+    BeaconConfig config =
+        readConfig(args, BeaconLog.isJournal() ? log::error : System.err::println);
     return config == null ? 2 : run(config, log);
   }
 
-  private static int check(List<String> args, PrintStream out, PrintStream log) {
-    BeaconConfig config = readConfig(args, log);
+  private static int check(List<String> args, PrintStream out, PrintStream err) {
+    BeaconConfig config = readConfig(args, err::println);
     try {
-      return config == null ? 2 : CheckCommand.run(config, out, log);
+      return config == null ? 2 : CheckCommand.run(config, out, err);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return 1;
@@ -95,8 +98,8 @@ public final class BeaconMain {
   }
 
   /** Prints the local beacon's metrics as OpenMetrics text. */
-  static int metrics(List<String> args, PrintStream out, PrintStream log) {
-    BeaconConfig config = readConfig(args, log);
+  static int metrics(List<String> args, PrintStream out, PrintStream err) {
+    BeaconConfig config = readConfig(args, err::println);
     if (config == null) {
       return 2;
     }
@@ -106,31 +109,30 @@ public final class BeaconMain {
       out.flush();
       return out.checkError() ? 1 : 0;
     } catch (IOException e) {
-      log.println("no beacon answers at " + socket + ": " + e.getMessage());
+      err.println("no beacon answers at " + socket + ": " + e.getMessage());
       return 1;
     }
   }
 
-  /** Reads the configuration, or logs the errors and returns null. */
-  private static @Nullable BeaconConfig readConfig(List<String> args, PrintStream log) {
+  /** Reads the configuration, or reports the errors and returns null. */
+  private static @Nullable BeaconConfig readConfig(List<String> args, Consumer<String> errors) {
     if (args.size() != 2 || !args.getFirst().equals("--config")) {
-      log.println(USAGE);
+      errors.accept(USAGE);
       return null;
     }
     HostHeader.allow();
     return switch (ConfigReader.read(Path.of(args.getLast()), System.getenv())) {
       case ConfigResult.Invalid invalid -> {
-        invalid.problems().forEach(log::println);
+        invalid.problems().forEach(problem -> errors.accept(problem.toString()));
         yield null;
       }
       case ConfigResult.Valid valid -> valid.config();
     };
   }
 
-  private static int run(BeaconConfig config, PrintStream log) {
+  private static int run(BeaconConfig config, Logger log) {
     try (StateDirectory state = StateDirectory.open(config.stateDirectory())) {
-      Transport transport =
-          Transports.open(config, text -> log.println(Instant.now() + " " + text));
+      Transport transport = Transports.open(config, log);
       BeaconProcess beacon = new BeaconProcess(config, boot(config), state, transport, log);
       CountDownLatch ended = new CountDownLatch(1);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> leave(beacon, ended), "shutdown"));
@@ -141,7 +143,7 @@ public final class BeaconMain {
       }
       return 0;
     } catch (IOException e) {
-      log.println("the beacon cannot continue: " + e.getMessage());
+      log.error("the beacon cannot continue: " + e.getMessage());
       return 1;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -17,17 +17,18 @@ import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.GuardedTransport;
 import dev.handoff.beacon.transport.Transport;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * A running beacon. The thread that calls {@link #run} drives the loop. Each blocking task gets its
@@ -53,7 +54,7 @@ public final class BeaconProcess {
   private final PlanLoader plans;
   private final LinkSocket link;
   private final StoreCalls store;
-  private final PrintStream log;
+  private final Logger log;
   private final Host host;
   private final AddressLifetimes lifetimes;
   private final Watchdog watchdog;
@@ -71,22 +72,19 @@ public final class BeaconProcess {
    * @param state stays open until the caller closes it
    */
   public BeaconProcess(
-      BeaconConfig config,
-      String boot,
-      StateDirectory state,
-      Transport transport,
-      PrintStream log) {
+      BeaconConfig config, String boot, StateDirectory state, Transport transport, Logger log) {
     this.config = config;
     this.self = new Identity(config.cluster(), config.node(), boot);
     this.state = state;
-    Transport guarded = new GuardedTransport(transport, fault -> fault.printStackTrace(log));
+    Consumer<Throwable> faults = fault -> log.error("internal error of the beacon", fault);
+    Transport guarded = new GuardedTransport(transport, faults);
     this.store = new StoreCalls(guarded, events::add);
     this.log = log;
-    this.host = new Host(state, config, events::add, fault -> fault.printStackTrace(log));
-    this.plans = new PlanLoader(guarded, state, host, events::add, this::log);
-    this.link = new LinkSocket(self, config.link(), events::add, this::log);
-    this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + ahead, this::log);
-    this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), this::log);
+    this.host = new Host(state, config, events::add, faults);
+    this.plans = new PlanLoader(guarded, state, host, events::add, log);
+    this.link = new LinkSocket(self, config.link(), events::add, log);
+    this.lifetimes = new AddressLifetimes(() -> System.nanoTime() + ahead, log);
+    this.watchdog = Watchdog.of(System.getenv(), ProcessHandle.current().pid(), log);
     this.ahead = clock.now() - System.nanoTime();
   }
 
@@ -101,7 +99,7 @@ public final class BeaconProcess {
     plans.loadSaved();
     Path socket = MetricsSocket.of(config.stateDirectory());
     try (link;
-        MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), this::log)) {
+        MetricsSocket _ = MetricsSocket.open(socket, () -> metrics(meter), log)) {
       // Created last: from then on the probes have only a short time until the first heartbeat.
       run(new BeaconLoop(self, failures, clock.now()), meter);
       plans.releaseUnits();
@@ -214,8 +212,8 @@ public final class BeaconProcess {
       case Action.RenewLease a -> lifetimes.renewLease(a);
       case Action.Remember a -> remember(a);
       case Action.Reboot a -> Background.run(() -> reboot(a));
-      case Action.Log a -> log(a.text());
-      case Action.Exit _ -> log("ended");
+      case Action.Log a -> log.atLevel(level(a)).log(a.text());
+      case Action.Exit _ -> log.info("ended");
     }
   }
 
@@ -227,22 +225,26 @@ public final class BeaconProcess {
     try {
       state.saveFailures(self.boot(), action.failures());
     } catch (IOException e) {
-      log("cannot save failure counts: " + e.getMessage());
+      log.warn("cannot save failure counts: " + e.getMessage());
     }
   }
 
   private void reboot(Action.Reboot action) {
     if (config.reboot().isEmpty()) {
-      log("no 'reboot' command is configured; " + action.why());
+      log.error("no 'reboot' command is configured; " + action.why());
       return;
     }
     String failure = host.reboot(config.reboot());
     if (failure != null) {
-      log("the reboot failed: " + failure);
+      log.error("the reboot failed: " + failure);
     }
   }
 
-  private void log(@Nullable String text) {
-    log.println(Instant.now() + " " + text);
+  private static Level level(Action.Log action) {
+    return switch (action.level()) {
+      case ERROR -> Level.ERROR;
+      case WARNING -> Level.WARN;
+      default -> Level.INFO;
+    };
   }
 }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Fetches, checks and saves plans, and registers their units with systemd. */
 final class PlanLoader {
@@ -26,15 +27,11 @@ final class PlanLoader {
   private final StateDirectory state;
   private final Host host;
   private final Consumer<Event> events;
-  private final Consumer<String> log;
+  private final Logger log;
   private volatile @Nullable Plan newest;
 
   PlanLoader(
-      Transport transport,
-      StateDirectory state,
-      Host host,
-      Consumer<Event> events,
-      Consumer<String> log) {
+      Transport transport, StateDirectory state, Host host, Consumer<Event> events, Logger log) {
     this.transport = transport;
     this.state = state;
     this.host = host;
@@ -99,7 +96,7 @@ final class PlanLoader {
     try {
       String failure = message.send();
       if (failure != null) {
-        log.accept("cannot register the cluster's units with systemd: " + failure);
+        log.warn("cannot register the cluster's units with systemd: " + failure);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -110,7 +107,7 @@ final class PlanLoader {
     try {
       state.savePlan(plan);
     } catch (IOException e) {
-      log.accept("cannot save the plan for the next start: " + e.getMessage());
+      log.warn("cannot save the plan for the next start: " + e.getMessage());
     }
   }
 }

@@ -4,8 +4,8 @@ import dev.handoff.beacon.linux.NotifySocket;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Notifies systemd that the beacon is ready, then sends keep-alives while the loop runs. If the
@@ -29,7 +29,7 @@ final class Watchdog {
 
   private final @Nullable Notify systemd;
   private final long interval;
-  private final Consumer<String> log;
+  private final Logger log;
   private long due = Long.MAX_VALUE;
   private boolean isReady;
   private boolean hasFailed;
@@ -38,7 +38,7 @@ final class Watchdog {
    * @param systemd null without systemd
    * @param timeout the watchdog timeout; zero disables keep-alives
    */
-  Watchdog(@Nullable Notify systemd, Duration timeout, Consumer<String> log) {
+  Watchdog(@Nullable Notify systemd, Duration timeout, Logger log) {
     this.systemd = systemd;
     this.interval = timeout.toNanos() / PINGS_PER_TIMEOUT;
     this.log = log;
@@ -48,7 +48,7 @@ final class Watchdog {
    * Reads {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC} and {@code WATCHDOG_PID} (see
    * sd_watchdog_enabled(3)).
    */
-  static Watchdog of(Map<String, String> environment, long pid, Consumer<String> log) {
+  static Watchdog of(Map<String, String> environment, long pid, Logger log) {
     String socket = environment.get("NOTIFY_SOCKET");
     if (socket == null) {
       return new Watchdog(null, Duration.ZERO, log);
@@ -61,7 +61,7 @@ final class Watchdog {
         timeout = Duration.ofNanos(Math.multiplyExact(Long.parseLong(micros), 1_000L));
       }
     } catch (NumberFormatException | ArithmeticException e) {
-      log.accept("no watchdog: WATCHDOG_USEC=%s WATCHDOG_PID=%s".formatted(micros, watchedPid));
+      log.warn("no watchdog: WATCHDOG_USEC=%s WATCHDOG_PID=%s".formatted(micros, watchedPid));
     }
     return new Watchdog(new NotifySocket(socket)::send, timeout, log);
   }
@@ -100,7 +100,7 @@ final class Watchdog {
       hasFailed = false;
     } catch (IOException e) {
       if (!hasFailed) {
-        log.accept("cannot send %s to systemd: %s".formatted(message, e.getMessage()));
+        log.warn("cannot send %s to systemd: %s".formatted(message, e.getMessage()));
       }
       hasFailed = true;
     }

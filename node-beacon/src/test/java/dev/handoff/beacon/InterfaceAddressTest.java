@@ -7,6 +7,7 @@ import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.host.StateDirectory;
 import dev.handoff.beacon.host.Transports;
+import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Plan;
@@ -14,25 +15,24 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
 
 /** A whole beacon and an address on an interface of the kernel's. */
 class InterfaceAddressTest {
@@ -44,7 +44,7 @@ class InterfaceAddressTest {
 
   @TempDir Path folder;
 
-  private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+  private final List<String> log = new CopyOnWriteArrayList<>();
   private FakeCloud cloud;
 
   @BeforeEach
@@ -78,10 +78,9 @@ class InterfaceAddressTest {
   @Test
   void anAddressThatAnotherProgramRemovesIsPutBackAndNothingFailed() throws Exception {
     try (StateDirectory state = StateDirectory.open(folder.resolve("state"))) {
-      PrintStream out = new PrintStream(log, true, StandardCharsets.UTF_8);
+      Logger out = RecordedLog.into(log);
       BeaconProcess beacon =
-          new BeaconProcess(
-              config(), "boot-1", state, Transports.open(config(), out::println), out);
+          new BeaconProcess(config(), "boot-1", state, Transports.open(config(), out), out);
       Thread running = Thread.ofPlatform().start(() -> run(beacon));
       cloud.order("boot-1", 1, Role.ACTIVE);
       cloud.await("active", InterfaceAddressTest::isActive);
@@ -105,7 +104,7 @@ class InterfaceAddressTest {
   }
 
   private String output() {
-    return log.toString(StandardCharsets.UTF_8);
+    return String.join("\n", log);
   }
 
   private BeaconConfig config() {

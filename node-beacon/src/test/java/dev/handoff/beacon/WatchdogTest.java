@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.handoff.beacon.log.RecordedLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ class WatchdogTest {
 
   @Test
   void sendsThreeKeepAlivesPerTimeout() {
-    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(101));
@@ -42,7 +43,7 @@ class WatchdogTest {
 
   @Test
   void sendsAKeepAliveEarlyIfTheLoopIsAwakeAnyway() {
-    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, RecordedLog.into(log));
     watchdog.tick(seconds(100));
     notifications.clear();
 
@@ -53,7 +54,7 @@ class WatchdogTest {
 
   @Test
   void sendsNoKeepAliveWhileLoopHangs() {
-    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, TIMEOUT, RecordedLog.into(log));
     watchdog.tick(seconds(100));
     notifications.clear();
 
@@ -65,7 +66,7 @@ class WatchdogTest {
 
   @Test
   void sendsOnlyReadyWithoutWatchdog() {
-    Watchdog watchdog = new Watchdog(notifications::add, Duration.ZERO, log::add);
+    Watchdog watchdog = new Watchdog(notifications::add, Duration.ZERO, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
@@ -77,7 +78,7 @@ class WatchdogTest {
 
   @Test
   void doesNothingWithoutSystemd() {
-    Watchdog watchdog = Watchdog.of(Map.of("WATCHDOG_USEC", "9000000"), 7, log::add);
+    Watchdog watchdog = Watchdog.of(Map.of("WATCHDOG_USEC", "9000000"), 7, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
@@ -96,7 +97,7 @@ class WatchdogTest {
             "9000000",
             "WATCHDOG_PID",
             "8");
-    Watchdog watchdog = Watchdog.of(environment, 7, log::add);
+    Watchdog watchdog = Watchdog.of(environment, 7, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
 
@@ -109,7 +110,7 @@ class WatchdogTest {
         message -> {
           throw new IOException("no such socket");
         };
-    Watchdog watchdog = new Watchdog(deaf, TIMEOUT, log::add);
+    Watchdog watchdog = new Watchdog(deaf, TIMEOUT, RecordedLog.into(log));
 
     watchdog.tick(seconds(100));
     watchdog.tick(seconds(200));
@@ -127,7 +128,7 @@ class WatchdogTest {
   void reportsInvalidSocketAddress() {
     Map<String, String> environment = Map.of("NOTIFY_SOCKET", "vsock:2:1234");
 
-    Watchdog.of(environment, 7, log::add).tick(0);
+    Watchdog.of(environment, 7, RecordedLog.into(log)).tick(0);
 
     assertTrue(log.getFirst().contains("not the address of a Unix socket: vsock"), log::toString);
   }
@@ -156,7 +157,7 @@ class WatchdogTest {
       assertEquals("bound", lines.readLine());
       Map<String, String> environment =
           Map.of("NOTIFY_SOCKET", address, "WATCHDOG_USEC", "9000000");
-      Watchdog.of(environment, 7, log::add).tick(seconds(100));
+      Watchdog.of(environment, 7, RecordedLog.into(log)).tick(seconds(100));
       assertEquals(List.of(), log);
       return List.of(lines.readLine(), lines.readLine());
     } finally {

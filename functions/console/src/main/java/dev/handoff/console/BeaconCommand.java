@@ -26,6 +26,6 @@ final class BeaconCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return BeaconMain.run(List.of("--config", config.toString()), System.err);
+    return BeaconMain.run(List.of("--config", config.toString()));
   }
 }

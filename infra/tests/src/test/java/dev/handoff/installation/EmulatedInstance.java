@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import org.slf4j.helpers.NOPLogger;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -88,7 +89,7 @@ final class EmulatedInstance implements AutoCloseable {
             .formatted(folder, store, metadata.getAddress().getPort());
     Path file = Files.writeString(folder.resolve("beacon.yaml"), yaml);
     return switch (ConfigReader.read(file, Map.of())) {
-      case ConfigResult.Valid valid -> Transports.open(valid.config(), line -> {});
+      case ConfigResult.Valid valid -> Transports.open(valid.config(), NOPLogger.NOP_LOGGER);
       case ConfigResult.Invalid invalid -> throw new AssertionError(invalid.problems());
     };
   }

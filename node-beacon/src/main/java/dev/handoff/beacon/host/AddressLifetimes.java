@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
 
 /**
  * Sets address lifetimes in the kernel. Updates run in order on a dedicated, lazily started thread,
@@ -27,7 +27,7 @@ public final class AddressLifetimes {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("address-lifetimes").daemon().factory());
   private final LongSupplier clock;
-  private final Consumer<String> log;
+  private final Logger log;
   private String lastError = "";
 
   /**
@@ -36,7 +36,7 @@ public final class AddressLifetimes {
    * @param clock the loop's clock; called from any thread
    * @param log receives each error once, on another thread
    */
-  public AddressLifetimes(LongSupplier clock, Consumer<String> log) {
+  public AddressLifetimes(LongSupplier clock, Logger log) {
     this.clock = clock;
     this.log = log;
   }
@@ -54,7 +54,7 @@ public final class AddressLifetimes {
       why = "cannot renew an address lease: " + e.getMessage();
     }
     if (!why.isEmpty() && !why.equals(lastError)) {
-      log.accept(why);
+      log.warn(why);
     }
     lastError = why;
   }

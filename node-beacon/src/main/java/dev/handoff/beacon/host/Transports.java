@@ -10,8 +10,8 @@ import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.aws.DynamoDbTransport;
 import dev.handoff.beacon.transport.aws.InstanceMetadata;
 import dev.handoff.beacon.transport.oci.OciTransport;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Creates the configured transport. */
 public final class Transports {
@@ -23,7 +23,7 @@ public final class Transports {
    *
    * @param log receives the transport's log messages, from many threads
    */
-  public static Transport open(BeaconConfig config, Consumer<String> log) {
+  public static Transport open(BeaconConfig config, Logger log) {
     return switch (config.transport()) {
       case TransportConfig.Http http -> {
         String given = config.key();

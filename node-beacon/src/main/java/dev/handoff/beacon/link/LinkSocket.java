@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Sends and receives the datagrams of the peer link. One thread, the loop's, calls the methods, and
@@ -41,7 +42,7 @@ public final class LinkSocket implements AutoCloseable {
   private final Identity self;
   private final LinkConfig config;
   private final Consumer<Event> events;
-  private final Consumer<String> log;
+  private final Logger log;
   private final BlockingQueue<Action.ConfigureLink> requests = new LinkedBlockingQueue<>();
   private final Map<String, PeerChannel> peers = new ConcurrentHashMap<>();
   private final Map<String, Event> inbox = new LinkedHashMap<>();
@@ -58,8 +59,7 @@ public final class LinkSocket implements AutoCloseable {
    *     Event.Tick} when {@link #drainTo} has an urgent message; from any thread
    * @param log receives each problem once, from any thread
    */
-  public LinkSocket(
-      Identity self, LinkConfig config, Consumer<Event> events, Consumer<String> log) {
+  public LinkSocket(Identity self, LinkConfig config, Consumer<Event> events, Logger log) {
     this.self = self;
     this.config = config;
     this.events = events;
@@ -184,7 +184,7 @@ public final class LinkSocket implements AutoCloseable {
       if (next.port() != 0) {
         open();
       }
-      problems.stream().filter(problem -> !logged.contains(problem)).forEach(log);
+      problems.stream().filter(problem -> !logged.contains(problem)).forEach(log::warn);
     }
 
     private void open() {
@@ -209,7 +209,7 @@ public final class LinkSocket implements AutoCloseable {
           config.advertise() == null ? local : withPort(config.advertise(), local.getPort());
       DatagramChannel socket = PeerChannel.bind(local);
       Thread.ofPlatform().daemon().name("link-receive").start(() -> receive(socket));
-      log.accept("the link listens on UDP " + LinkConfig.format(local));
+      log.info("the link listens on UDP " + LinkConfig.format(local));
       events.accept(
           new Event.LinkOpened(new LinkEndpoint(LinkConfig.format(published), keys.publicKey())));
       return socket;

@@ -97,7 +97,7 @@ final class AcceptedOrders {
     if (revision == Long.MIN_VALUE) {
       return false;
     }
-    out.log("the controller has forgotten this node: everything stays as it is");
+    out.warn("the controller has forgotten this node: everything stays as it is");
     revise(Long.MIN_VALUE, now);
     former.addAll(accepted.keySet());
     return true;
@@ -148,7 +148,7 @@ final class AcceptedOrders {
     Order before = accepted.get(order.group());
     boolean recreated = former.remove(order.group());
     if (before != null && !recreated && order.epoch() < before.epoch()) {
-      out.log(
+      out.warn(
           "refused an order for %s of epoch %d: epoch %d was already accepted"
               .formatted(order.group(), order.epoch(), before.epoch()));
       return;

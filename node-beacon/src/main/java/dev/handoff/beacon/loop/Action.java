@@ -79,8 +79,8 @@ public sealed interface Action {
   /** Reboot the machine at once, without asking anything to stop. */
   record Reboot(String why) implements Action {}
 
-  /** Write to the machine's log. */
-  record Log(String text) implements Action {}
+  /** Write to the machine's log, at level INFO, WARNING or ERROR. */
+  record Log(System.Logger.Level level, String text) implements Action {}
 
   /** Exit the beacon. Always the last action. */
   record Exit() implements Action {}

@@ -148,7 +148,7 @@ public final class BeaconLoop {
       case Event.BeatAcknowledged e -> acknowledged(e.sequence(), e.orders(), now);
       case Event.BeatFailed e -> {
         scheduler.failed(e.sequence());
-        out.log("beat " + e.sequence() + " failed: " + e.detail());
+        out.warn("beat " + e.sequence() + " failed: " + e.detail());
       }
       case Event.PeersRead e -> peers.read(e.reading(), e.beats(), now);
       case Event.PeersUnreadable e -> peers.unreadable(e.reading());
@@ -245,7 +245,7 @@ public final class BeaconLoop {
   /** Discards running measurements after a long pause and starts new ones. */
   private void resume(Pause pause, long now) {
     Duration length = Duration.ofNanos(pause.surely());
-    out.log("this beacon was paused for " + Durations.format(length));
+    out.warn("this beacon was paused for " + Durations.format(length));
     registry.everyMachine(machine -> machine.resume(now, out));
     probes.reset(now, out);
     peers.reset(now);
@@ -306,13 +306,13 @@ public final class BeaconLoop {
     String why = "no beat was acknowledged for too long: this node is cut off";
     switch (action) {
       case IGNORE -> {}
-      case STOP -> out.log(why + ", and stops its active groups");
+      case STOP -> out.error(why + ", and stops its active groups");
       case REBOOT -> {
         if (registry.groups().stream().noneMatch(group -> group.spec().isManaged())) {
-          out.log(why + ", but manages no group and does not reboot");
+          out.error(why + ", but manages no group and does not reboot");
           return;
         }
-        out.log(why + ", and reboots");
+        out.error(why + ", and reboots");
         out.add(new Action.Reboot(why));
       }
     }

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,8 +14,19 @@ final class Outbox {
     actions.add(action);
   }
 
+  /** Logs a normal change. */
   void log(String text) {
-    actions.add(new Action.Log(text));
+    actions.add(new Action.Log(Level.INFO, text));
+  }
+
+  /** Logs a fault that the beacon retries or works around. */
+  void warn(String text) {
+    actions.add(new Action.Log(Level.WARNING, text));
+  }
+
+  /** Logs a fault that interrupts a service. */
+  void error(String text) {
+    actions.add(new Action.Log(Level.ERROR, text));
   }
 
   /** Returns a new, unique task number. */

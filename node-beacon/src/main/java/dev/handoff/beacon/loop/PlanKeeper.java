@@ -59,7 +59,7 @@ final class PlanKeeper {
   boolean arrived(Plan plan, Identity self, long now, Outbox out) {
     ended(now);
     if (!plan.cluster().equals(self.cluster()) || !plan.node().equals(self.node())) {
-      out.log(
+      out.warn(
           "ignored a plan for node %s of cluster %s: this is %s of %s"
               .formatted(plan.node(), plan.cluster(), self.node(), self.cluster()));
       return false;
@@ -95,7 +95,7 @@ final class PlanKeeper {
 
   private void log(String text, Outbox out) {
     if (!text.equals(logged)) {
-      out.log(text);
+      out.warn(text);
       logged = text;
     }
   }

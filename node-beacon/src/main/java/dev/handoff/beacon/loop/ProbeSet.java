@@ -156,7 +156,7 @@ final class ProbeSet {
         stale = Nanos.NEVER;
         published = null;
         candidate = null;
-        out.log("%s is not defined any more: it could not be measured".formatted(probe.name()));
+        out.warn("%s is not defined any more: it could not be measured".formatted(probe.name()));
       }
       if (task == 0 && now >= nextRun) {
         run(now, out);
@@ -186,7 +186,7 @@ final class ProbeSet {
         case Measurement.Unknown unknown -> {
           if (!unknown.detail().equals(lastError)) {
             lastError = unknown.detail();
-            out.log("probe %s could not run: %s".formatted(probe.name(), lastError));
+            out.warn("probe %s could not run: %s".formatted(probe.name(), lastError));
           }
         }
       }

@@ -106,7 +106,7 @@ final class Recheck {
   void foundStarted(Service spec, long now, Outbox out) {
     foreignStarts++;
     reportedUntil = Nanos.after(now, REPORTED_FOR);
-    out.log(spec.name() + " " + warning());
+    out.warn(spec.name() + " " + warning());
   }
 
   /** Describes the recent starts by others; null: there were none. */

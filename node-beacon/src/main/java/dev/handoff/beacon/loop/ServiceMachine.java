@@ -231,7 +231,7 @@ final class ServiceMachine {
       health.monitors().beginProving(spec.monitors(), now);
       proveIfAllOk(now);
     } else if (p.disturbed() && faults().excuse()) {
-      out.log(
+      out.warn(
           "%s did not start (%s), but the machine was paused meanwhile: retrying"
               .formatted(spec.name(), outcome.detail()));
       broken();
@@ -256,7 +256,7 @@ final class ServiceMachine {
     MonitorSet.Verdict verdict = health.monitors().finished(task, outcome, now);
     String warning = health.monitors().warning();
     if (warning != null && !warning.equals(known)) {
-      out.log(spec.name() + ": " + warning);
+      out.warn(spec.name() + ": " + warning);
     }
     if (verdict != null) {
       applyVerdict(verdict, now, out);
@@ -383,7 +383,7 @@ final class ServiceMachine {
         && verdict.outcome() instanceof TaskResult.Failed failed) {
       long ranFor = now - p.since();
       if (failed.removed() && faults().removed(failed.detail(), ranFor)) {
-        out.log("%s: %s, and is put back".formatted(spec.name(), failed.detail()));
+        out.warn("%s: %s, and is put back".formatted(spec.name(), failed.detail()));
         health.monitors().end(out);
         phase = new Phase.Removed();
       } else if (health.failed(spec, verdict.monitor().onFail(), failed.detail(), ranFor, now)) {

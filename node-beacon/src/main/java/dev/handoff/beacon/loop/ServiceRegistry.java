@@ -132,7 +132,7 @@ final class ServiceRegistry {
       FailureRecord record = machine.faults().record();
       if (!record.equals(records.getOrDefault(name(machine), FailureRecord.NONE))) {
         records.put(name(machine), record);
-        out.log("%s failed: %s".formatted(name(machine), record.last()));
+        out.error("%s failed: %s".formatted(name(machine), record.last()));
         changed = true;
       }
     }

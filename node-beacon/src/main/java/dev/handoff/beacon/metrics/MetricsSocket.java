@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * A Unix socket in the state directory, which only the beacon's user can access. Sends the current
@@ -30,9 +30,9 @@ public final class MetricsSocket implements AutoCloseable {
   private final Path path;
   private final ServerSocketChannel server;
   private final Supplier<String> text;
-  private final Consumer<String> log;
+  private final Logger log;
 
-  private MetricsSocket(Path path, Supplier<String> text, Consumer<String> log) throws IOException {
+  private MetricsSocket(Path path, Supplier<String> text, Logger log) throws IOException {
     this.path = path;
     this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     this.text = text;
@@ -51,15 +51,14 @@ public final class MetricsSocket implements AutoCloseable {
    * @param log receives errors
    * @return null if the socket cannot be opened
    */
-  public static @Nullable MetricsSocket open(
-      Path path, Supplier<String> text, Consumer<String> log) {
+  public static @Nullable MetricsSocket open(Path path, Supplier<String> text, Logger log) {
     try {
       MetricsSocket socket = new MetricsSocket(path, text, log);
       socket.bind();
       Background.run(socket::serve);
       return socket;
     } catch (IOException e) {
-      log.accept("cannot serve metrics at " + path + ": " + e.getMessage());
+      log.warn("cannot serve metrics at " + path + ": " + e.getMessage());
       return null;
     }
   }
@@ -128,7 +127,7 @@ public final class MetricsSocket implements AutoCloseable {
       server.close();
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      log.accept(path + " cannot be removed: " + e.getMessage());
+      log.warn(path + " cannot be removed: " + e.getMessage());
     }
   }
 }

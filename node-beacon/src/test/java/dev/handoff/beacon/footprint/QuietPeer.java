@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.helpers.NOPLogger;
 
 /** A fake second node. It uses the real socket at the default pace, and always promises. */
 final class QuietPeer implements AutoCloseable {
@@ -66,7 +67,8 @@ final class QuietPeer implements AutoCloseable {
   private void run() {
     var config = new LinkConfig(LinkConfig.parse("127.0.0.1"), null);
     try (var socket =
-        new LinkSocket(new Identity("web", "b", "boot-b"), config, this::onEvent, _ -> {})) {
+        new LinkSocket(
+            new Identity("web", "b", "boot-b"), config, this::onEvent, NOPLogger.NOP_LOGGER)) {
       long echo = 0;
       for (long time = 1; !thread.isInterrupted(); time++) {
         socket.configure(new Action.ConfigureLink(port, beacon));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
 
 /** The kernel's own lifetimes of addresses, on loopback. */
 class AddressLifetimesTest {
@@ -27,7 +28,7 @@ class AddressLifetimesTest {
   private static final long FOR_GOOD = Long.MAX_VALUE;
 
   private final AddressDriver driver = new AddressDriver("lo", null, _ -> {});
-  private final AddressLifetimes lifetimes = new AddressLifetimes(() -> NOW, _ -> {});
+  private final AddressLifetimes lifetimes = new AddressLifetimes(() -> NOW, NOPLogger.NOP_LOGGER);
 
   @BeforeEach
   void needsRoot() throws Exception {

@@ -23,8 +23,6 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.Isolation;
 import dev.handoff.events.spec.LinkSpec;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -42,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.helpers.NOPLogger;
 
 /** Runs a whole beacon against a fake store. The test plays its peer. */
 @Timeout(60)
@@ -88,8 +87,8 @@ class LinkInBeaconTest {
             config,
             "boot",
             state,
-            Transports.open(config, _ -> {}),
-            new PrintStream(OutputStream.nullOutputStream()));
+            Transports.open(config, NOPLogger.NOP_LOGGER),
+            NOPLogger.NOP_LOGGER);
     running =
         new FutureTask<>(() -> {
           beacon.run();

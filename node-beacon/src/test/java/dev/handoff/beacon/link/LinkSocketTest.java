@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.FreeUdpPort;
 import dev.handoff.beacon.config.LinkConfig;
+import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.Identity;
@@ -50,7 +51,7 @@ class LinkSocketTest {
           new Identity("web", "a", "boot"),
           new LinkConfig(LinkConfig.parse("127.0.0.1"), LinkConfig.parse("[fd00::5]")),
           events::add,
-          log::add);
+          RecordedLog.into(log));
 
   @AfterEach
   void close() {

@@ -172,7 +172,9 @@ class OrdersTest {
 
     assertEquals(order(5, Role.STANDBY), standing.of("front"));
     assertEquals(
-        new Action.Log("refused an order for front of epoch 4: epoch 5 was already accepted"),
+        new Action.Log(
+            System.Logger.Level.WARNING,
+            "refused an order for front of epoch 4: epoch 5 was already accepted"),
         out.take().getLast());
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.log.RecordedLog;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -76,13 +77,13 @@ class MetricsSocketTest {
   void tooLongPathIsOnlyLogged() {
     Path deep = folder.resolve("a".repeat(120));
 
-    assertNull(MetricsSocket.open(deep, () -> "text", log::add));
+    assertNull(MetricsSocket.open(deep, () -> "text", RecordedLog.into(log)));
     assertTrue(log.getFirst().startsWith("cannot serve metrics at " + deep), log::toString);
   }
 
   private @org.jspecify.annotations.Nullable MetricsSocket open(
       java.util.function.Supplier<String> text) {
-    return MetricsSocket.open(MetricsSocket.of(folder), text, log::add);
+    return MetricsSocket.open(MetricsSocket.of(folder), text, RecordedLog.into(log));
   }
 
   private String ask() throws IOException {

@@ -4,6 +4,7 @@ import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.host.Transports;
+import dev.handoff.beacon.log.LineLogger;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.NodeChannel;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
+import org.slf4j.event.Level;
 
 /** A cluster on the local server: the controller's channel, and the transports of its beacons. */
 final class TestNodes implements AutoCloseable {
@@ -133,7 +135,7 @@ final class TestNodes implements AutoCloseable {
     return Transports.open(
         new BeaconConfig(
             CLUSTER, node, null, null, folder, List.of(), null, Allowed.NOTHING, config),
-        log::add);
+        new LineLogger(node, Level.INFO, (_, message) -> log.add(message)));
   }
 
   String stream(String node) {

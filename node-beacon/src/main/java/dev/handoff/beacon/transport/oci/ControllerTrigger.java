@@ -133,7 +133,7 @@ final class ControllerTrigger {
     long now = host.nanos().getAsLong();
     if (failure == null) {
       if (failures > 0) {
-        host.log().accept("the function takes calls again");
+        host.log().info("the function takes calls again");
       }
       failures = 0;
       notBefore = Long.MIN_VALUE;
@@ -143,7 +143,7 @@ final class ControllerTrigger {
       return inFlight;
     }
     if (failures == 0) {
-      host.log().accept(failure.getMessage() + "; each beat tries again");
+      host.log().warn(failure.getMessage() + "; each beat tries again");
     }
     notBefore = now + pause(failures);
     failures++;

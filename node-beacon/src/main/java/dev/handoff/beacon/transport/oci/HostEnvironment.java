@@ -1,8 +1,8 @@
 package dev.handoff.beacon.transport.oci;
 
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
 
 /**
  * Dependencies on the host.
@@ -11,4 +11,4 @@ import java.util.function.LongSupplier;
  * @param background runs slow work in the background
  * @param log receives errors and recoveries, from many threads
  */
-record HostEnvironment(LongSupplier nanos, Executor background, Consumer<String> log) {}
+record HostEnvironment(LongSupplier nanos, Executor background, Logger log) {}

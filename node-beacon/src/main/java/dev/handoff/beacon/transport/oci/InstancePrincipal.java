@@ -16,9 +16,9 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Instance principal authentication. Uses the certificate from the metadata service to get a token
@@ -39,7 +39,7 @@ final class InstancePrincipal implements OciCredentials {
   private final Sources sources;
   private final ServerClock clock;
   private final Executor executor;
-  private final Consumer<String> log;
+  private final Logger log;
   private final AtomicReference<@Nullable KeyPair> unused = new AtomicReference<>();
   private volatile @Nullable Session session;
   private volatile Attempt last = new Attempt(Instant.MIN, null);
@@ -106,7 +106,7 @@ final class InstancePrincipal implements OciCredentials {
       renew();
       return true;
     } catch (IOException e) {
-      log.accept("the instance's token was refused, and there is no other: " + e.getMessage());
+      log.warn("the instance's token was refused, and there is no other: " + e.getMessage());
       return false;
     }
   }
@@ -143,7 +143,7 @@ final class InstancePrincipal implements OciCredentials {
           ? null
           : session(content.token(), content.key());
     } catch (IOException e) {
-      log.accept("the cached instance token cannot be used: " + e.getMessage());
+      log.warn("the cached instance token cannot be used: " + e.getMessage());
       return null;
     }
   }
@@ -153,7 +153,7 @@ final class InstancePrincipal implements OciCredentials {
       try {
         sources.kept.write(new SessionTokenCache.Content(token, key));
       } catch (IOException e) {
-        log.accept("the instance's token cannot be kept for the next start: " + e);
+        log.warn("the instance's token cannot be kept for the next start: " + e);
       }
     }
   }
@@ -174,7 +174,7 @@ final class InstancePrincipal implements OciCredentials {
     try {
       renew();
     } catch (IOException e) {
-      log.accept("the instance's token is not renewed yet: " + e.getMessage());
+      log.warn("the instance's token is not renewed yet: " + e.getMessage());
     } finally {
       ended();
     }

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The Oracle Cloud transport.
@@ -45,7 +45,7 @@ public final class OciTransport implements Transport {
   private final StoredObject<Plan> plan;
   private final ControllerTrigger trigger;
   private final Function<String, PeerStream> streams;
-  private final Consumer<String> log;
+  private final Logger log;
   private final Map<String, PeerStream> peers = new ConcurrentHashMap<>();
   private final Set<String> inaccessible = new HashSet<>();
 
@@ -58,7 +58,7 @@ public final class OciTransport implements Transport {
       ControllerObjects objects,
       ControllerTrigger trigger,
       Function<String, PeerStream> streams,
-      Consumer<String> log) {
+      Logger log) {
     this.own = own;
     this.orders = objects.orders;
     this.plan = objects.plan;
@@ -76,7 +76,7 @@ public final class OciTransport implements Transport {
    * @param beacon the configuration that contains {@code config}
    * @param log receives problems that are not returned to the caller, from many threads
    */
-  public static OciTransport open(BeaconConfig beacon, OciConfig config, Consumer<String> log) {
+  public static OciTransport open(BeaconConfig beacon, OciConfig config, Logger log) {
     String cluster = beacon.cluster();
     String node = beacon.node();
     StoreHttp http = new StoreHttp(config.paths());
@@ -175,7 +175,7 @@ public final class OciTransport implements Transport {
     if (error == null) {
       inaccessible.remove(peer.key());
     } else if (inaccessible.add(peer.key())) {
-      log.accept("node " + peer.node() + " is not watched: " + error);
+      log.warn("node " + peer.node() + " is not watched: " + error);
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.transport.StoreUnavailable;
 import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.beacon.transport.oci.FakeOci.Reply;
@@ -169,7 +170,7 @@ class ControllerTriggerTest {
         URI.create(oci.url() + "/20181201/functions/ocid1.fnfunc.oc1.f"),
         "web",
         every,
-        new HostEnvironment(() -> nanos, aside::add, log::add));
+        new HostEnvironment(() -> nanos, aside::add, RecordedLog.into(log)));
   }
 
   private List<Call> calls() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
 import java.io.IOException;
@@ -297,6 +298,6 @@ class InstancePrincipalTest {
         new InstancePrincipal.Sources(
             identity.url(), identity.url(), new StoreHttp(List.of()), source, kept),
         new ServerClock(() -> now),
-        new HostEnvironment(System::nanoTime, aside::add, log::add));
+        new HostEnvironment(System::nanoTime, aside::add, RecordedLog.into(log)));
   }
 }

@@ -10,6 +10,7 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.BeaconConfig;
 import dev.handoff.beacon.config.OciConfig;
+import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.StoreUnavailable;
@@ -249,7 +250,7 @@ class OciTransportTest {
   private OciTransport open(OciConfig config) {
     BeaconConfig beacon =
         new BeaconConfig("web", "a", null, null, folder, List.of(), null, Allowed.NOTHING, config);
-    return OciTransport.open(beacon, config, log::add);
+    return OciTransport.open(beacon, config, RecordedLog.into(log));
   }
 
   private static OciConfig config(URI url, Path key) {

@@ -1,0 +1,105 @@
+package dev.handoff.beacon.log;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.IMarkerFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.BasicMarkerFactory;
+import org.slf4j.helpers.NOPMDCAdapter;
+import org.slf4j.spi.MDCAdapter;
+import org.slf4j.spi.SLF4JServiceProvider;
+
+/**
+ * The beacon's log on standard error: its own messages from level INFO, and those of libraries from
+ * level WARN. For the journal each line starts with its priority, such as {@code <4>}; see
+ * sd-daemon(3). Elsewhere it starts with the time and the level.
+ *
+ * <p>SLF4J's own bindings do not fit. {@code slf4j-simple} cannot write priorities, and {@code
+ * java.util.logging} removes its handlers on SIGTERM, while the beacon still stops its services.
+ */
+public final class BeaconLog implements SLF4JServiceProvider {
+
+  private static final boolean JOURNAL =
+      isJournal(System.getenv("JOURNAL_STREAM"), Path.of("/proc/self/fd/2"));
+
+  /** Returns the beacon's logger, and makes this class the binding for libraries. */
+  public static Logger open() {
+    // No service file names this class, because other programs have the beacon on their class path.
+    System.setProperty(LoggerFactory.PROVIDER_PROPERTY_KEY, BeaconLog.class.getName());
+    System.setProperty("slf4j.internal.verbosity", "WARN");
+    return new LineLogger("handoff-beacon", Level.INFO, BeaconLog::write);
+  }
+
+  /** Returns whether standard error is connected to the journal. */
+  public static boolean isJournal() {
+    return JOURNAL;
+  }
+
+  /**
+   * Compares the stream with the variable, as systemd.exec(5) asks: a program that some service has
+   * started inherits the variable, but may write to a file.
+   *
+   * @param variable {@code DEVICE:INODE} of the journal's stream; null: not set
+   */
+  static boolean isJournal(@Nullable String variable, Path stream) {
+    if (variable == null) {
+      return false;
+    }
+    try {
+      Map<String, Object> file = Files.readAttributes(stream, "unix:dev,ino");
+      return variable.equals(file.get("dev") + ":" + file.get("ino"));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static void write(Level level, String message) {
+    System.err.print(lines(JOURNAL ? priority(level) : Instant.now() + " " + level + " ", message));
+  }
+
+  /** Prefixes every line, because the journal makes an entry of each. */
+  static String lines(String prefix, String message) {
+    return message.lines().map(line -> prefix + line + "\n").collect(Collectors.joining());
+  }
+
+  private static String priority(Level level) {
+    return switch (level) {
+      case ERROR -> "<3>";
+      case WARN -> "<4>";
+      case INFO -> "<6>";
+      case DEBUG, TRACE -> "<7>";
+    };
+  }
+
+  @Override
+  public ILoggerFactory getLoggerFactory() {
+    return name ->
+        new LineLogger(name, Level.WARN, (level, message) -> write(level, name + ": " + message));
+  }
+
+  @Override
+  public IMarkerFactory getMarkerFactory() {
+    return new BasicMarkerFactory();
+  }
+
+  @Override
+  public MDCAdapter getMDCAdapter() {
+    return new NOPMDCAdapter();
+  }
+
+  @Override
+  public String getRequestedApiVersion() {
+    return "2.0";
+  }
+
+  @Override
+  public void initialize() {}
+}

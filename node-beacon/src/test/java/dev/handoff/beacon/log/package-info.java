@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.beacon.log;
+
+import org.jspecify.annotations.NullMarked;
