@@ -21,19 +21,21 @@
   <modules>
     <module>test-support</module>
     <module>events</module>
+    <module>config</module>
     <module>node-beacon</module>
     <module>functions/placement</module>
     <module>functions/controller</module>
-    <module>functions/simulation</module>
     <module>functions/dispatch</module>
     <module>functions/aws</module>
     <module>functions/oci</module>
-    <module>functions/cli</module>
-    <module>functions/pacemaker</module>
-    <module>functions/status</module>
-    <module>functions/lab</module>
-    <module>functions/init</module>
-    <module>functions/console</module>
+    <module>simulation</module>
+    <module>cli/terminal</module>
+    <module>cli/import</module>
+    <module>cli/status</module>
+    <module>cli/lab</module>
+    <module>cli/init</module>
+    <module>cli/console</module>
+    <module>tools</module>
     <module>infra/packages</module>
     <module>infra/tests</module>
     <module>infra/release</module>
@@ -117,6 +119,11 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
+        <artifactId>config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
         <artifactId>controller</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -176,7 +183,7 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>cli</artifactId>
+        <artifactId>terminal</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -186,12 +193,12 @@
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>pacemaker</artifactId>
+        <artifactId>import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.handoff</groupId>
-        <artifactId>pacemaker</artifactId>
+        <artifactId>import</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -210,6 +217,17 @@
         <groupId>dev.handoff</groupId>
         <artifactId>lab</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.handoff</groupId>
+        <artifactId>console</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <!-- JSON for all messages: records without annotations, one small jar. -->

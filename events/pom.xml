@@ -17,16 +17,12 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
     <plugins>
       <plugin>
-        <!-- Allows three small libraries and no other Handoff module. -->
+        <!-- Allows two small libraries and no other Handoff module. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -37,7 +33,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>events may use only gson, snakeyaml and jspecify: everything else depends on it.</message>
+                  <message>events may use only gson and jspecify: everything else depends on it.</message>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>
@@ -47,7 +43,6 @@
                     <include>com.google.code.gson:gson</include>
                     <include>com.google.errorprone:error_prone_annotations</include>
                     <include>org.jspecify:jspecify</include>
-                    <include>org.yaml:snakeyaml</include>
                   </includes>
                 </bannedDependencies>
               </rules>
@@ -83,14 +78,6 @@
           <groupId>dev.handoff</groupId>
           <artifactId>test-support</artifactId>
           <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>com.networknt</groupId>
-          <artifactId>json-schema-validator</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>org.snakeyaml</groupId>
-          <artifactId>snakeyaml-engine</artifactId>
         </dependency>
       </dependencies>
     </profile>

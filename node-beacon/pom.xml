@@ -19,12 +19,16 @@
       <artifactId>events</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>config</artifactId>
+    </dependency>
+    <dependency>
       <!-- Handles DynamoDB's JSON format; events already depends on it. -->
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
     <dependency>
-      <!-- The nodes of the configuration's tree; events brings it anyway. -->
+      <!-- The nodes of the configuration's tree; config brings it anyway. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
@@ -38,7 +42,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The beacon depends on events, never on the controller. -->
+        <!-- The beacon depends on events and config, never on the controller. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -49,7 +53,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>node-beacon may use only events of ours, no framework, and DynamoDB Local only in tests.</message>
+                  <message>node-beacon may use only events and config of ours, no framework, and DynamoDB Local only in tests.</message>
                   <excludes>
                     <exclude>dev.handoff:*:*:*:compile</exclude>
                     <exclude>dev.handoff:*:*:*:runtime</exclude>
@@ -59,6 +63,7 @@
                   </excludes>
                   <includes>
                     <include>dev.handoff:events</include>
+                    <include>dev.handoff:config</include>
                   </includes>
                 </bannedDependencies>
               </rules>

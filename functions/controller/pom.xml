@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>dev.handoff</groupId>
+      <artifactId>config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
       <artifactId>placement</artifactId>
     </dependency>
   </dependencies>
@@ -27,7 +31,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The core uses only events and placement: no SDK, no framework. -->
+        <!-- The core uses only events, config and placement: no SDK, no framework. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -38,7 +42,7 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>controller may use only events and placement: no SDK, no framework.</message>
+                  <message>controller may use only events, config and placement: no SDK, no framework.</message>
                   <excludes>
                     <exclude>*:*:*:*:compile</exclude>
                     <exclude>*:*:*:*:runtime</exclude>
@@ -50,6 +54,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>dev.handoff:events</include>
+                    <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>
                   </includes>
                 </bannedDependencies>

@@ -46,6 +46,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>dev.handoff:events</include>
+                    <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>
                     <include>dev.handoff:controller</include>
                   </includes>

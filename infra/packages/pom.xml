@@ -50,9 +50,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Runs these tests after the console's. Both have real timeouts, and need the processors. -->
+      <!-- Runs these tests after those of the tools. Both have real timeouts, and need the processors. -->
       <groupId>dev.handoff</groupId>
-      <artifactId>console</artifactId>
+      <artifactId>tools</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -109,7 +109,7 @@
         <dependency>
           <!-- Runs these tests last, because they check the requests that other tests sent. -->
           <groupId>dev.handoff</groupId>
-          <artifactId>console</artifactId>
+          <artifactId>tools</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -63,7 +63,7 @@ final class CommandPackages {
    */
   void layOut(List<Path> artifacts) throws IOException, InterruptedException {
     BuildSteps.delete(stage);
-    Path console = tree.resolve("functions/console/target");
+    Path console = tree.resolve("cli/console/target");
     String checksum = copyJars(console).substring(0, 12);
     BuildSteps.write(
         Files.readString(sources.resolve("package/environment")).replace("@CHECKSUM@", checksum),

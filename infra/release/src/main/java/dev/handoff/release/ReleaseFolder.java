@@ -70,7 +70,7 @@ public final class ReleaseFolder {
             "functions/aws/target/handoff-aws-lambda.zip",
             "functions/aws/target/handoff-aws-lambda.cdx.json",
             "functions/oci/target/handoff-oci-function.cdx.json",
-            "functions/console/target/handoff-command-line.cdx.json",
+            "cli/console/target/handoff-command-line.cdx.json",
             beacon + ".cdx.json",
             "%s_%s_%s.deb".formatted(beacon, build.version(), build.debArchitecture()),
             "%s-%s.%s.rpm".formatted(beacon, build.version(), build.rpmArchitecture()))) {

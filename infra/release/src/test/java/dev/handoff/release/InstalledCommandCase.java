@@ -1,10 +1,11 @@
 package dev.handoff.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.packages.DebianTree;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -63,16 +64,13 @@ abstract class InstalledCommandCase {
     assertTrue(paths.contains("terraform/aws-node") && paths.contains("lambda.zip"), paths);
   }
 
-  /** The command looks for its files before it contacts the server, which is absent here. */
   @Test
-  void acceptanceFindsTheFunctionAndTheBeacon() throws Exception {
-    assumeTrue(System.getProperty("os.arch").equals("amd64"), "its nodes are x86-64");
-    asUser("ln -s /bin/false terraform"); // A fake, which the command does not get to run.
-    String output =
-        asUser(
-            "PATH=/tmp:$PATH handoff acceptance --region eu-west-1 --endpoint http://127.0.0.1:1 || true");
+  void helpListsNoTestTool() throws Exception {
+    String help = asUser("handoff --help; handoff lab --help");
 
-    assertTrue(output.contains("no server answers"), output);
+    for (String tool : List.of("chaos", "simulate ", "acceptance", "--endpoint")) {
+      assertFalse(help.contains(tool), help);
+    }
   }
 
   /** This is what makes the start fast. A time limit would depend on the machine's load. */

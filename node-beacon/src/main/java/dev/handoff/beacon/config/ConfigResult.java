@@ -1,6 +1,6 @@
 package dev.handoff.beacon.config;
 
-import dev.handoff.events.yaml.SpecProblem;
+import dev.handoff.config.SpecProblem;
 import java.util.List;
 
 /** Result of reading a configuration. */

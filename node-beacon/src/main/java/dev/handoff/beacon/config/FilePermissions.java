@@ -1,7 +1,7 @@
 package dev.handoff.beacon.config;
 
-import dev.handoff.events.yaml.Place;
-import dev.handoff.events.yaml.Problems;
+import dev.handoff.config.Place;
+import dev.handoff.config.Problems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

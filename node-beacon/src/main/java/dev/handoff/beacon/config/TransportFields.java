@@ -1,8 +1,8 @@
 package dev.handoff.beacon.config;
 
-import dev.handoff.events.yaml.Fields;
-import dev.handoff.events.yaml.Formats;
-import dev.handoff.events.yaml.Problems;
+import dev.handoff.config.Fields;
+import dev.handoff.config.Formats;
+import dev.handoff.config.Problems;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.host;
 
-import dev.handoff.events.yaml.Problems;
+import dev.handoff.config.Problems;
 import java.nio.file.Path;
 
 /** Files that a plan names. Its author may not be the owner of this machine. */

@@ -1,5 +1,6 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.config.SpecChecks;
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.decision.Plans;
 import dev.handoff.controller.liveness.Evidence;
@@ -11,7 +12,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
-import dev.handoff.events.yaml.SpecChecks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

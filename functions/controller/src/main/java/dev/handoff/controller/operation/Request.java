@@ -1,5 +1,6 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.config.Suggestion;
 import dev.handoff.controller.decision.PlacementPreview;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
@@ -13,7 +14,6 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.yaml.Suggestion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

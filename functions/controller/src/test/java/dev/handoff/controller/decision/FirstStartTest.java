@@ -3,6 +3,8 @@ package dev.handoff.controller.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.operation.OperationResult;
@@ -13,8 +15,6 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
@@ -23,8 +25,6 @@ import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.link.LinkReport.Peer;
 import dev.handoff.events.link.LinkReport.State;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

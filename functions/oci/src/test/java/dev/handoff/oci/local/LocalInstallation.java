@@ -1,8 +1,8 @@
 package dev.handoff.oci.local;
 
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.oci.client.OciClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;

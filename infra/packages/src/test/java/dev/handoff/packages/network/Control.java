@@ -1,5 +1,7 @@
 package dev.handoff.packages.network;
 
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Operator;
 import dev.handoff.controller.Operator.Reply;
@@ -17,8 +19,6 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
 import dev.handoff.lab.Evaluations;
 import dev.handoff.lab.cloud.EmbeddedCloud;
 import dev.handoff.lab.cloud.EmbeddedFence;

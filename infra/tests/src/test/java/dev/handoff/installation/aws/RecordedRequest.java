@@ -21,7 +21,7 @@ import java.util.List;
 record RecordedRequest(String role, String service, String operation, JsonObject parameters) {
 
   private static final List<String> MODULES =
-      List.of("node-beacon", "functions/aws", "functions/console");
+      List.of("node-beacon", "functions/aws", "cli/console", "tools");
 
   /**
    * Returns all recorded requests.

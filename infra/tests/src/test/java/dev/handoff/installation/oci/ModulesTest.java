@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.events.yaml.SpecReader;
-import dev.handoff.events.yaml.SpecResult;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
 import dev.handoff.init.InitCommand;
 import dev.handoff.installation.Infra;
 import dev.handoff.installation.Program;

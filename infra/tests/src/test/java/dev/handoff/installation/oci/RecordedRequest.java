@@ -36,7 +36,7 @@ record RecordedRequest(
 
   /** Modules whose tests call Oracle Cloud. */
   private static final List<String> MODULES =
-      List.of("node-beacon", "functions/oci", "functions/console");
+      List.of("node-beacon", "functions/oci", "cli/console", "tools");
 
   /** Maps path segments to policy variables. */
   private static final Map<String, String> TARGETS =

@@ -1,0 +1,147 @@
+package dev.handoff.console;
+
+import dev.handoff.cli.TerminalOptions;
+import dev.handoff.cli.help.ManCommand;
+import dev.handoff.cli.operator.OperatorVerb;
+import dev.handoff.cli.operator.OperatorVerbs;
+import dev.handoff.console.completion.CompletionCommand;
+import dev.handoff.console.connection.TargetOptions;
+import dev.handoff.console.connection.UserAccounts;
+import dev.handoff.console.doctor.DoctorCommand;
+import dev.handoff.console.drill.DrillCommand;
+import dev.handoff.console.replay.ReplayCommand;
+import dev.handoff.console.status.DashboardCommand;
+import dev.handoff.console.status.ExplainCommand;
+import dev.handoff.console.status.FailcountCommand;
+import dev.handoff.console.status.HistoryCommand;
+import dev.handoff.console.status.ReportCommand;
+import dev.handoff.console.status.StatusCommand;
+import dev.handoff.console.validate.ValidateCommand;
+import dev.handoff.importer.ImportCommand;
+import dev.handoff.init.InitCommand;
+import dev.handoff.init.cost.CostCommand;
+import dev.handoff.lab.command.LabCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/**
+ * All subcommands, grouped by purpose. Building one takes reflection and loads its classes, so each
+ * is built only on demand.
+ */
+public final class Subcommands {
+
+  /** The name of the mixin that selects the controller for an operator command. */
+  static final String CONNECTION = "connection";
+
+  /** The commands under one heading of the help. */
+  public record Group(String heading, List<Entry> entries) {}
+
+  /** A command: its annotated class, and how to create it. */
+  public record Entry(Class<?> type, Supplier<Object> factory) {
+    String name() {
+      return type.getAnnotation(Command.class).name();
+    }
+
+    String summary() {
+      return type.getAnnotation(Command.class).description()[0];
+    }
+
+    /** Whether this command inspects the other commands. */
+    boolean needsAll() {
+      return type == ManCommand.class || type == CompletionCommand.class;
+    }
+  }
+
+  private final Map<String, String> environment;
+  private final Supplier<Object> lab;
+  private final List<Group> added;
+
+  /** Creates the commands that are installed. */
+  public Subcommands(Map<String, String> environment) {
+    this(environment, () -> new LabCommand(), List.of());
+  }
+
+  /** Creates the installed commands with another {@link LabCommand} and with further groups. */
+  public Subcommands(Map<String, String> environment, Supplier<Object> lab, List<Group> added) {
+    this.environment = environment;
+    this.lab = lab;
+    this.added = added;
+  }
+
+  List<Group> groups() {
+    Stream<Group> installed =
+        Stream.of(
+            new Group("Get started", start()),
+            new Group("Inspect a cluster", inspect()),
+            new Group("Change a cluster", OperatorVerbs.all().stream().map(this::verb).toList()),
+            new Group("Check and test", check()),
+            new Group("Other commands", other()));
+    return Stream.concat(installed, added.stream()).toList();
+  }
+
+  /** Returns the subcommands that are needed to run a command line. */
+  List<Entry> neededFor(List<String> args) {
+    if (List.of("-h", "--help", "-V", "--version").containsAll(args)) {
+      return List.of();
+    }
+    // An unknown name needs all commands, too: the error suggests a similar one.
+    return all().stream()
+        .filter(entry -> entry.name().equals(args.getFirst()) && !entry.needsAll())
+        .findFirst()
+        .map(List::of)
+        .orElseGet(this::all);
+  }
+
+  List<Entry> all() {
+    return groups().stream().flatMap(group -> group.entries().stream()).toList();
+  }
+
+  private List<Entry> start() {
+    return List.of(
+        new Entry(LabCommand.class, lab),
+        new Entry(InitCommand.class, () -> new InitCommand(new UserAccounts(environment))),
+        new Entry(ImportCommand.class, () -> new ImportCommand()),
+        new Entry(CostCommand.class, () -> new CostCommand()));
+  }
+
+  private List<Entry> inspect() {
+    return List.of(
+        new Entry(StatusCommand.class, () -> new StatusCommand(target(), terminal())),
+        new Entry(HistoryCommand.class, () -> new HistoryCommand(target(), terminal())),
+        new Entry(ExplainCommand.class, () -> new ExplainCommand(target(), terminal())),
+        new Entry(FailcountCommand.class, () -> new FailcountCommand(target())),
+        new Entry(DashboardCommand.class, () -> new DashboardCommand(target())),
+        new Entry(ReportCommand.class, () -> new ReportCommand(target())));
+  }
+
+  private Entry verb(Class<? extends OperatorVerb> type) {
+    return new Entry(type, () -> new CommandLine(type).addMixin(CONNECTION, target()));
+  }
+
+  private List<Entry> check() {
+    return List.of(
+        new Entry(ValidateCommand.class, () -> new ValidateCommand()),
+        new Entry(DoctorCommand.class, () -> new DoctorCommand(target())),
+        new Entry(DrillCommand.class, () -> new DrillCommand(target())),
+        new Entry(ReplayCommand.class, () -> new ReplayCommand(terminal())));
+  }
+
+  private List<Entry> other() {
+    return List.of(
+        new Entry(CompletionCommand.class, () -> new CompletionCommand(environment)),
+        new Entry(ManCommand.class, () -> new ManCommand()),
+        new Entry(BeaconCommand.class, () -> new BeaconCommand()));
+  }
+
+  private TargetOptions target() {
+    return new TargetOptions(environment);
+  }
+
+  private TerminalOptions terminal() {
+    return new TerminalOptions(environment);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.handoff.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine;
+
+/** Runs {@code handoff lab} in this process, with real beacons and real services. */
+public final class LabRun {
+
+  /** The folder with the examples. */
+  static final Path EXAMPLES = Path.of("..", "..", "infra", "examples").toAbsolutePath();
+
+  static final Path TOLERANT_QUICKSTART =
+      Path.of("src/test/resources/dev/handoff/console/tolerant-quickstart.yaml").toAbsolutePath();
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final StringWriter out = new StringWriter();
+  private final int exitCode;
+
+  /** Runs the command to completion. The lab file goes under {@code home}. */
+  LabRun(Path home, String... args) {
+    this(Handoff.commandLine(), home, args);
+  }
+
+  /** Runs the command of another command tree. */
+  public LabRun(CommandLine line, Path home, String... args) {
+    String former = System.setProperty("user.home", home.toString());
+    try {
+      line.setOut(new PrintWriter(out, true));
+      line.setErr(new PrintWriter(out, true));
+      exitCode = line.execute(args);
+    } finally {
+      System.setProperty("user.home", String.valueOf(former));
+    }
+  }
+
+  public String reported() {
+    return out.toString();
+  }
+
+  public void assertExitCode(int expected) {
+    assertEquals(expected, exitCode, this::reported);
+  }
+
+  /** Asserts that all of the lab's processes exit. */
+  public static void assertNoProcessIsLeft() {
+    long end = System.nanoTime() + TIMEOUT.toNanos();
+    List<String> left = started();
+    while (!left.isEmpty() && System.nanoTime() < end) {
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      left = started();
+    }
+    assertEquals(List.of(), left);
+  }
+
+  private static List<String> started() {
+    return ProcessHandle.current()
+        .descendants()
+        .flatMap(process -> process.info().commandLine().stream())
+        .filter(line -> line.contains("dev.handoff.lab") || line.contains("handoff-guard"))
+        .toList();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.handoff.importer;
+
+import dev.handoff.importer.keepalived.ShellCommand;
+import java.util.List;
+
+/** Knows the commands that only log, lock or look something up. A spec does not need them. */
+final class Housekeeping {
+  private static final String WITHOUT_EFFECT =
+      "echo|printf|logger|date|sleep|set|true|false|:|test|\\[+|cd|hostname|basename|dirname|[ef]?grep"
+          + "|cut|awk|tr|jq|head|tail|cat|tee|pwd|readlink|realpath|ec2-?metadata|oci-metadata|arping"
+          + "|seq|wc|expr|which|type|whoami|id|uname|pgrep|pidof";
+
+  /** A Python command that only prints a field of the JSON on its input. */
+  private static final String JSON_FIELD =
+      "-c import (sys, ?json|json, ?sys); ?print[ (]json\\.load\\(sys\\.stdin\\)[^();\n]*\\)?";
+
+  private Housekeeping() {}
+
+  static boolean covers(ShellCommand command) {
+    List<String> words = command.words().subList(1, command.words().size());
+    String text = String.join(" ", words);
+    return switch (command.program()) {
+      case "aws" -> has(words, "ec2") && has(words, "describe-.*");
+      case "oci" -> has(words, "network|compute") && has(words, "get|list|list-vnics");
+      case "curl", "wget" -> text.matches("(?s)(.*[ /])?(169\\.254\\.169\\.254|instance-data)/.*");
+      case "sed" -> !has(words, "(?s)-[a-zA-Z]*[if].*|--(in-place|file).*|.*\\bw +/.*");
+      case "xargs" -> words.isEmpty();
+      case "command" -> text.matches("-[vV] .*");
+      case "flock" -> text.matches("(-\\w+ )*([0-9]+ )?[0-9]+");
+      case "mkdir", "touch" -> words.stream().allMatch(word -> word.matches("-p|/var/log/.*"));
+      case "ip" -> text.matches("(-\\w+ )*\\w+( (show|list|ls|get)( .*)?)?");
+      case "systemctl" -> text.matches("(-\\S+ )*(is-active|is-enabled|is-failed|status) .*");
+      case "python", "python2", "python3" -> text.matches(JSON_FIELD);
+      default -> command.program().matches(WITHOUT_EFFECT);
+    };
+  }
+
+  private static boolean has(List<String> words, String pattern) {
+    return words.stream().anyMatch(word -> word.matches(pattern));
+  }
+}

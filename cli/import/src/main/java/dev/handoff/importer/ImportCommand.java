@@ -1,0 +1,103 @@
+package dev.handoff.importer;
+
+import dev.handoff.cli.ExitCode;
+import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.ImportResult.Refused;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Turns a Pacemaker or keepalived configuration into a cluster spec. */
+@Command(
+    name = "import",
+    description = {
+      "Convert a Pacemaker or keepalived configuration to a spec.",
+      "The command reads CIB XML, the output of 'crm configure show' or 'pcs config',"
+          + " and keepalived.conf with its notify scripts.",
+      "Anything it cannot convert is marked 'fill in' in the spec and listed on"
+          + " standard error. The exit code is then 1."
+    },
+    footer = "handoff import cib.xml --output cluster.yaml")
+public final class ImportCommand implements Callable<Integer> {
+
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "The configuration, or - for standard input.")
+  private Path file = Path.of("");
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "MORE",
+      description = "The keepalived.conf of the other nodes, and scripts from other directories.")
+  private List<Path> more = new ArrayList<>();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FILE",
+      description = "Write the spec to this new file. Default: standard output.")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--cloud",
+      paramLabel = "aws|oci",
+      description =
+          "The cloud for placeholder IDs. Default: the cloud of the resource agents, or"
+              + " else aws.")
+  private @Nullable TargetCloud cloud;
+
+  @Spec private CommandSpec command = CommandSpec.create();
+
+  @Override
+  public Integer call() throws IOException {
+    String specName = output == null ? "spec" : output.toString();
+    ImportResult result =
+        new Importer(file.toString(), specName, cloud).read(file, more.toArray(Path[]::new));
+    PrintWriter err = command.commandLine().getErr();
+    return switch (result) {
+      case Refused refused -> {
+        err.println(refused.why());
+        yield ExitCode.BAD_INPUT;
+      }
+      case Imported imported -> {
+        if (!tryWrite(imported.spec(), err)) {
+          yield ExitCode.BAD_INPUT;
+        }
+        imported.remarks().forEach(err::println);
+        imported.problems().forEach(err::println);
+        yield imported.problems().isEmpty() && imported.complete()
+            ? ExitCode.DONE
+            : ExitCode.FAILED;
+      }
+    };
+  }
+
+  /** Writes the spec. Never overwrites a file, which may have been edited. */
+  private boolean tryWrite(String spec, PrintWriter err) throws IOException {
+    if (output == null) {
+      PrintWriter out = command.commandLine().getOut();
+      out.print(spec);
+      out.flush();
+      return true;
+    }
+    try {
+      Files.writeString(output, spec, StandardOpenOption.CREATE_NEW);
+      return true;
+    } catch (FileAlreadyExistsException e) {
+      err.println(output + ": already exists; remove it, or choose another file");
+      return false;
+    }
+  }
+}

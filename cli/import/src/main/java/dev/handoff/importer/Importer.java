@@ -1,0 +1,154 @@
+package dev.handoff.importer;
+
+import dev.handoff.importer.cib.ConfigurationReader;
+import dev.handoff.importer.cib.XmlTree;
+import dev.handoff.importer.crm.CrmReader;
+import dev.handoff.importer.keepalived.ConfReader;
+import dev.handoff.importer.keepalived.Source;
+import dev.handoff.importer.model.Configuration;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.pcs.PcsReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code handoff import}: converts a Pacemaker or keepalived configuration into a cluster spec. The
+ * format (CIB XML, {@code crm configure show}, {@code pcs config}) is detected from the content.
+ *
+ * <p>Values that only the operator knows become well-formed placeholders, on lines that end with
+ * {@code # fill in: …}.
+ */
+public final class Importer {
+
+  /** Larger than any configuration. The CIB reader has the same limit. */
+  private static final int MAX_BYTES = 8 << 20;
+
+  private final String file;
+  private final String specName;
+  private final @Nullable TargetCloud cloud;
+
+  /**
+   * Prepares an import.
+   *
+   * @param file the configuration's name in messages
+   * @param specName the spec's name in messages
+   * @param cloud the cloud to write placeholders for; null to infer it from the agents
+   */
+  public Importer(String file, String specName, @Nullable TargetCloud cloud) {
+    this.file = file;
+    this.specName = specName;
+    this.cloud = cloud;
+  }
+
+  /**
+   * Imports a file.
+   *
+   * @param more for keepalived: the configurations of the other nodes, and scripts
+   */
+  public ImportResult read(Path path, Path... more) {
+    try {
+      List<Source> sources = new ArrayList<>(List.of(load(file, path, more.length > 0)));
+      for (Path other : more) {
+        sources.add(load(other.toString(), other, true));
+      }
+      return converted(sources, new NearbyFiles(sources));
+    } catch (Malformed e) {
+      return new ImportResult.Refused(e.describe(file));
+    }
+  }
+
+  /** Imports a configuration. */
+  public ImportResult read(byte[] bytes) {
+    try {
+      return converted(List.of(decoded(file, bytes, false)), (_, _) -> List.of());
+    } catch (Malformed e) {
+      return new ImportResult.Refused(e.describe(file));
+    }
+  }
+
+  private static Source load(String name, Path path, boolean keepalived) throws Malformed {
+    try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
+      return decoded(name, in.readNBytes(MAX_BYTES + 1), keepalived);
+    } catch (NoSuchFileException e) {
+      throw new Malformed(name, 0, 0, "there is no such file");
+    } catch (IOException e) {
+      throw new Malformed(name, 0, 0, "cannot be read: " + e.getMessage());
+    }
+  }
+
+  private ImportResult converted(List<Source> sources, Source.Finder finder) throws Malformed {
+    List<Source> confs =
+        sources.stream().filter(source -> ConfReader.recognizes(source.text())).toList();
+    if (!confs.isEmpty()) {
+      return new KeepalivedImport(new Remarks(file), finder).convert(confs, cloud, specName);
+    }
+    if (sources.size() > 1) {
+      throw new Malformed(
+          0, 0, "only keepalived has several files: give one Pacemaker configuration");
+    }
+    return PacemakerImport.convert(
+        configuration(sources.getFirst().text()), cloud, new Remarks(file), specName);
+  }
+
+  private static Configuration configuration(String printed) throws Malformed {
+    String text = withoutMessages(printed);
+    List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
+    if (lines.isEmpty()) {
+      throw new Malformed(0, 0, "empty");
+    }
+    if (lines.getFirst().startsWith("<")) {
+      return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
+    }
+    for (String line : lines) {
+      if (PcsReader.begins(line)) {
+        return PcsReader.read(text);
+      } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
+        return CrmReader.read(text, ConfigurationReader::readElement);
+      } else if (line.matches("(sudo )?pcs .*")) {
+        throw new Malformed(
+            0,
+            0,
+            "these are pcs commands, and pcs adds defaults when it runs them: import the output of"
+                + " 'pcs cluster cib'");
+      }
+    }
+    throw new Malformed(
+        1,
+        1,
+        "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs config'"
+            + " prints");
+  }
+
+  private static Source decoded(String name, byte[] bytes, boolean keepalived) throws Malformed {
+    if (bytes.length > MAX_BYTES) {
+      throw new Malformed(
+          name, 0, 0, "larger than " + (MAX_BYTES >> 20) + " MB: too large for a configuration");
+    }
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
+    } catch (CharacterCodingException e) {
+      // keepalived and the shell read bytes, so a comment may have any encoding.
+      String text = new String(bytes, StandardCharsets.UTF_8);
+      if ((keepalived || ConfReader.recognizes(text)) && text.indexOf(0) < 0) {
+        return new Source(name, text);
+      }
+      throw new Malformed(name, 0, 0, "not UTF-8 text");
+    }
+  }
+
+  /** Removes colours and the messages that the tools print; line numbers stay the same. */
+  private static String withoutMessages(String text) {
+    return text.replaceAll("\\e\\[[0-9;]*m", "")
+        .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
+  }
+}

@@ -1,0 +1,44 @@
+package dev.handoff.importer;
+
+/**
+ * Describes a part of the configuration that was not copied unchanged.
+ *
+ * @param line 1-based line in the configuration; 0 if none applies
+ * @param what the part, as the configuration names it
+ * @param why the reason, and its replacement
+ * @param subject id of the affected resource or group; empty for the whole cluster
+ */
+public record Remark(Kind kind, String file, int line, String what, String why, String subject) {
+
+  /** The outcome for the part, worst first. */
+  public enum Kind {
+    /** Dropped, because Handoff does not support the cloud. */
+    UNSUPPORTED_CLOUD("cloud not supported"),
+    /** Dropped. The operator must act if it is needed. */
+    LEFT_OUT("not carried over"),
+    /** It is in the spec in another form or with another value. */
+    CHANGED("carried over differently"),
+    /** Imported in full, with a note. */
+    NOTE("note"),
+    /** Dropped, because it is redundant. */
+    NOT_NEEDED("not needed");
+
+    private final String label;
+
+    Kind(String label) {
+      this.label = label;
+    }
+  }
+
+  /** Formats one line for users and editors. */
+  public String displayName() {
+    String place = line == 0 ? file : file + ":" + line;
+    return "%s: %s: %s: %s"
+        .formatted(place, kind.label, Quoting.oneLine(what), Quoting.oneLine(why));
+  }
+
+  /** Returns whether the operator must act to make the spec equivalent. */
+  boolean isLoss() {
+    return kind == Kind.LEFT_OUT || kind == Kind.UNSUPPORTED_CLOUD;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.handoff.importer;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a spec. Placeholders and losses are marked with {@code # fill in: …}. */
+final class SpecWriter {
+  private static final int COMMENT_COLUMN = 44;
+
+  private final String name;
+  private final List<Remark> findings;
+  private final List<String> lines = new ArrayList<>();
+  private final List<String> placeholders = new ArrayList<>();
+
+  /** Losses by the path of their parent key. The top level has the empty path. */
+  private final Map<String, Set<String>> losses = new HashMap<>();
+
+  /**
+   * Starts a spec.
+   *
+   * @param name the spec's name in messages
+   * @param tool the tool it is imported from
+   * @param names locates the subject of each remark
+   */
+  SpecWriter(String name, String tool, Remarks collected, Names names) {
+    this.name = name;
+    this.findings = collected.sorted();
+    for (Remark finding : findings) {
+      if (finding.isLoss()) {
+        losses
+            .computeIfAbsent(path(names.of(finding.subject())), _ -> new TreeSet<>())
+            .add(Quoting.oneLine(finding.what() + ": " + finding.why()));
+      }
+    }
+    lines.add("# Imported from " + tool + ". Handoff's defaults apply to anything it did not set.");
+    lines.add("# 'fill in' marks a placeholder, or something that was not carried over.");
+    lines.add("# Afterwards: handoff validate FILE");
+    lines.add("# To be notified of moves, add: alerts: {topic: …}");
+    lines.add("");
+    losses(0, "");
+  }
+
+  private static String path(Names.@Nullable Named named) {
+    if (named == null) {
+      return "";
+    }
+    return "/groups/" + named.group() + (named.place() < 0 ? "" : "/resources/" + named.name());
+  }
+
+  private void losses(int depth, String path) {
+    losses
+        .getOrDefault(path, Set.of())
+        .forEach(loss -> lines.add("  ".repeat(depth) + "# fill in: " + loss));
+  }
+
+  void head(List<Field> fields) {
+    fields.forEach(field -> field(0, "", field));
+  }
+
+  /** Writes a mapping, unless it is empty. */
+  void section(String key, Map<String, List<Field>> byName) {
+    if (!byName.isEmpty()) {
+      lines.add("");
+      field(0, "", Field.of(key, byName));
+    }
+  }
+
+  void constraints(List<String> items) {
+    constraints(items, List.of());
+  }
+
+  void constraints(List<String> items, List<String> extraLoads) {
+    if (!items.isEmpty() || !extraLoads.isEmpty()) {
+      lines.add("");
+      lines.add("constraints:");
+      items.forEach(item -> lines.add("  - " + item));
+    }
+    if (!extraLoads.isEmpty()) {
+      lines.add(
+          "  # Between equal scores, the node with fewer resources wins. Pacemaker also counts clones, fence");
+      lines.add(
+          "  # devices and both agents of an address. You can delete these lines if any such node will do.");
+      extraLoads.forEach(item -> lines.add("  - " + item));
+    }
+  }
+
+  private void field(int depth, String parent, Field field) {
+    String line =
+        ("  ".repeat(depth) + Quoting.yaml(field.key()) + ": " + field.yaml()).stripTrailing();
+    String fillIn = field.fillIn();
+    if (fillIn != null) {
+      line += " ".repeat(Math.max(2, COMMENT_COLUMN - line.length())) + "# fill in: " + fillIn;
+      placeholders.add("%s:%d: fill in: %s".formatted(name, lines.size() + 1, fillIn));
+    }
+    lines.add(line);
+    String path = parent + "/" + field.key();
+    losses(depth + 1, path);
+    field.inner().forEach(inner -> field(depth + 1, path, inner));
+  }
+
+  /** Returns the validated spec. Its remarks list losses, then placeholders, then the rest. */
+  ImportResult.Imported result() {
+    String spec = String.join("\n", lines) + "\n";
+    List<String> problems =
+        switch (SpecReader.read(name, spec)) {
+          case SpecResult.Valid _ -> List.of();
+          case SpecResult.Invalid invalid ->
+              invalid.problems().stream().map(Object::toString).toList();
+        };
+    Set<String> remarks = new LinkedHashSet<>();
+    findings.stream().filter(Remark::isLoss).map(Remark::displayName).forEach(remarks::add);
+    remarks.addAll(placeholders);
+    findings.stream().map(Remark::displayName).forEach(remarks::add);
+    return new ImportResult.Imported(spec, List.copyOf(remarks), problems, losses.isEmpty());
+  }
+}

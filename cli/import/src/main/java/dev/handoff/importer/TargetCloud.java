@@ -1,0 +1,54 @@
+package dev.handoff.importer;
+
+import dev.handoff.importer.model.Entry;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The cloud that placeholders are written for. */
+public enum TargetCloud {
+  AWS,
+  OCI;
+
+  /** Returns OCI if there is an OCI agent, otherwise AWS. */
+  static TargetCloud of(List<Entry> resources) {
+    boolean oci =
+        resources.stream()
+            .flatMap(Entry::primitives)
+            .anyMatch(p -> p.agent().type().toLowerCase(Locale.ROOT).startsWith("oci"));
+    return oci ? OCI : AWS;
+  }
+
+  /** Returns the unsupported cloud that an agent or CLI tool belongs to, or null. */
+  static @Nullable String unsupported(String program) {
+    return switch (program.replaceFirst("^fence_", "").split("[-_]", 2)[0]) {
+      case "azure", "az" -> "Azure";
+      case "gcp", "gce", "gcloud" -> "Google Cloud";
+      case "aliyun" -> "Alibaba Cloud";
+      case "openstack" -> "OpenStack";
+      case "powervs", "ibmcloud" -> "IBM Cloud";
+      case "hcloud" -> "Hetzner Cloud";
+      case "doctl" -> "DigitalOcean";
+      default -> null;
+    };
+  }
+
+  /** Returns the node fields that only the operator knows. */
+  List<Field> placeholders(String node) {
+    return List.of(
+        Field.toFillIn("instance", instance(node), "the machine of " + node),
+        Field.toFillIn("interface", networkInterface(node), "where addresses go on " + node));
+  }
+
+  String instance(String node) {
+    return (this == AWS ? "i-FILL-IN-" : "ocid1.instance.FILL-IN-") + node;
+  }
+
+  String networkInterface(String node) {
+    return (this == AWS ? "eni-FILL-IN-" : "ocid1.vnic.FILL-IN-") + node;
+  }
+
+  String routeTable(String address) {
+    return (this == AWS ? "rtb-FILL-IN-" : "ocid1.routetable.FILL-IN-") + address;
+  }
+}

@@ -1,0 +1,173 @@
+package dev.handoff.importer;
+
+import dev.handoff.importer.Remark.Kind;
+import dev.handoff.importer.keepalived.Directive;
+import dev.handoff.importer.keepalived.Source;
+import dev.handoff.importer.model.Malformed;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** One group of the spec: a VRRP instance, or the instances of a sync group, on all nodes. */
+final class VrrpGroup {
+  private final String name;
+  private final Remarks remarks;
+  private final VrrpAddresses addresses;
+  private final VrrpChecks checks;
+  private final NotifyScripts scripts;
+  private final Map<String, Role> roles = new LinkedHashMap<>();
+
+  private record Role(Directive instance, int priority, boolean master, boolean preempts) {}
+
+  VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
+    this.name = name;
+    this.remarks = remarks;
+    this.addresses = new VrrpAddresses(name, remarks);
+    this.checks = new VrrpChecks(remarks);
+    this.scripts = new NotifyScripts(addresses, remarks, finder);
+  }
+
+  String name() {
+    return name;
+  }
+
+  VrrpChecks checks() {
+    return checks;
+  }
+
+  boolean usesOci() {
+    return addresses.usesOci();
+  }
+
+  /**
+   * Adds an instance of a node's configuration.
+   *
+   * @param synced whether it is in a sync group that does not allow weights
+   */
+  void addInstance(String node, Directive conf, Directive instance, boolean synced)
+      throws Malformed {
+    addBlock(conf, instance, synced || instance.number("priority", 100) == 255);
+    instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, instance, ip));
+    instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, instance, ip));
+    boolean master = instance.value("state", "BACKUP").equals("MASTER");
+    List<Directive> nopreempt = instance.take("nopreempt");
+    instance.take("preempt");
+    if (master && !nopreempt.isEmpty()) {
+      remarks.add(
+          Kind.CHANGED,
+          nopreempt.getFirst(),
+          "nopreempt",
+          "it applies here, although keepalived needs state BACKUP for it");
+    }
+    Role role =
+        new Role(
+            instance,
+            Math.clamp((long) instance.number("priority", 100), 1, 255),
+            master,
+            nopreempt.isEmpty());
+    Role known = roles.putIfAbsent(node, role);
+    if (known != null
+        && (known.priority() != role.priority() || known.preempts() != role.preempts())) {
+      remarks.add(
+          Kind.CHANGED,
+          instance,
+          instance.word(1),
+          "its group has the priority and the preemption of " + known.instance().word(1));
+    }
+    instance
+        .take("advert_int")
+        .forEach(line ->
+            remarks.add(
+                Kind.CHANGED,
+                line,
+                "advert_int",
+                "a node is lost after 8 s without a beat; 'beat' changes that"));
+  }
+
+  /**
+   * Adds the checks and scripts of an instance or a sync group.
+   *
+   * @param fixedPriority whether keepalived ignores the block's weighted scripts
+   */
+  void addBlock(Directive conf, Directive block, boolean fixedPriority) throws Malformed {
+    remarks.about(name);
+    checks.read(conf, block, fixedPriority);
+    scripts.read(conf, block);
+  }
+
+  /** Returns the group's fields; empty if it has no resources. */
+  List<Field> fields(Names names, NodeInterface shared) {
+    remarks.about(name);
+    NotifyScripts.Units units = scripts.convert();
+    addresses.compare(roles.size(), shared);
+    List<Role> ranked =
+        roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
+    Role first = ranked.getFirst();
+    checks.reportPartial(ranked.size());
+    Map<String, List<Field>> services = services(units);
+    int gap = ranked.size() > 1 ? first.priority() - ranked.get(1).priority() : 0;
+    // A check may fail on every standby if it needs something that only the owner has.
+    boolean mayBan =
+        ranked.getLast().preempts() && units.onOwner().isEmpty() && !checks.mention(addresses::has);
+    checks.convertWeights(name, gap, mayBan, names);
+    Map<String, List<Field>> resources = new LinkedHashMap<>();
+    BiConsumer<String, List<Field>> add =
+        (id, fields) -> resources.put(names.allocate(id, 0), fields);
+    remarks.in(first.instance().file());
+    // A fault takes the address down, so such a check comes before it. A lower priority does not.
+    checks.services(false).forEach(add);
+    addresses
+        .resources()
+        .forEach(fields ->
+            resources.put(names.generated(name + "-" + fields.getFirst().yaml()), fields));
+    services.forEach(add);
+    checks.services(true).forEach(add);
+    if (addresses.resources().isEmpty()) {
+      remarks.add(Kind.LEFT_OUT, first.instance(), name, "no address was found for it: add one");
+    }
+    if (resources.isEmpty()) {
+      return List.of();
+    }
+    names.put(name, new Names.Named(name, name, -1));
+    return first.preempts()
+        ? List.of(Field.of("resources", resources))
+        : List.of(Field.of("resource-stickiness", "INFINITY"), Field.of("resources", resources));
+  }
+
+  private Map<String, List<Field>> services(NotifyScripts.Units units) {
+    Map<String, List<Field>> services = new LinkedHashMap<>();
+    for (String unit : units.everywhere()) {
+      services.put(unit, systemd(unit, List.of(Field.of("runs", "everywhere"))));
+    }
+    for (String unit : units.onOwner()) {
+      services.put(unit, systemd(unit, checks.monitorsOf(unit)));
+    }
+    return services;
+  }
+
+  private static List<Field> systemd(String unit, List<Field> more) {
+    return Stream.concat(
+            Stream.of(Field.of("type", "systemd"), Field.of("unit", Quoting.yaml(unit))),
+            more.stream())
+        .toList();
+  }
+
+  /**
+   * Returns the group's location on a node, scored by its priority there.
+   *
+   * @param configured false for a peer whose configuration was not given
+   */
+  String location(String node, boolean configured) {
+    Role role = roles.get(node);
+    Role other = roles.values().iterator().next();
+    String score =
+        role != null
+            ? "" + role.priority()
+            : configured ? "-INFINITY" : "" + (other.priority() + (other.master() ? -1 : 1));
+    return "{type: location, group: %s, node: %s, score: %s}"
+        .formatted(Quoting.yaml(name), Quoting.yaml(node), score);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.handoff.importer.cib;
+
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.Settings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An XML element. Text content is dropped, because a CIB has none. */
+public final class Element {
+
+  private final String name;
+  private final int line;
+  private final Map<String, String> attributes;
+  private final List<Element> children = new ArrayList<>(0);
+
+  /**
+   * Creates an element read from a file.
+   *
+   * @param line 1-based line number
+   */
+  public Element(String name, int line, Map<String, String> attributes) {
+    this.name = name;
+    this.line = line;
+    this.attributes = new LinkedHashMap<>(attributes);
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Returns the line number. */
+  public int line() {
+    return line;
+  }
+
+  public boolean is(String other) {
+    return name.equals(other);
+  }
+
+  public @Nullable String get(String attribute) {
+    return attributes.get(attribute);
+  }
+
+  public String get(String attribute, String otherwise) {
+    return attributes.getOrDefault(attribute, otherwise);
+  }
+
+  public Map<String, String> attributes() {
+    return attributes;
+  }
+
+  /** Returns the attributes with their line. */
+  public Settings settings() {
+    return Settings.of(attributes, line);
+  }
+
+  /** Returns an attribute that must not be absent or empty. */
+  public String required(String attribute) throws Malformed {
+    String value = get(attribute, "");
+    if (value.isEmpty()) {
+      throw new Malformed(line, 0, "<%s> has no %s".formatted(name, attribute));
+    }
+    return value;
+  }
+
+  /** Parses an attribute in seconds since the epoch; null if it is absent. */
+  public @Nullable Instant time(String attribute) throws Malformed {
+    return get(attribute) == null ? null : Instant.ofEpochSecond(settings().integer(attribute, 0));
+  }
+
+  public void add(Element child) {
+    children.add(child);
+  }
+
+  public List<Element> children() {
+    return children;
+  }
+
+  public List<Element> children(String childName) {
+    return children.stream().filter(child -> child.is(childName)).toList();
+  }
+
+  public @Nullable Element child(String childName) {
+    for (Element child : children) {
+      if (child.is(childName)) {
+        return child;
+      }
+    }
+    return null;
+  }
+
+  /** Returns this element and its descendants. */
+  public Stream<Element> all() {
+    return Stream.concat(Stream.of(this), children.stream().flatMap(Element::all));
+  }
+}

@@ -1,0 +1,37 @@
+package dev.handoff.importer.cib;
+
+import dev.handoff.importer.model.Malformed;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Resolves {@code id-ref}, which lets a CIB reuse its parts. */
+final class References {
+
+  private final Map<String, Element> byId = new HashMap<>();
+
+  References(Element cib) {
+    cib.all()
+        .forEach(element -> {
+          String id = element.get("id");
+          if (id != null) {
+            byId.putIfAbsent(element.name() + " " + id, element);
+          }
+        });
+  }
+
+  /** Returns the referenced element of the same name, or the element itself. */
+  Element resolve(Element element) throws Malformed {
+    String reference = element.get("id-ref");
+    if (reference == null) {
+      return element;
+    }
+    Element target = byId.get(element.name() + " " + reference);
+    if (target == null) {
+      throw new Malformed(
+          element.line(),
+          0,
+          "<%s id-ref=\"%s\"> refers to nothing".formatted(element.name(), reference));
+    }
+    return target;
+  }
+}

@@ -1,0 +1,119 @@
+package dev.handoff.importer.cib;
+
+import dev.handoff.importer.model.Malformed;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import javax.xml.stream.Location;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an XML file into a tree. The input is untrusted, so document types, entities, and documents
+ * too large or too deep for a CIB are rejected.
+ */
+public final class XmlTree {
+
+  /** The largest CIB in Pacemaker's own tests is 2 MB. */
+  static final int MAX_BYTES = 8 << 20;
+
+  private static final int MAX_ELEMENTS = 400_000;
+  private static final int MAX_DEPTH = 64;
+
+  private XmlTree() {}
+
+  public static Element read(Path file) throws IOException, Malformed {
+    try (InputStream in = Files.newInputStream(file)) {
+      return read(in.readNBytes(MAX_BYTES + 1));
+    }
+  }
+
+  public static Element read(byte[] document) throws Malformed {
+    if (document.length == 0) {
+      throw new Malformed("the file is empty");
+    }
+    if (document.length > MAX_BYTES) {
+      throw new Malformed("the file is larger than %d MB".formatted(MAX_BYTES >> 20));
+    }
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
+    try {
+      XMLStreamReader reader = factory.createXMLStreamReader(new ByteArrayInputStream(document));
+      return tree(reader);
+    } catch (XMLStreamException e) {
+      throw notWellFormed(e);
+    }
+  }
+
+  private static Malformed notWellFormed(XMLStreamException e) {
+    Location place = e.getLocation();
+    Malformed invalid =
+        place == null
+            ? new Malformed("not well-formed XML")
+            : new Malformed(
+                Math.max(0, place.getLineNumber()),
+                Math.max(0, place.getColumnNumber()),
+                "not well-formed XML");
+    invalid.initCause(e);
+    return invalid;
+  }
+
+  private static Element tree(XMLStreamReader reader) throws XMLStreamException, Malformed {
+    Deque<Element> open = new ArrayDeque<>();
+    Element root = null;
+    int elements = 0;
+    while (reader.hasNext()) {
+      switch (reader.next()) {
+        case XMLStreamConstants.START_ELEMENT -> {
+          if (++elements > MAX_ELEMENTS || open.size() >= MAX_DEPTH) {
+            throw invalid(reader, "too many elements, or nested too deeply");
+          }
+          Element element =
+              new Element(
+                  reader.getLocalName(), reader.getLocation().getLineNumber(), attributes(reader));
+          root = root == null ? element : root;
+          attach(open.peek(), element);
+          open.push(element);
+        }
+        case XMLStreamConstants.END_ELEMENT -> open.pop();
+        case XMLStreamConstants.DTD -> throw invalid(reader, "a document type is not allowed");
+        case XMLStreamConstants.ENTITY_REFERENCE ->
+            throw invalid(reader, "entities are not allowed");
+        default -> {}
+      }
+    }
+    if (root == null) {
+      throw new Malformed("the file has no element");
+    }
+    return root;
+  }
+
+  private static void attach(@Nullable Element parent, Element element) {
+    if (parent != null) {
+      parent.add(element);
+    }
+  }
+
+  private static Map<String, String> attributes(XMLStreamReader reader) {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    for (int i = 0; i < reader.getAttributeCount(); i++) {
+      attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
+    }
+    return attributes;
+  }
+
+  private static Malformed invalid(XMLStreamReader reader, String message) {
+    return new Malformed(reader.getLocation().getLineNumber(), 0, message);
+  }
+}

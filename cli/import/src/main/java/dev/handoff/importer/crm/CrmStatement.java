@@ -1,0 +1,162 @@
+package dev.handoff.importer.crm;
+
+import dev.handoff.importer.crm.CrmLexer.Word;
+import dev.handoff.importer.model.ConfigurationBuilder;
+import dev.handoff.importer.model.Entry.Operation;
+import dev.handoff.importer.model.IgnoredSetting.Effect;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.Settings.Setting;
+import dev.handoff.importer.model.Texts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** A crm statement: a head, followed by sections ({@code params}, {@code meta}, {@code op} …). */
+final class CrmStatement {
+
+  private static final Set<String> SECTIONS =
+      Set.of("params", "meta", "utilization", "attributes", "operations", "op");
+
+  private final List<Word> words;
+  private final ConfigurationBuilder builder;
+  private final List<Word> head = new ArrayList<>();
+  private final Deque<PairSet> sets = new ArrayDeque<>();
+  private final List<Operation> operations = new ArrayList<>();
+
+  /** One set of pairs. The higher score wins, then the later set. */
+  private record PairSet(String section, long score, Map<String, Setting> pairs) {}
+
+  CrmStatement(List<Word> words, ConfigurationBuilder builder) throws Malformed {
+    this.words = words;
+    this.builder = builder;
+    Map<String, Setting> parameters = new LinkedHashMap<>();
+    int at = 0;
+    while (at < words.size() && (at == 0 || !begins(words.get(at)))) {
+      Word word = words.get(at++);
+      if (word.text().indexOf('=') <= 0) {
+        head.add(word);
+      } else if (word.text().startsWith("description=")) {
+        builder.notNeeded(
+            word.line(), words.getFirst().text() + ": its description", "write it as a comment");
+      } else if (!isLabel(word)) {
+        // crm allows parameters right after the agent, without the keyword.
+        addTo(parameters, word);
+      }
+    }
+    sets.add(new PairSet("params", 0, parameters));
+    while (at < words.size()) {
+      at = section(at);
+    }
+  }
+
+  private static boolean begins(Word word) {
+    return !word.quoted() && SECTIONS.contains(word.text().toLowerCase(Locale.ROOT));
+  }
+
+  private int section(int start) throws Malformed {
+    String name = words.get(start).text().toLowerCase(Locale.ROOT);
+    if (name.equals("op")) {
+      return operation(start + 1);
+    }
+    int end = start + 1;
+    while (end < words.size() && !begins(words.get(end))) {
+      end++;
+    }
+    List<Word> body = words.subList(start + 1, end);
+    long score =
+        body.stream()
+            .limit(2)
+            .map(Word::text)
+            .filter(word -> word.matches("-?[0-9]{1,9}:"))
+            .mapToLong(word -> Long.parseLong(word.replace(":", "")))
+            .sum();
+    sets.addFirst(new PairSet(name, score, pairs(body, builder)));
+    return end;
+  }
+
+  /**
+   * Reads one set of pairs. Labels and names without a value set nothing. A set with a rule is
+   * reported and gives no pairs.
+   */
+  static Map<String, Setting> pairs(List<Word> body, ConfigurationBuilder builder)
+      throws Malformed {
+    Map<String, Setting> pairs = new LinkedHashMap<>();
+    boolean conditional = body.stream().anyMatch(word -> word.is("rule"));
+    for (Word word : body) {
+      String text = word.text();
+      if (text.startsWith("$id-ref=") || text.startsWith("@")) {
+        builder.unread(
+            word.line(),
+            "reference " + Texts.shortened(text),
+            "import the output of 'cibadmin --query'");
+      } else if (text.indexOf('=') > 0 && !isLabel(word)) {
+        addTo(pairs, word);
+      } else if (!conditional && !isLabel(word) && !text.endsWith(":")) {
+        builder.notNeeded(
+            word.line(), Texts.shortened(text), "a name without a value sets nothing");
+      }
+    }
+    if (conditional) {
+      builder.conditional(Effect.PLACEMENT, body.getFirst().line(), pairs.keySet());
+      return Map.of();
+    }
+    return pairs;
+  }
+
+  private int operation(int start) throws Malformed {
+    if (start == words.size()) {
+      throw words.getLast().unexpected("an operation");
+    }
+    Word name = words.get(start);
+    Map<String, Setting> settings = new LinkedHashMap<>();
+    int at = start + 1;
+    while (at < words.size() && !begins(words.get(at))) {
+      Word word = words.get(at++);
+      if (!isLabel(word) && !word.is("op_params") && !word.is("op_meta")) {
+        addTo(settings, word);
+      }
+    }
+    operations.add(new Operation(name.text(), name.line(), new Settings(settings)));
+    return at;
+  }
+
+  /** Matches ids of CIB elements, which have no effect. */
+  private static boolean isLabel(Word word) {
+    return word.text().startsWith("$id=");
+  }
+
+  private static void addTo(Map<String, Setting> settings, Word word) throws Malformed {
+    int equals = word.text().indexOf('=');
+    if (equals <= 0) {
+      throw word.unexpected("name=value");
+    }
+    settings.putIfAbsent(
+        word.text().substring(0, equals).replaceFirst("^\\$[^:]*:", ""),
+        new Setting(word.text().substring(equals + 1), word.line()));
+  }
+
+  /** Returns the words between the keyword and the first section. */
+  List<Word> head() {
+    return head;
+  }
+
+  Settings settings(String section) {
+    Map<String, Setting> all = new LinkedHashMap<>();
+    sets.stream()
+        .filter(set -> set.section().equals(section))
+        .sorted(Comparator.comparingLong(set -> -set.score()))
+        .forEach(set -> set.pairs().forEach(all::putIfAbsent));
+    return new Settings(all);
+  }
+
+  List<Operation> operations() {
+    return operations;
+  }
+}

@@ -1,0 +1,174 @@
+package dev.handoff.importer.keepalived;
+
+import dev.handoff.importer.model.Malformed;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the syntax of keepalived.conf(5): blocks, comments, {@code include}, {@code $NAME=} and
+ * {@code @host}.
+ */
+public final class ConfReader {
+  private static final int MAX_DEPTH = 16;
+  private static final int MAX_LINES = 20_000;
+  private static final int MAX_LENGTH = 4_096;
+  private static final Pattern SIGNATURE =
+      Pattern.compile(
+          "(?m)^["
+              + " \\t]*+(vrrp_instance|vrrp_script|vrrp_sync_group|global_defs|virtual_server|include)\\b");
+  private static final Pattern WORD =
+      Pattern.compile("([\"'])((?:\\\\.|(?!\\1).)*+)\\1|[#!].*|[{}]|[^\\s{}\"#!]+|\"");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\(\\W)");
+  private static final Pattern CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
+  private static final Pattern ROUTER_ID =
+      Pattern.compile("(?m)^[ \\t]*+(?:global_defs[ \\t{]++)?router_id[ \\t\"]++([\\w.-]++)");
+  private static final Pattern DEFINITION = Pattern.compile("\\$(\\w+)\\s*=(.*)");
+  private static final Pattern USE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
+
+  private final Source.Finder finder;
+  private final String host;
+  private final Deque<Directive> open = new ArrayDeque<>();
+  private final Map<String, String> definitions = new HashMap<>();
+  private @Nullable Directive last;
+  private int lines;
+  private int includeDepth;
+
+  private ConfReader(Source.Finder finder, String host) {
+    this.host = host;
+    this.finder = finder;
+  }
+
+  /** Returns whether a text resembles a keepalived.conf. */
+  public static boolean recognizes(String text) {
+    return SIGNATURE.matcher(text).find();
+  }
+
+  /**
+   * Reads a file as one block. An {@code include} whose files are not found stays in it as a line.
+   *
+   * @throws Malformed if braces or quotes do not match, or if it is too large
+   */
+  public static Directive read(Source source, Source.Finder finder) throws Malformed {
+    ConfReader reader = new ConfReader(finder, host(source.text()));
+    reader.open.push(new Directive(source.name(), 0, List.of()));
+    reader.file(source);
+    Directive block = reader.open.pop();
+    if (!reader.open.isEmpty()) {
+      throw new Malformed(block.file(), block.line(), 0, "this block is not closed: add '}'");
+    }
+    return block;
+  }
+
+  /** A file does not name its host. Its router_id stands for it if a condition uses that name. */
+  private static String host(String text) {
+    Matcher id = ROUTER_ID.matcher(text);
+    String name = id.find() ? id.group(1) : "";
+    boolean used =
+        text.lines().map(CONDITION::matcher).anyMatch(c -> c.matches() && c.group(2).equals(name));
+    return used ? name : "";
+  }
+
+  /** Applies the condition of a line. If the host is not known, the line stays, to be reported. */
+  private String forHost(String line) {
+    Matcher condition = CONDITION.matcher(line);
+    if (!condition.matches()) {
+      return line;
+    }
+    if (!host.isEmpty()) {
+      boolean applies = condition.group(2).equals(host) == condition.group(1).isEmpty();
+      return applies ? condition.group(3) : "";
+    }
+    Matcher definition = DEFINITION.matcher(condition.group(3));
+    if (!definition.matches()) {
+      return line;
+    }
+    // The first value keeps the rest of the file readable. It may be a password: do not report it.
+    definitions.putIfAbsent(definition.group(1), definition.group(2).strip());
+    return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
+  }
+
+  private void file(Source source) throws Malformed {
+    int number = 0;
+    for (String written : source.text().lines().toList()) {
+      number++;
+      String raw = written.length() > MAX_LENGTH ? written : forHost(written);
+      String line =
+          raw.length() > MAX_LENGTH
+              ? raw
+              : USE.matcher(raw)
+                  .replaceAll(use ->
+                      Matcher.quoteReplacement(
+                          definitions.getOrDefault(
+                              use.group(use.group(1) == null ? 2 : 1), use.group())));
+      if (++lines > MAX_LINES
+          || line.length() > MAX_LENGTH
+          || open.size() + includeDepth > MAX_DEPTH) {
+        throw new Malformed(
+            source.name(), number, 0, "too long or nested too deeply; does a file include itself?");
+      }
+      Matcher definition = DEFINITION.matcher(raw.strip());
+      if (definition.matches()) {
+        definitions.put(definition.group(1), line.substring(line.indexOf('=') + 1).strip());
+      } else {
+        line(source.name(), number, line);
+      }
+    }
+  }
+
+  private void line(String file, int number, String text) throws Malformed {
+    List<String> words = new ArrayList<>();
+    Matcher word = WORD.matcher(text);
+    while (word.find() && !word.group().matches("[#!].*")) {
+      String token = word.group();
+      if (token.contains("\uFFFD")) {
+        throw new Malformed(file, number, word.start() + 1, "not UTF-8 text");
+      }
+      if (!token.matches("[{}\"]")) {
+        words.add(word.group(1) == null ? token : ESCAPE.matcher(word.group(2)).replaceAll("$1"));
+        continue;
+      }
+      directive(file, number, words);
+      if (token.equals("{") && last != null && open.size() <= MAX_DEPTH) {
+        open.push(last);
+      } else if (token.equals("}") && open.size() > 1) {
+        open.pop();
+      } else {
+        throw new Malformed(
+            file,
+            number,
+            word.start() + 1,
+            "unexpected " + token + ": check the braces and quotes");
+      }
+      last = null;
+    }
+    directive(file, number, words);
+  }
+
+  private void directive(String file, int number, List<String> words) throws Malformed {
+    if (words.isEmpty()) {
+      return;
+    }
+    Directive directive = new Directive(file, number, words);
+    words.clear();
+    List<Source> included =
+        directive.word(0).matches("include[rmwba]?")
+            ? finder.find(file, directive.word(1))
+            : List.of();
+    if (included.isEmpty()) {
+      open.element().add(directive);
+      last = directive;
+    }
+    for (Source source : included) {
+      includeDepth++;
+      file(source);
+      includeDepth--;
+    }
+  }
+}

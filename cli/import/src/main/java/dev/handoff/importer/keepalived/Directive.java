@@ -1,0 +1,104 @@
+package dev.handoff.importer.keepalived;
+
+import dev.handoff.importer.model.Malformed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A configuration line and the block it opens. It tracks whether it was taken, so that unused lines
+ * can be reported.
+ */
+public final class Directive {
+  private final String file;
+  private final int line;
+  private final List<String> words;
+  private final List<Directive> children = new ArrayList<>();
+  private boolean taken;
+
+  Directive(String file, int line, List<String> words) {
+    this.file = file;
+    this.line = line;
+    this.words = List.copyOf(words);
+  }
+
+  void add(Directive child) {
+    children.add(child);
+  }
+
+  public String file() {
+    return file;
+  }
+
+  /** Returns the 1-based line number. */
+  public int line() {
+    return line;
+  }
+
+  /** Returns the unquoted words, keyword first. */
+  public List<String> words() {
+    return words;
+  }
+
+  /** Returns a word, or "" if it is missing. Word 0 is the keyword. */
+  public String word(int index) {
+    return index < words.size() ? words.get(index) : "";
+  }
+
+  /** Takes the lines of this block that begin with these words, or all if none is given. */
+  public List<Directive> take(String... start) {
+    List<Directive> found =
+        children.stream()
+            .filter(child -> Collections.indexOfSubList(child.words, List.of(start)) == 0)
+            .toList();
+    found.forEach(child -> child.taken = true);
+    return found;
+  }
+
+  /** Takes the lines within all blocks of that keyword. */
+  public List<Directive> items(String keyword) {
+    return take(keyword).stream().flatMap(block -> block.take().stream()).toList();
+  }
+
+  /** Takes a setting and returns its last value. */
+  public String value(String keyword, String otherwise) {
+    List<Directive> found = take(keyword);
+    return found.isEmpty() ? otherwise : found.getLast().word(1);
+  }
+
+  /** Returns the last value of a setting, or "", without taking it. */
+  public String peek(String keyword) {
+    return children.stream()
+        .filter(child -> child.word(0).equals(keyword))
+        .map(child -> child.word(1))
+        .reduce("", (_, later) -> later);
+  }
+
+  /**
+   * Takes a numeric setting.
+   *
+   * @throws Malformed if its value is not a number
+   */
+  public double number(String keyword, double otherwise) throws Malformed {
+    List<Directive> found = take(keyword);
+    return found.isEmpty() ? otherwise : found.getLast().numberAt(1);
+  }
+
+  /**
+   * Parses a word as a number.
+   *
+   * @throws Malformed if it is not a number of at most six digits
+   */
+  public double numberAt(int index) throws Malformed {
+    if (!word(index).matches("[+-]?[0-9]{1,6}(\\.[0-9]+)?")) {
+      throw new Malformed(file, line, 0, word(index - 1) + " needs a number");
+    }
+    return Double.parseDouble(word(index));
+  }
+
+  /** Returns the nested lines and whole blocks that were not taken. */
+  public Stream<Directive> rest() {
+    return children.stream().flatMap(child -> child.taken ? child.rest() : Stream.of(child));
+  }
+}

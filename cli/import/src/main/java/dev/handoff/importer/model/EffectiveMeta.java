@@ -1,0 +1,63 @@
+package dev.handoff.importer.model;
+
+import dev.handoff.events.spec.Score;
+import dev.handoff.importer.model.Settings.Setting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the meta-attributes in force for a resource, with Pacemaker's defaults.
+ *
+ * @param id the resource's name in messages
+ * @param settings its own settings, merged with those that it inherits
+ */
+public record EffectiveMeta(String id, Settings settings) {
+
+  /** Returns the meta-attributes of an entry that inherits these. */
+  public EffectiveMeta of(Entry child) {
+    return new EffectiveMeta(child.id(), child.meta().orElse(settings));
+  }
+
+  /** Returns a setting; null if it is absent or asks for the default. */
+  public @Nullable Setting get(String name) {
+    return Values.isDefault(settings.value(name, "default")) ? null : settings.get(name);
+  }
+
+  /** Parses {@code priority} or {@code resource-stickiness}; 0 if it is not set. */
+  public Score score(String name) throws Malformed {
+    return Values.score(id + ": " + name, get(name));
+  }
+
+  /** Parses {@code migration-threshold}. A negative one counts as 1. */
+  public Score threshold() throws Malformed {
+    Score set = get("migration-threshold") == null ? Score.INFINITY : score("migration-threshold");
+    return set.value() < 0 ? Score.of(1) : set;
+  }
+
+  public boolean isManaged() throws Malformed {
+    return flag("is-managed", true) && !flag("maintenance", false);
+  }
+
+  public boolean isCritical() throws Malformed {
+    return flag("critical", true);
+  }
+
+  private boolean flag(String name, boolean otherwise) throws Malformed {
+    Setting set = get(name);
+    return set != null ? Values.bool(id + ": " + name, set) : otherwise;
+  }
+
+  /** Returns whether the {@code target-role} is one of a promotable clone. */
+  public boolean hasCloneRole() {
+    return settings.value("target-role", "").matches("(?i)promoted|unpromoted|master|slave");
+  }
+
+  /** Returns whether the {@code target-role} is Stopped. */
+  public boolean isStopped() throws Malformed {
+    Setting role = get("target-role");
+    if (role != null && !hasCloneRole() && !role.value().matches("(?i)started|stopped")) {
+      throw new Malformed(
+          role.line(), 0, id + ": unknown target-role " + Texts.shortened(role.value()));
+    }
+    return role != null && role.value().equalsIgnoreCase("stopped");
+  }
+}

@@ -1,0 +1,96 @@
+package dev.handoff.importer.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** An entry in the resources section. */
+public sealed interface Entry {
+
+  String id();
+
+  int line();
+
+  Settings meta();
+
+  /** Returns the primitives in this entry, in order. */
+  default Stream<Primitive> primitives() {
+    return switch (this) {
+      case Primitive primitive -> Stream.of(primitive);
+      case Group group -> group.members().stream();
+      case Clone clone -> clone.of().primitives();
+    };
+  }
+
+  /** A single resource. */
+  record Primitive(
+      String id,
+      int line,
+      Agent agent,
+      Settings parameters,
+      Settings meta,
+      List<Operation> operations)
+      implements Entry {
+    public Primitive {
+      operations = List.copyOf(operations);
+    }
+
+    /** Returns this primitive with other meta-attributes. */
+    public Primitive withMeta(Settings other) {
+      return new Primitive(id, line, agent, parameters, other, operations);
+    }
+
+    /** Returns this primitive merged with its template. */
+    public Primitive with(Primitive template) {
+      List<Operation> all = new java.util.ArrayList<>(operations);
+      template.operations().stream()
+          .filter(op -> operations.stream().noneMatch(op::isReplacedBy))
+          .forEach(all::add);
+      return new Primitive(
+          id,
+          line,
+          template.agent(),
+          parameters.orElse(template.parameters()),
+          meta.orElse(template.meta()),
+          all);
+    }
+  }
+
+  /** Primitives that run together. */
+  record Group(String id, int line, Settings meta, List<Primitive> members) implements Entry {
+    public Group {
+      members = List.copyOf(members);
+    }
+  }
+
+  /**
+   * An entry that runs on many nodes.
+   *
+   * @param promotable whether its instances have two roles
+   */
+  record Clone(String id, int line, Settings meta, boolean promotable, Entry of) implements Entry {}
+
+  /**
+   * An operation of a primitive.
+   *
+   * @param name {@code start}, {@code stop}, {@code monitor} …
+   * @param settings all its attributes, including its parameters
+   * @param parameters its instance attributes; only a CIB tells them apart
+   */
+  record Operation(String name, int line, Settings settings, Settings parameters) {
+    public Operation(String name, int line, Settings settings) {
+      this(name, line, settings, Settings.NONE);
+    }
+
+    /** Returns whether a primitive's operation overrides this template operation. */
+    boolean isReplacedBy(Operation own) {
+      return name.equals(own.name) && role().equals(own.role());
+    }
+
+    private String role() {
+      return settings.value("role", "Started");
+    }
+  }
+
+  /** A node of the cluster. */
+  record Node(String name, int line, Settings attributes) {}
+}

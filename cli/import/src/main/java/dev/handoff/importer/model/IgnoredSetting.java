@@ -1,0 +1,24 @@
+package dev.handoff.importer.model;
+
+/**
+ * A part of the input that {@link Configuration} cannot represent.
+ *
+ * @param line 1-based line number
+ * @param what its name in the input
+ * @param why the reason, and its replacement
+ * @param subject id of its resource; empty if it belongs to the cluster
+ * @param effect what it changes in Pacemaker
+ */
+public record IgnoredSetting(int line, String what, String why, String subject, Effect effect) {
+  /** What a part changes in Pacemaker. */
+  public enum Effect {
+    /** The cluster behaves the same without it. */
+    NONE,
+    /** It has an effect, but not on placement by scores. */
+    OTHER,
+    /** It changes the defaults of operations, and so the meaning of a resource's history. */
+    OPERATIONS,
+    /** It can change where resources run. */
+    PLACEMENT
+  }
+}

@@ -1,0 +1,153 @@
+package dev.handoff.importer.model;
+
+import static dev.handoff.events.spec.Rule.Operator.GT;
+import static dev.handoff.events.spec.Rule.Operator.GTE;
+import static dev.handoff.events.spec.Rule.Operator.LT;
+import static dev.handoff.events.spec.Rule.Operator.LTE;
+
+import dev.handoff.events.spec.Rule;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the tests in Pacemaker's rules and applies its defaults. */
+public final class RuleTerms {
+
+  private final int line;
+  private final @Nullable ZoneId zone;
+
+  /** Creates a parser for the tests on this line. */
+  public RuleTerms(int line) {
+    this(line, null);
+  }
+
+  /**
+   * Creates a parser that reads dates without an offset in this zone. With null it refuses them.
+   */
+  public RuleTerms(int line, @Nullable ZoneId zone) {
+    this.line = line;
+    this.zone = zone;
+  }
+
+  /** Parses {@code defined} and {@code not_defined}; returns null for other operations. */
+  public @Nullable Rule presence(String operation, String attribute) {
+    return switch (operation.toLowerCase(Locale.ROOT)) {
+      case "defined" -> new Rule.Defined(attribute);
+      case "not_defined" -> new Rule.NotDefined(attribute);
+      default -> null;
+    };
+  }
+
+  /**
+   * Parses a comparison.
+   *
+   * @param type null means string for equality tests, otherwise number
+   */
+  public Rule comparison(String attribute, String operation, @Nullable String type, String value)
+      throws Malformed, UnsupportedFeature {
+    Rule.Operator operator = operator(operation);
+    boolean equality = operator == Rule.Operator.EQ || operator == Rule.Operator.NE;
+    String named = type == null ? (equality ? "string" : "number") : type.toLowerCase(Locale.ROOT);
+    Rule.Type valueType =
+        switch (named) {
+          case "string" -> Rule.Type.STRING;
+          case "number", "integer" ->
+              // Pacemaker compares a value as text unless it begins with a number.
+              value.matches("\\s*[+-]?\\.?[0-9].*") ? Rule.Type.NUMBER : Rule.Type.STRING;
+          case "version" -> Rule.Type.VERSION;
+          default -> throw new Malformed(line, 0, "'" + type + "' is not a type of a rule");
+        };
+    if (value.isEmpty()) {
+      throw new UnsupportedFeature("a comparison of " + attribute + " with an empty value");
+    }
+    Matcher whole = Values.INTEGER.matcher(value);
+    return named.equals("integer") && whole.matches()
+        ? truncated(attribute, operator, Long.parseLong(whole.group(1)))
+        : new Rule.Compare(attribute, operator, value, valueType);
+  }
+
+  /** The type {@code integer} drops fractions, so each whole number stands for a range. */
+  private static Rule truncated(String name, Rule.Operator operator, long value) {
+    return switch (operator) {
+      case LT -> value > 0 ? number(name, LT, value) : number(name, LTE, value - 1);
+      case GTE -> value > 0 ? number(name, GTE, value) : number(name, GT, value - 1);
+      case LTE -> truncated(name, LT, value + 1);
+      case GT -> truncated(name, GTE, value + 1);
+      case EQ -> new Rule.All(List.of(truncated(name, GTE, value), truncated(name, LTE, value)));
+      case NE ->
+          new Rule.Any(
+              List.of(
+                  new Rule.NotDefined(name),
+                  truncated(name, LT, value),
+                  truncated(name, GT, value)));
+    };
+  }
+
+  private static Rule number(String attribute, Rule.Operator operator, long value) {
+    return new Rule.Compare(attribute, operator, Long.toString(value), Rule.Type.NUMBER);
+  }
+
+  private Rule.Operator operator(String operation) throws Malformed {
+    for (Rule.Operator operator : Rule.Operator.values()) {
+      if (operator.name().equalsIgnoreCase(operation)) {
+        return operator;
+      }
+    }
+    throw new Malformed(line, 0, "'" + operation + "' is not an operation of a rule");
+  }
+
+  /** Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive. */
+  public Rule date(String operation, @Nullable String start, @Nullable String end)
+      throws Malformed, UnsupportedFeature {
+    String lower = operation.toLowerCase(Locale.ROOT);
+    Instant from = start == null || lower.equals("lt") ? Instant.MIN : instant(start);
+    Instant to = end == null || lower.equals("gt") ? Instant.MAX : instant(end);
+    if (lower.equals("gt") && !from.equals(Instant.MIN)) {
+      return new Rule.Between(from.plusSeconds(1), Instant.MAX);
+    } else if (lower.equals("lt") && !to.equals(Instant.MAX)) {
+      return new Rule.Between(Instant.MIN, to);
+    } else if (lower.equals("in_range") && !(start == null && end == null)) {
+      return new Rule.Between(from, end == null ? to : to.plusSeconds(1));
+    }
+    throw new UnsupportedFeature("the date operation '" + operation + "'");
+  }
+
+  private Instant instant(String text) throws Malformed, UnsupportedFeature {
+    String iso = text.strip().replaceFirst("^([^T ]+) +", "$1T").replace(" ", "");
+    try {
+      if (iso.matches("[^T]*T.*[Z+-].*")) {
+        return OffsetDateTime.parse(withColon(iso)).toInstant();
+      }
+      LocalDateTime local = LocalDateTime.parse(iso.contains("T") ? iso : iso + "T00:00");
+      if (zone == null) {
+        throw new UnsupportedFeature("a date without a time zone: " + text);
+      }
+      return local.atZone(zone).toInstant();
+    } catch (DateTimeException e) {
+      throw new Malformed(line, 0, "'" + text + "' is not a date");
+    }
+  }
+
+  /** Pacemaker writes {@code +0900} as well as {@code +09:00}. */
+  private static String withColon(String iso) {
+    return iso.replaceFirst("([+-]\\d{2})(\\d{2})$", "$1:$2")
+        .replaceFirst("([+-]\\d{2})$", "$1:00");
+  }
+
+  /** Combines the tests by {@code boolean-op}. */
+  public Rule joined(List<Rule> tests, String booleanOp) throws Malformed {
+    if (tests.isEmpty()) {
+      throw new Malformed(line, 0, "a rule without a test");
+    }
+    if (tests.size() == 1) {
+      return tests.getFirst();
+    }
+    return booleanOp.equalsIgnoreCase("or") ? new Rule.Any(tests) : new Rule.All(tests);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.handoff.importer.model;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Name/value pairs with their line numbers, in input order. */
+public record Settings(Map<String, Setting> byName) {
+
+  public static final Settings NONE = new Settings(Map.of());
+
+  /** A value and its line number. */
+  public record Setting(String value, int line) {}
+
+  public Settings {
+    byName = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(byName));
+  }
+
+  /** Creates settings that are all on one line. */
+  public static Settings of(Map<String, String> values, int line) {
+    Map<String, Setting> byName = new LinkedHashMap<>();
+    values.forEach((name, value) -> byName.put(name, new Setting(value, line)));
+    return new Settings(byName);
+  }
+
+  public @Nullable Setting get(String name) {
+    return byName.get(name);
+  }
+
+  public boolean isEmpty() {
+    return byName.isEmpty();
+  }
+
+  /** Returns these settings with the others as defaults. */
+  public Settings orElse(Settings others) {
+    Map<String, Setting> both = new LinkedHashMap<>(byName);
+    others.byName.forEach(both::putIfAbsent);
+    return new Settings(both);
+  }
+
+  /** Returns a setting's value, or {@code otherwise} if it is not set. */
+  public String value(String name, String otherwise) {
+    Setting setting = byName.get(name);
+    return setting == null ? otherwise : setting.value();
+  }
+
+  /** Returns whether a setting is one of Pacemaker's spellings of true. */
+  public boolean isTrue(String name) {
+    return Values.isTrue(value(name, ""));
+  }
+
+  /** Parses a boolean setting. */
+  public boolean bool(String name, boolean otherwise) throws Malformed {
+    Setting setting = get(name);
+    return setting != null ? Values.bool(name, setting) : otherwise;
+  }
+
+  /** Parses a whole number. */
+  public long integer(String name, long otherwise) throws Malformed {
+    Setting s = get(name);
+    return s != null ? Values.integer(name, s, "not a number") : otherwise;
+  }
+
+  /** Returns these settings except the named ones. */
+  public Settings without(String... names) {
+    Map<String, Setting> rest = new LinkedHashMap<>(byName);
+    List.of(names).forEach(rest::remove);
+    return new Settings(rest);
+  }
+
+  /** Returns the values in a new, mutable map that is sorted by name. */
+  public Map<String, String> values() {
+    Map<String, String> values = new TreeMap<>();
+    byName.forEach((name, setting) -> values.put(name, setting.value()));
+    return values;
+  }
+}

@@ -1,0 +1,106 @@
+package dev.handoff.importer.model;
+
+import dev.handoff.events.spec.Score;
+import dev.handoff.importer.model.Settings.Setting;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Parses attribute values as Pacemaker does. */
+public final class Values {
+
+  private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
+  private static final Set<String> FALSE = Set.of("false", "off", "no", "n", "0");
+  private static final Pattern INTERVAL =
+      Pattern.compile("\\s*(\\d{1,12})(?!\\d)[\\d.]*+\\s*+(ms|us|.?).*");
+
+  private static final Pattern EXACT_INTERVAL =
+      Pattern.compile(
+          "(?i)P.*|\\d*\\s*(s|secs?|seconds?|ms|msec|us|usec|m|mins?|minutes?|h|hr|hours?)?");
+
+  /** Pacemaker drops the fractional part. */
+  static final Pattern INTEGER = Pattern.compile("([+-]?\\d{1,18})(?:\\.\\d*)?");
+
+  private Values() {}
+
+  public static boolean isTrue(@Nullable String value) {
+    return value != null && TRUE.contains(value.toLowerCase(Locale.ROOT));
+  }
+
+  /** Parses a boolean. {@code what} names the setting in an error, here and below. */
+  public static boolean bool(String what, Setting setting) throws Malformed {
+    if (!isTrue(setting.value()) && !FALSE.contains(setting.value().toLowerCase(Locale.ROOT))) {
+      throw invalid(what, setting, "neither true nor false");
+    }
+    return isTrue(setting.value());
+  }
+
+  public static boolean isDefault(@Nullable String value) {
+    return value == null || value.replace("#", "").equalsIgnoreCase("default");
+  }
+
+  /** Parses a score; 0 if it is not set. */
+  public static Score score(String what, @Nullable Setting setting) throws Malformed {
+    if (setting == null) {
+      return Score.ZERO;
+    }
+    return switch (setting.value().strip().toUpperCase(Locale.ROOT)) {
+      case "INFINITY", "+INFINITY" -> Score.INFINITY;
+      case "-INFINITY" -> Score.MINUS_INFINITY;
+      default -> Score.of(integer(what, setting, "not a score"));
+    };
+  }
+
+  static long integer(String what, Setting setting, String complaint) throws Malformed {
+    Matcher matcher = INTEGER.matcher(setting.value().strip());
+    if (!matcher.matches()) {
+      throw invalid(what, setting, complaint);
+    }
+    return Long.parseLong(matcher.group(1));
+  }
+
+  /** Returns whether Pacemaker reads the whole text of an interval; see {@link #interval}. */
+  public static boolean isExactInterval(String value) {
+    return EXACT_INTERVAL.matcher(value.strip()).matches();
+  }
+
+  /**
+   * Parses an interval as Pacemaker 2.1 does: an ISO 8601 duration, or the first integer with the
+   * first unit (default: seconds). So {@code 1m30s} is one minute. An unknown unit gives zero.
+   *
+   * @throws Malformed if it is not an ISO 8601 duration and does not begin with a number
+   */
+  public static Duration interval(String what, @Nullable Setting setting) throws Malformed {
+    if (setting == null || setting.value().isBlank()) {
+      return Duration.ZERO;
+    }
+    String value = setting.value();
+    Matcher matcher = INTERVAL.matcher(value.toLowerCase(Locale.ROOT));
+    if (matcher.matches()) {
+      long number = Long.parseLong(matcher.group(1));
+      return switch (matcher.group(2)) {
+        case "", "s" -> Duration.ofSeconds(number);
+        case "ms" -> Duration.ofMillis(number);
+        case "us" -> Duration.ofMillis(number / 1000);
+        case "m" -> Duration.ofMinutes(number);
+        case "h" -> Duration.ofHours(number);
+        default -> Duration.ZERO;
+      };
+    }
+    try {
+      // Hours, minutes and seconds are also accepted without the T.
+      return Duration.parse(value.replaceFirst("^P(\\d+[HS])", "PT$1"));
+    } catch (DateTimeException e) {
+      throw invalid(what, setting, "not an interval");
+    }
+  }
+
+  private static Malformed invalid(String what, Setting setting, String complaint) {
+    String value = Texts.shortened(setting.value());
+    return new Malformed(setting.line(), 0, "%s: '%s' is %s".formatted(what, value, complaint));
+  }
+}

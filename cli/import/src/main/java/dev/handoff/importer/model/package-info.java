@@ -1,0 +1,8 @@
+/**
+ * The model of a Pacemaker configuration, common to a CIB and the output of {@code crm configure
+ * show} and {@code pcs config}.
+ */
+@NullMarked
+package dev.handoff.importer.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,62 @@
+package dev.handoff.importer.pcs;
+
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.Texts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * A line of {@code pcs config} output, with the lines nested below it.
+ *
+ * @param text the trimmed line
+ * @param indent the number of leading spaces
+ */
+record PcsLine(String text, int indent, int line, List<PcsLine> children) {
+
+  /** Limits recursion. Real rules are never nested this deep. */
+  private static final int MAX_DEPTH = 24;
+
+  /** Returns the top-level lines. */
+  static List<PcsLine> outline(String text) throws Malformed {
+    List<PcsLine> top = new ArrayList<>();
+    Deque<PcsLine> open = new ArrayDeque<>();
+    int number = 0;
+    for (String raw : text.lines().toList()) {
+      number++;
+      String stripped = raw.strip();
+      if (stripped.isEmpty()) {
+        continue;
+      }
+      int indent = raw.indexOf(stripped.charAt(0));
+      PcsLine line = new PcsLine(stripped, indent, number, new ArrayList<>());
+      while (!open.isEmpty() && open.element().indent >= indent) {
+        open.pop();
+      }
+      if (open.size() >= MAX_DEPTH) {
+        throw new Malformed(number, indent + 1, "nested too deeply for pcs output");
+      }
+      (open.isEmpty() ? top : open.element().children).add(line);
+      open.push(line);
+    }
+    return top;
+  }
+
+  /** Returns the text before the first colon, or all of it. */
+  String label() {
+    int colon = text.indexOf(':');
+    return colon < 0 ? text : text.substring(0, colon);
+  }
+
+  /** Returns the text after the first colon, or "". */
+  String rest() {
+    int colon = text.indexOf(':');
+    return colon < 0 ? "" : text.substring(colon + 1).strip();
+  }
+
+  Malformed unexpected(String expected) {
+    return new Malformed(
+        line, indent + 1, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
+  }
+}

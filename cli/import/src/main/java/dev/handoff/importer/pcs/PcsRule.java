@@ -1,0 +1,88 @@
+package dev.handoff.importer.pcs;
+
+import dev.handoff.events.spec.Rule;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.RuleTerms;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.Settings.Setting;
+import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.pcs.PcsPairs.Remarked;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A rule as {@code pcs config} prints it: a heading with options, and a line for each test. */
+final class PcsRule {
+
+  private final PcsLine heading;
+  private final Settings options;
+
+  PcsRule(PcsLine heading) throws Malformed {
+    this.heading = heading;
+    Map<String, Setting> pairs = new LinkedHashMap<>();
+    PcsPairs.collect(PcsPairs.remarked(heading.rest(), heading.line()).text(), heading, pairs);
+    this.options = new Settings(pairs);
+  }
+
+  /** Returns the heading's options: score, role and boolean-op. */
+  Settings options() {
+    return options;
+  }
+
+  Rule read() throws Malformed, UnsupportedFeature {
+    List<Rule> tests = new ArrayList<>();
+    for (PcsLine child : heading.children()) {
+      if (child.text().startsWith("Rule")) {
+        tests.add(new PcsRule(child).read());
+      } else if (child.label().equals("Expression")) {
+        tests.add(test(child));
+      } else {
+        throw child.unexpected("Expression:");
+      }
+    }
+    Setting booleanOp = options.get("boolean-op");
+    return new RuleTerms(heading.line())
+        .joined(tests, booleanOp == null ? "and" : booleanOp.value());
+  }
+
+  private static Rule test(PcsLine line) throws Malformed, UnsupportedFeature {
+    Remarked remarked = PcsPairs.remarked(line.rest(), line.line());
+    List<String> words = PcsPairs.words(remarked.text(), line);
+    RuleTerms terms = new RuleTerms(line.line());
+    if (words.isEmpty() || words.getFirst().equals("date-spec")) {
+      throw new UnsupportedFeature("a recurring date");
+    }
+    if (words.getFirst().equals("date") && words.size() > 2) {
+      return date(terms, words);
+    }
+    if (words.size() == 2) {
+      Rule presence = terms.presence(words.get(0), words.get(1));
+      if (presence != null) {
+        return presence;
+      }
+    }
+    if (words.size() < 3 || words.size() > 4) {
+      throw line.unexpected("attribute operation value");
+    }
+    String type = words.size() == 4 ? words.get(2) : null;
+    return terms.comparison(words.get(0), words.get(1), type, words.getLast());
+  }
+
+  private static Rule date(RuleTerms terms, List<String> words)
+      throws Malformed, UnsupportedFeature {
+    String operation = words.get(1);
+    if (!operation.equals("in_range")) {
+      String date = String.join(" ", words.subList(2, words.size()));
+      return terms.date(operation, date, date);
+    }
+    int to = words.indexOf("to");
+    if (to + 1 == words.size() || words.contains("duration")) {
+      throw new UnsupportedFeature("a duration");
+    }
+    // Without a start, pcs prints only the end. A date may contain blanks.
+    String start = to > 2 ? String.join(" ", words.subList(2, to)) : null;
+    return terms.date(
+        "in_range", start, String.join(" ", words.subList(Math.max(2, to + 1), words.size())));
+  }
+}

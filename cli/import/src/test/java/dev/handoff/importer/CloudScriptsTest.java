@@ -1,0 +1,163 @@
+package dev.handoff.importer;
+
+import static dev.handoff.importer.Samples.assertSpecContains;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.importer.ImportResult.Imported;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Common forms of keepalived pairs on AWS and OCI are complete, or marked where they are not. */
+final class CloudScriptsTest {
+  private static final String EIP =
+      "aws ec2 associate-address --allocation-id eipalloc-1 --network-interface-id ";
+  private static final String ROUTE =
+      "aws ec2 replace-route --route-table-id rtb-1 --destination-cidr-block 10.9.0.0/24"
+          + " --network-interface-id ";
+  private static final String MOVE =
+      "move() { aws ec2 ${2:-replace}-route --route-table-id $1 --destination-cidr-block 0.0.0.0/0"
+          + " --instance-id i-NODE; }\n";
+
+  @TempDir Path folder = Path.of("");
+
+  /** Imports two nodes. In each text, NODE stands for the node's number. */
+  private Imported read(String top, String instance, String script) throws IOException {
+    String conf =
+        """
+        vrrp_instance v {
+          interface eth0
+          virtual_ipaddress { 10.0.0.5/24 }
+          notify_master /etc/n.sh
+          %s
+        }
+        %s
+        """
+            .formatted(instance, top);
+    for (String node : new String[] {"1", "2"}) {
+      Path own = Files.createDirectories(folder.resolve(node));
+      Files.writeString(own.resolve("k.conf"), conf.replace("NODE", node));
+      Files.writeString(own.resolve("n.sh"), script.replace("NODE", node));
+    }
+    Path first = folder.resolve("1/k.conf");
+    return assertInstanceOf(
+        Imported.class,
+        new Importer(first.toString(), "spec", null).read(first, folder.resolve("2/k.conf")));
+  }
+
+  private Imported onMaster(String script) throws IOException {
+    return read("", "", script);
+  }
+
+  private static void assertComplete(Imported imported) {
+    assertTrue(imported.complete(), imported.spec());
+  }
+
+  private static void assertMarked(Imported imported, String loss) {
+    assertSpecContains(imported, loss);
+    assertFalse(imported.complete());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "case $(hostname) in *a) move rtb-1;; *b) move rtb-2;; esac",
+        "if [ $(hostname) = a ]; then move rtb-1; else move rtb-2; fi"
+      })
+  void choiceBetweenAddressesIsMarked(String choice) throws IOException {
+    assertMarked(onMaster(MOVE + choice), "the script chooses between several addresses");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "if [ $(hostname) = a ]; then move rtb-1; move rtb-2; fi",
+        "move rtb-1 || exit 1; move rtb-2",
+        "for t in rtb-1 rtb-2; do if [ $(hostname) = a ]; then move $t; else move $t create; fi; done"
+      })
+  void conditionThatChoosesNoAddressIsNoLoss(String script) throws IOException {
+    assertComplete(onMaster(MOVE + script));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "A=eni-aNODE; B=eni-bNODE",
+        "A=$(cat /a); B=$(cat /b)",
+        "if [ $(hostname) = a ]; then A=eni-1; B=eni-2; else A=eni-3; B=eni-4; fi"
+      })
+  void anAddressForASecondCloudInterfaceIsMarked(String ids) throws IOException {
+    String script = ids + "\n" + EIP + "$A\n" + ROUTE;
+
+    assertMarked(onMaster(script + "$B"), "rtb-1: it goes to another interface than eipalloc-1");
+    assertComplete(onMaster(script + "$A"));
+  }
+
+  @Test
+  void aGroupOnASecondDeviceIsMarked() throws IOException {
+    String other = "vrrp_instance w {\ninterface eth1\nvirtual_ipaddress { 10.0.1.5 %s }\n}";
+
+    assertMarked(read(other.formatted(""), "", ""), "10.0.1.5: it goes to another interface");
+    assertComplete(read(other.formatted("dev eth0"), "", ""));
+  }
+
+  @Test
+  void anAddressOutsideTheSubnetOfTheNodesIsMarked() throws IOException {
+    String loss = ": it seems to be outside the nodes' subnet";
+
+    assertMarked(read("", "unicast_src_ip 172.31.0.NODE", ""), "10.0.0.5" + loss);
+    assertMarked(read("", "virtual_ipaddress { 10.9.0.1 }", ROUTE + "$A"), "10.9.0.1" + loss);
+    assertComplete(read("", "unicast_src_ip 10.0.0.NODE", ROUTE + "$A"));
+  }
+
+  @Test
+  void aPublicIpThatMayNeedTheSharedPrivateIpIsMarked() throws IOException {
+    assertMarked(
+        onMaster("oci network public-ip update --public-ip-id ocid1.publicip.a --private-ip-id $P"),
+        "set its 'private-ip'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "exec > >(logger -t ha) 2>&1",
+        "exec 9>/var/lock/ha; flock -w 10 9",
+        "mkdir -p /var/log/ha; touch /var/log/ha/a",
+        "R=$(curl -s 169.254.169.254/latest/a | sed 's/[a-z]$//' | xargs)",
+        "I=$(wget -qO- http://instance-data/latest/a); V=$(oci-metadata -g id)",
+        "echo $D | python3 -c 'import sys, json; print(json.load(sys.stdin)[\"region\"])'",
+        "for i in $(seq 3); do ip -4 addr show dev eth0 | wc -l; done",
+        "command -v jq; systemctl is-active -q a"
+      })
+  void loggingLockingAndLookupsAreNoLoss(String script) throws IOException {
+    assertComplete(onMaster(script));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sed -i s/a/b/ /etc/a",
+        "sed s/a/b/ /etc/a >/etc/b",
+        "echo a > >(tee /etc/a)",
+        "cat /run/a.pid | xargs kill",
+        "touch /run/is-master",
+        "ip link set eth1 up",
+        "ip route flush cache",
+        "python3 -c 'import boto3'"
+      })
+  void aSimilarCommandWithAnEffectIsMarked(String script) throws IOException {
+    assertMarked(onMaster(script), "a failover does not run this command");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/usr/bin/python3 -u /opt/claim.py a", "/opt/claim.py"})
+  void aPythonScriptIsNamed(String line) throws IOException {
+    assertMarked(onMaster(line), "# fill in: claim.py: Python is not read");
+  }
+}

@@ -1,0 +1,131 @@
+package dev.handoff.importer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.ImportResult.Refused;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class KeepalivedTest {
+  private static final String CONF =
+      "vrrp_instance v {\nvirtual_ipaddress { 10.0.0.5 }\nnotify /etc/n.sh\n}\n";
+
+  @TempDir Path folder = Path.of("");
+
+  private ImportResult read(String conf, String script) throws IOException {
+    Files.writeString(folder.resolve("n.sh"), script);
+    Path file = Files.writeString(folder.resolve("k.conf"), conf);
+    return new Importer(file.toString(), "spec", null).read(file);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          haproxy-eip | allocation: eipalloc-0a1b2c3d chk_haproxy: type: external runs: everywhere
+          haproxy-eip | monitor: {process: {name: haproxy}, interval: 2s, timeout: 2s}
+          haproxy-eip | node: ip-10-0-1-11, score: 110}
+          nginx-private-ip | resource-stickiness: INFINITY resources: health:
+          nginx-private-ip | fall: 2} migration-threshold: 1 failure-timeout: 15s
+          nginx-private-ip | address: 10.0.1.50 prefix: 24 constraints:
+          nat-routes | destination: "0.0.0.0/0" tables: [rtb-0aa, rtb-0bb]
+          overlay-route | destination: "192.168.200.1/32" tables: [rtb-0cc] loopback: true
+          oci-private-ip | address: 10.0.1.60 prefix: 24
+          oci-private-ip | instance: ocid1.instance.
+          oci-public-ip | type: public-ip id: ocid1.publicip.oc1..front
+          sync-group-vpn | eipalloc-0dd private-ip: 10.0.1.70 strongswan: type: systemd
+          active-active | group: west, node: ip-10-0-1-12, score: 110}
+          three-with-include | group: api, node: api3, score: 50}
+          """)
+  void carriesOverWithoutLoss(String sample, String part) {
+    Imported imported = KeepalivedSamples.imported(sample);
+
+    Samples.assertSpecContains(imported, part);
+    assertTrue(imported.complete(), imported.spec());
+  }
+
+  @Test
+  void reportsEveryDroppedLine() {
+    List<String> places =
+        KeepalivedSamples.imported("one-node-with-lvs").remarks().stream()
+            .filter(r -> r.contains(": not carried over"))
+            .map(r -> r.replaceFirst(": .*", "").replaceFirst(".*/", ""))
+            .toList();
+
+    assertEquals(
+        "a.conf a.conf:2 a.conf:5 a.conf:16 a.conf:19 a.conf:22 a.conf:24 eip.sh:5 eip.sh:6",
+        String.join(" ", places));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"haproxy-eip", "one-node-with-lvs"})
+  void showsNoPassword(String sample) {
+    assertFalse(KeepalivedSamples.imported(sample).toString().contains("hunter22"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          if up; then A=eipalloc-1; else A=eipalloc-2; fi; aws ec2 associate-address --allocation-id $A | eipalloc-FILL-IN
+          [ $3 = BACKUP ] && aws ec2 associate-address --allocation-id eipalloc-1 | # fill in: aws ec2 associate-address:
+          case $3 in MASTER) systemctl stop a;; *) systemctl start a;; esac | # fill in: systemctl start a
+          echo 1 > /proc/sys/net/ipv4/ip_forward | # fill in: echo
+          gcloud compute routes create r | it needs Google Cloud
+          ip addr add 203.0.113.9/32 dev eth0 | 203.0.113.9: it looks like a public address
+          oci network route-table update --rt-id ocid1.routetable.a --route-rules '[{"destination": "10.9.0.0/16", "networkEntityId": "ocid1.privateip.a"}]' | "10.9.0.0/16" tables: [ocid1.routetable.a]
+          """)
+  void followsWhatAScriptDoesInEachState(String script, String part) throws IOException {
+    Samples.assertSpecContains(assertInstanceOf(Imported.class, read(CONF, script)), part);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          } | true | k.conf:5:1: unexpected }
+          global_defs { | true | k.conf:5: this block is not closed
+          vrrp_instance w { priority high } | true | k.conf:5: priority needs a number
+          include k.conf | true | does a file include itself?
+          ! | /etc/n.sh | k.conf:3: this script is recursive
+          """)
+  void refusesMalformedInputWithItsPlace(String line, String script, String message)
+      throws IOException {
+    String why = assertInstanceOf(Refused.class, read(CONF + line, script)).why();
+
+    assertTrue(why.contains(message), why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nginx-private-ip, notify.sh", "sync-group-vpn, vpn.sh", "nat-routes, ha/routes.sh"})
+  void damagedFilesGiveAValidSpecOrARefusal(String sample, String script) throws IOException {
+    for (int seed = 0; seed < 300; seed++) {
+      boolean ofConf = seed % 2 == 0;
+      byte[] whole =
+          Files.readAllBytes(
+              KeepalivedSamples.FOLDER.resolve(sample).resolve(ofConf ? "a.conf" : script));
+      String damaged =
+          new String(DamageTest.damaged(whole, new SplittableRandom(seed)), StandardCharsets.UTF_8);
+      if ((ofConf ? read(damaged, "") : read(CONF, damaged)) instanceof Imported imported) {
+        assertEquals(List.of(), imported.problems(), damaged);
+      }
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.handoff.importer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.importer.ImportResult.Imported;
+import dev.handoff.importer.ImportResult.Refused;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Configurations of the same clusters, as each of Pacemaker's tools shows them. */
+public final class Samples {
+
+  private static final Map<String, List<String>> FORMS =
+      Map.of(
+          "eip-apache", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
+          "vip-apache-ping",
+              List.of("cib.xml", "crm.txt", "commands.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
+          "vip-haproxy", List.of("cib.xml", "crm.txt", "pcs-0.10.txt", "pcs-0.11.txt"),
+          "route-vip", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
+          "oci-private-ip", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
+          "two-groups", List.of("cib.xml", "crm.txt", "pcs-0.10.txt", "pcs-0.11.txt"));
+
+  private Samples() {}
+
+  public static Stream<String> systems() {
+    return FORMS.keySet().stream().sorted();
+  }
+
+  /** Returns all configurations as {@code system/form}. */
+  static Stream<String> all() {
+    return systems()
+        .flatMap(system ->
+            Objects.requireNonNull(FORMS.get(system)).stream().map(form -> system + "/" + form));
+  }
+
+  static byte[] bytes(String name) {
+    try (InputStream in = Samples.class.getResourceAsStream(name)) {
+      return Objects.requireNonNull(in, name).readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public static String text(String name) {
+    return new String(bytes(name), StandardCharsets.UTF_8);
+  }
+
+  /** Comments name the ids of constraints, which differ from tool to tool. */
+  public static String withoutComments(String spec) {
+    return spec.replaceAll("(?m)^ *#.*\n", "");
+  }
+
+  static ImportResult read(String text) {
+    return new Importer("in", "spec", null).read(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public static Imported imported(String text) {
+    return switch (read(text)) {
+      case Imported imported -> imported;
+      case Refused refused -> fail(refused.why());
+    };
+  }
+
+  static String refusal(String text) {
+    return switch (read(text)) {
+      case Imported imported -> fail("was read:\n" + imported.spec());
+      case Refused refused -> refused.why();
+    };
+  }
+
+  static ClusterSpec spec(Imported imported) {
+    assertEquals(List.of(), imported.problems());
+    return ((SpecResult.Valid) SpecReader.read("spec", imported.spec())).spec();
+  }
+
+  /** Asserts that the spec is valid and contains this part, with line breaks as single spaces. */
+  static void assertSpecContains(Imported imported, String part) {
+    assertEquals(List.of(), imported.problems());
+    assertTrue(imported.spec().replaceAll("\\s+", " ").contains(part), imported.spec());
+  }
+}

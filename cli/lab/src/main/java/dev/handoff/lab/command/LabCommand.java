@@ -1,0 +1,211 @@
+package dev.handoff.lab.command;
+
+import dev.handoff.cli.BaseCommand;
+import dev.handoff.cli.ExitCode;
+import dev.handoff.cli.Variables;
+import dev.handoff.cli.operator.OperatorVerbs.DurationWithUnit;
+import dev.handoff.cli.text.AnsiColors;
+import dev.handoff.config.SpecResult;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Limits;
+import dev.handoff.lab.scenario.FailoverScenario;
+import dev.handoff.lab.scenario.JsonReporter;
+import dev.handoff.lab.scenario.LabReporter;
+import dev.handoff.lab.scenario.LabTarget;
+import dev.handoff.lab.scenario.Scenario;
+import dev.handoff.lab.scenario.ScenarioPlayer;
+import dev.handoff.lab.scenario.ScenarioReader;
+import dev.handoff.lab.scenario.ScenarioResult;
+import dev.handoff.lab.scenario.ScenarioTarget;
+import dev.handoff.lab.scenario.SpecFile;
+import dev.handoff.lab.scenario.TextReporter;
+import dev.handoff.lab.screen.LineMode;
+import dev.handoff.lab.screen.TerminalScreen;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a cluster on this machine. */
+@Command(
+    name = "lab",
+    description = {
+      "Run a cluster on this machine, without a cloud account.",
+      "The lab runs real beacons and services against a simulated cloud. With"
+          + " --scenario it runs the steps of a file and checks the results.",
+      "Without a scenario you cause failures yourself: type 'help' at the prompt. The"
+          + " default limit on moves is then 60 per minute."
+    },
+    footer = "handoff lab --dashboard 8421")
+public class LabCommand extends BaseCommand {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "SPEC",
+      description =
+          "The cluster spec to run. With -, the lab reads it from standard input and shows"
+              + " one failover. Default: the quickstart.")
+  private @Nullable Path specFile;
+
+  @Option(names = "--scenario", paramLabel = "FILE", description = "The scenario to run.")
+  private @Nullable Path scenarioFile;
+
+  @Option(
+      names = "--set",
+      paramLabel = "NAME=VALUE",
+      description = "Replace {{NAME}} in the input with VALUE. Can be repeated.")
+  private Map<String, String> variables = new HashMap<>();
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "DURATION",
+      defaultValue = "1m",
+      converter = DurationWithUnit.class,
+      description =
+          "The interval between scheduled runs of the controller. Default:" + " ${DEFAULT-VALUE}.")
+  private Duration schedule = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--dashboard",
+      paramLabel = "PORT",
+      description = "Serve the dashboard on this port of 127.0.0.1. Use 0 for any free port.")
+  private @Nullable Integer dashboard;
+
+  @Option(names = "--json", description = "Print one JSON object per line.")
+  private boolean json;
+
+  /** Returns the cloud to use instead of the embedded one, or null. The test tools offer one. */
+  protected @Nullable ExternalCloud externalCloud(ClusterSpec spec) {
+    return null;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (scenarioFile != null && specFile != null) {
+      throw usageError("use either SPEC or --scenario: a scenario names its own spec");
+    }
+    Variables set = new Variables(variables);
+    return scenarioFile != null ? runScenario(scenarioFile, set) : runSpec(set);
+  }
+
+  private int runScenario(Path file, Variables set) throws IOException {
+    return switch (ScenarioReader.read(file, set)) {
+      case ScenarioResult.Invalid invalid -> refused(invalid.toString());
+      case ScenarioResult.Valid valid ->
+          runScenario(
+              valid.scenario().spec(),
+              valid.scenario().off(),
+              valid.warnings(),
+              _ -> valid.scenario());
+    };
+  }
+
+  private int runScenario(
+      ClusterSpec spec,
+      Set<String> off,
+      List<String> warnings,
+      Function<ScenarioTarget, Scenario> scenario)
+      throws IOException {
+    LabReporter reporter = newReporter();
+    try (LabSession session = LabSession.start(spec, settings(spec, off), reporter)) {
+      reporter.onLabStart(session.lab().spec(), session.lab().urls(), notes(session, warnings));
+      boolean ok =
+          new ScenarioPlayer(new LabTarget(session.lab()), reporter, new SystemTime())
+              .run(scenario.apply(new LabTarget(session.lab())));
+      return ok ? ExitCode.DONE : ExitCode.FAILED;
+    }
+  }
+
+  private LabSession.Settings settings(ClusterSpec spec, Set<String> off) {
+    if (dashboard != null && (dashboard < 0 || dashboard > 65_535)) {
+      throw usageError("a port is a number from 0 to 65535");
+    }
+    return new LabSession.Settings(off, schedule, externalCloud(spec), dashboard);
+  }
+
+  private static List<String> notes(LabSession session, List<String> warnings) {
+    List<String> notes = new ArrayList<>(warnings);
+    notes.addAll(session.notes());
+    return notes;
+  }
+
+  private LabReporter newReporter() {
+    return json
+        ? new JsonReporter(out()::println, err()::println)
+        : new TextReporter(out()::println, AnsiColors.ofEnvironment());
+  }
+
+  private int runSpec(Variables set) throws IOException {
+    Path file = specFile == null ? quickstart() : specFile;
+    boolean piped = file.toString().equals("-");
+    return switch (piped ? SpecFile.read(System.in, set) : SpecFile.read(file, set)) {
+      case SpecResult.Invalid invalid -> refused(invalid.toString());
+      case SpecResult.Valid valid when piped ->
+          runScenario(
+              valid.spec(),
+              Set.of(),
+              valid.warnings(),
+              target -> FailoverScenario.await(valid.spec(), target, new SystemTime()));
+      case SpecResult.Valid valid -> {
+        if (!json && AnsiColors.isTerminal()) {
+          runOnTerminal(forInteractiveUse(valid.spec()));
+        } else {
+          runLineMode(forInteractiveUse(valid.spec()));
+        }
+        yield ExitCode.DONE;
+      }
+    };
+  }
+
+  /** Raises the default move limit, which interactive use would exceed in minutes. */
+  static ClusterSpec forInteractiveUse(ClusterSpec spec) {
+    return spec.limits().equals(Limits.DEFAULT)
+        ? spec.withLimits(new Limits(60, Duration.ofMinutes(1)))
+        : spec;
+  }
+
+  private void runOnTerminal(ClusterSpec spec) throws IOException {
+    AnsiColors colors = AnsiColors.ofEnvironment();
+    try (TerminalScreen screen = TerminalScreen.open(colors)) {
+      TextReporter textReporter = new TextReporter(screen.lines(), colors);
+      try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), textReporter)) {
+        textReporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
+        screen.run(session.lab());
+      }
+    }
+  }
+
+  private void runLineMode(ClusterSpec spec) throws IOException {
+    LabReporter reporter = newReporter();
+    try (LabSession session = LabSession.start(spec, settings(spec, Set.of()), reporter)) {
+      reporter.onLabStart(session.lab().spec(), session.lab().urls(), session.notes());
+      LineMode.run(
+          session.lab(),
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)),
+          json ? err()::println : out()::println);
+    }
+  }
+
+  private static Path quickstart() {
+    return Path.of(
+        System.getProperty("handoff.home", ""), "infra", "examples", "quickstart", "cluster.yaml");
+  }
+
+  private int refused(String problems) {
+    err().println(problems);
+    return ExitCode.BAD_INPUT;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.handoff.lab.command;
+
+import dev.handoff.cli.run.Commands;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Runs {@code handoff lab} without the cloud modules, so a fresh clone has less to build. */
+@Command(name = "handoff")
+public final class LabMain {
+  private LabMain() {}
+
+  /** Takes the same arguments as {@code handoff}, starting with {@code lab}. */
+  public static void main(String[] args) {
+    Commands.runAndExit(LabMain::commandLine, args);
+  }
+
+  private static CommandLine commandLine() {
+    return Commands.configure(
+        new CommandLine(new LabMain()).addSubcommand(new LabCommand()), new CommandLine.RunLast());
+  }
+}

@@ -1,0 +1,36 @@
+package dev.handoff.lab.scenario;
+
+import dev.handoff.config.SpecProblem;
+import java.util.List;
+
+/** Result of reading a scenario. */
+public sealed interface ScenarioResult {
+
+  /**
+   * The file is valid.
+   *
+   * @param warnings likely mistakes, one per line
+   */
+  record Valid(Scenario scenario, List<String> warnings) implements ScenarioResult {
+    public Valid {
+      warnings = List.copyOf(warnings);
+    }
+  }
+
+  /**
+   * The file, or the spec that it names, cannot be used.
+   *
+   * @param problems at least one, in the order of the file
+   */
+  record Invalid(List<SpecProblem> problems) implements ScenarioResult {
+    public Invalid {
+      problems = List.copyOf(problems);
+    }
+
+    /** Returns one line per problem. */
+    @Override
+    public String toString() {
+      return String.join("\n", problems.stream().map(SpecProblem::toString).toList());
+    }
+  }
+}

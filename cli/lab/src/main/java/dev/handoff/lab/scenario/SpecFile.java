@@ -1,0 +1,66 @@
+package dev.handoff.lab.scenario;
+
+import dev.handoff.cli.Variables;
+import dev.handoff.config.Problems;
+import dev.handoff.config.SpecProblem;
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.config.YamlText;
+import dev.handoff.controller.operation.Admission;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a spec with variables and runs the controller's admission check. A well-formed spec can
+ * still be too large to evaluate.
+ */
+public final class SpecFile {
+
+  private SpecFile() {}
+
+  /** Reads a spec file. Messages use the path as given. */
+  public static SpecResult read(Path file, Variables variables) {
+    Problems problems = new Problems(file.toString());
+    YamlText yaml = new YamlText("cluster spec", problems);
+    return parsed(file, yaml.load(file), variables, problems);
+  }
+
+  /** Reads a spec from standard input. */
+  public static SpecResult read(InputStream in, Variables variables) throws IOException {
+    Path name = Path.of("standard input");
+    // The reader refuses what is too large, long before this limit.
+    return parsed(
+        name,
+        new String(in.readNBytes(8 << 20), StandardCharsets.UTF_8),
+        variables,
+        new Problems(name.toString()));
+  }
+
+  private static SpecResult parsed(
+      Path file, @Nullable String text, Variables variables, Problems problems) {
+    String applied = text == null ? "" : variables.substitute(text, problems);
+    return problems.none()
+        ? checkAdmission(file, SpecReader.read(file.toString(), applied))
+        : new SpecResult.Invalid(problems.sorted());
+  }
+
+  /** Applies the controller's admission check. */
+  static SpecResult checkAdmission(Path file, SpecResult result) {
+    return switch (result) {
+      case SpecResult.Invalid invalid -> invalid;
+      case SpecResult.Valid valid -> {
+        Optional<String> objection = Admission.objection(valid.spec(), Instant.now());
+        yield objection.isEmpty()
+            ? valid
+            : new SpecResult.Invalid(
+                List.of(new SpecProblem(file.toString(), 1, 1, objection.get(), "")));
+      }
+    };
+  }
+}

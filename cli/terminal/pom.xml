@@ -1,0 +1,50 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.handoff</groupId>
+    <artifactId>handoff</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>terminal</artifactId>
+  <name>Handoff: terminal</name>
+  <description>What all commands share: exit codes, options, operator verbs, text output.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>events</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>config</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Parses the command line. -->
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!handoff.launcher</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,182 @@
+package dev.handoff.config;
+
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Isolation;
+import dev.handoff.events.spec.LinkSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.function.Function;
+
+/**
+ * Checks that the durations of a spec are consistent, and that its nodes meet its requirements. A
+ * zero duration could not be parsed, and is not reported again here.
+ */
+final class ConsistencyChecks {
+
+  private final Problems problems;
+  private final Names names;
+  private final Function<String, Place> places;
+
+  /**
+   * @param places where a key of the spec is
+   */
+  ConsistencyChecks(Problems problems, Names names, Function<String, Place> places) {
+    this.problems = problems;
+    this.names = names;
+    this.places = places;
+  }
+
+  void check(ClusterSpec spec) {
+    BeatSpec beat = spec.beat();
+    Duration min = beat.interval().multipliedBy(2);
+    if (!beat.timeout().isZero() && beat.timeout().compareTo(min) < 0) {
+      problems.add(
+          places.apply("beat"),
+          "a timeout of "
+              + Durations.format(beat.timeout())
+              + " is shorter than two beats, which are "
+              + Durations.format(beat.interval())
+              + " apart",
+          "to tolerate one lost beat, use at least " + Durations.format(min));
+    }
+    if (spec.isolation().action() != Isolation.Action.IGNORE) {
+      isolation(spec);
+    }
+    if (beat.link() != null) {
+      link(spec, beat.link());
+    }
+    if (spec.fence() == Fencing.STOP) {
+      spec.nodes().stream().filter(node -> node.instance() == null).forEach(this::cannotBeFenced);
+    }
+    for (Probe probe : spec.probes()) {
+      spec.nodes().forEach(node -> checkAttributeClash(probe, node));
+    }
+  }
+
+  private void isolation(ClusterSpec spec) {
+    BeatSpec beat = spec.beat();
+    Isolation isolation = spec.isolation();
+    if (isolation.after().isZero() || beat.timeout().isZero()) {
+      return;
+    }
+    Duration min = beat.interval().multipliedBy(2);
+    if (isolation.after().compareTo(min) < 0) {
+      problems.add(
+          places.apply("isolation"),
+          "isolation after "
+              + Durations.format(isolation.after())
+              + " is shorter than two beats, which are "
+              + Durations.format(beat.interval())
+              + " apart",
+          "to tolerate one lost beat, use at least " + Durations.format(min));
+    }
+    spec.groups().stream()
+        .max(Comparator.comparing(GroupSpec::stopTime))
+        .ifPresent(slowest -> mustFit(isolation, slowest, beat.timeout()));
+    if (isolation.lease(beat.timeout()).isEmpty()) {
+      spec.groups().stream()
+          .flatMap(group -> group.addresses().stream())
+          .filter(ConsistencyChecks::isLeased)
+          .findFirst()
+          .ifPresent(address -> warnNoLease(address, isolation, beat.timeout()));
+    }
+  }
+
+  private static boolean isLeased(Address address) {
+    return address instanceof Address.PrivateIp ip && ip.prefix() != null;
+  }
+
+  private void warnNoLease(Address address, Isolation isolation, Duration timeout) {
+    problems.warn(
+        places.apply("isolation"),
+        "a node whose beacon is dead or paused keeps the address "
+            + Problems.quoted(address.name())
+            + " on its interface while another has it: a timeout of "
+            + Durations.format(timeout)
+            + " is too short to lease it, "
+            + Durations.format(isolation.minTimeoutForLease())
+            + " is enough");
+  }
+
+  /** The promise that no two nodes run a group at once rests on this inequality. */
+  private void mustFit(Isolation isolation, GroupSpec slowest, Duration timeout) {
+    Duration stopped = isolation.stoppedAfter(slowest.stopTime());
+    if (stopped.compareTo(timeout) > 0) {
+      Duration exact = isolation.after().plus(slowest.stopTime());
+      problems.add(
+          places.apply("isolation"),
+          "an isolated node may still run group "
+              + Problems.quoted(slowest.name())
+              + " when another takes it: after "
+              + Durations.format(isolation.after())
+              + " + "
+              + Durations.format(slowest.stopTime())
+              + " to stop it + "
+              + Durations.format(stopped.minus(exact))
+              + " (10 %) for drift = "
+              + Durations.format(stopped)
+              + ", more than the beat's timeout of "
+              + Durations.format(timeout),
+          "a timeout of at least "
+              + Durations.format(stopped)
+              + ", a shorter 'after', or shorter stop-timeouts");
+    }
+  }
+
+  private void cannotBeFenced(NodeSpec node) {
+    problems.add(
+        names.placeOfNode(node.name()),
+        "node " + Problems.quoted(node.name()) + " has no 'instance', which 'fence: stop' needs",
+        Formats.INSTANCE.allowed());
+  }
+
+  private void checkAttributeClash(Probe probe, NodeSpec node) {
+    if (node.attributes().containsKey(probe.name())) {
+      problems.add(
+          names.placeOfNode(node.name()),
+          "node "
+              + Problems.quoted(node.name())
+              + " has a fixed attribute "
+              + Problems.quoted(probe.name())
+              + ", which a probe publishes",
+          "rename one of them");
+    }
+  }
+
+  private void link(ClusterSpec spec, LinkSpec link) {
+    Place place = places.apply("link");
+    if (spec.nodes().size() > LinkSpec.MAX_NODES) {
+      problems.add(
+          place,
+          "the link cannot connect " + spec.nodes().size() + " nodes",
+          "at most " + LinkSpec.MAX_NODES + " nodes, or no 'link'");
+    }
+    boolean isolates = spec.isolation().action() != Isolation.Action.IGNORE;
+    // An echo is up to two intervals old when nothing is lost.
+    Duration min = link.interval().multipliedBy(4);
+    Duration max = (isolates ? spec.isolation().after() : spec.beat().timeout()).dividedBy(2);
+    if (link.timeout().isZero() || max.isZero()) {
+      return; // The reader has reported the value.
+    }
+    String timeout = "a link timeout of " + Durations.format(link.timeout());
+    if (link.timeout().compareTo(min) < 0) {
+      problems.add(
+          place,
+          timeout + " is shorter than four link intervals",
+          "to tolerate a lost datagram, use at least " + Durations.format(min));
+    } else if (link.timeout().compareTo(max) > 0) {
+      problems.add(
+          place,
+          timeout + " leaves a node too little time to fall back to the store",
+          "at most %s, which is half of %s"
+              .formatted(Durations.format(max), isolates ? "isolation.after" : "beat.timeout"));
+    }
+  }
+}

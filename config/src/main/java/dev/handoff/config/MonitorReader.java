@@ -1,0 +1,155 @@
+package dev.handoff.config;
+
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.text.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/**
+ * Reads the {@code monitor} of a service: one check or a list of them, each {@code http}, {@code
+ * tcp}, {@code process}, {@code command}, or with none of these the service's own. For a service of
+ * type {@code command} the own check is a command of the operator's, which may also stand there
+ * bare, as an argument list.
+ */
+final class MonitorReader {
+
+  /** The default interval of a monitor. */
+  static final Duration INTERVAL = Duration.ofSeconds(10);
+
+  /** The default timeout of a monitor, unless its interval is shorter. */
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  static final Duration MIN_DURATION = Duration.ofMillis(100);
+  static final Duration MAX_DURATION = Duration.ofHours(24);
+  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+
+  /** A service that needs longer must wait in its own start action. */
+  static final Duration MAX_DELAY = Duration.ofHours(1);
+
+  private static final List<String> CHECK_TYPES = List.of("http", "tcp", "process", "command");
+
+  private final Problems problems;
+  private final Networks networks;
+  private final QuestionReader checkReader;
+
+  MonitorReader(Problems problems) {
+    this.problems = problems;
+    this.networks = new Networks(problems);
+    this.checkReader = new QuestionReader(problems, networks);
+  }
+
+  /**
+   * The parsed monitors.
+   *
+   * @param ownCommand what a service of type {@code command} uses to check itself; else empty
+   */
+  record Monitors(List<Monitor> checks, List<String> ownCommand) {}
+
+  Monitors read(Fields service, String type) {
+    boolean monitorRequired = type.equals("command") || type.equals("external");
+    Node node = monitorRequired ? service.required("monitor") : service.optional("monitor");
+    if (node == null) {
+      return new Monitors(type.equals("process") ? List.of() : List.of(own()), List.of());
+    }
+    if (type.equals("command") && isArgumentList(node)) {
+      return new Monitors(List.of(own()), service.command(node, "monitor"));
+    }
+    List<Node> each =
+        node instanceof SequenceNode
+            ? service.nonEmptyList(node, "monitor", "{interval: 10s}")
+            : List.of(node);
+    List<Monitor> checks = new ArrayList<>();
+    List<String> ownCommand = new ArrayList<>();
+    for (Node one : each) {
+      checks.add(monitor(one, type, ownCommand));
+    }
+    boolean lacksOwnCheck = checks.stream().noneMatch(m -> m.check() instanceof Monitor.Check.Own);
+    if (type.equals("command") && lacksOwnCheck && !each.isEmpty()) {
+      problems.add(
+          Place.of(node),
+          "'monitor' of a service of type command has no command",
+          "an argument list, or {command: [/path/to/check], interval: 10s}");
+    }
+    return new Monitors(checks, ownCommand);
+  }
+
+  private static boolean isArgumentList(Node node) {
+    return node instanceof SequenceNode list
+        && (list.getValue().isEmpty() || list.getValue().getFirst() instanceof ScalarNode);
+  }
+
+  private static Monitor own() {
+    return new Monitor(new Monitor.Check.Own(), INTERVAL, INTERVAL, Monitor.OnFail.RESTART);
+  }
+
+  private Monitor monitor(Node node, String type, List<String> ownCommand) {
+    Fields fields = Fields.of(node, "monitor", problems);
+    Monitor.Check check = check(fields, type, ownCommand);
+    Duration interval = fields.duration("interval", INTERVAL, MIN_DURATION, MAX_DURATION);
+    Duration defaultTimeout = interval.compareTo(TIMEOUT) < 0 ? interval : TIMEOUT;
+    Duration timeout = fields.duration("timeout", defaultTimeout, MIN_DURATION, MAX_TIMEOUT);
+    Monitor.OnFail onFail = fields.choice("on-fail", Monitor.OnFail.RESTART);
+    Duration delay = fields.duration("start-delay", Duration.ZERO, Duration.ZERO, MAX_DELAY);
+    Monitor.Retry retry = retry(fields, interval);
+    fields.refuseUnknown();
+    if (!interval.isZero() && timeout.compareTo(interval) > 0) {
+      problems.warn(
+          fields.placeOf("timeout"),
+          "the monitor's timeout of "
+              + Durations.format(timeout)
+              + " is longer than its interval of "
+              + Durations.format(interval)
+              + ": a check that hangs delays the next ones");
+    }
+    return new Monitor(check, interval, timeout, onFail, delay.isZero() ? null : delay, retry);
+  }
+
+  private Monitor.@Nullable Retry retry(Fields fields, Duration interval) {
+    int fall = fields.integer("fall", 1, 1, Monitor.Retry.MAX_FALL);
+    Duration between = fields.duration("retry-interval", interval, MIN_DURATION, MAX_DURATION);
+    if (fall == 1 && fields.has("retry-interval")) {
+      problems.warn(
+          fields.placeOf("retry-interval"),
+          "retry-interval has no effect: set 'fall' to 2 or more");
+    }
+    return fall > 1 ? new Monitor.Retry(fall, between) : null;
+  }
+
+  private Monitor.Check check(Fields fields, String type, List<String> ownCommand) {
+    List<String> given = CHECK_TYPES.stream().filter(fields::has).toList();
+    if (given.size() > 1) {
+      problems.add(
+          fields.placeOf(given.getLast()),
+          "one monitor with " + String.join(" and ", given),
+          "one check each: write a list of monitors");
+    }
+    Monitor.Check.Http http = checkReader.http(fields);
+    Monitor.Check.Tcp tcp = networks.optionalEndpoint(fields, "tcp");
+    Monitor.Check process = checkReader.process(fields);
+    Node command = fields.optional("command");
+    List<String> arguments = command == null ? List.of() : fields.command(command, "command");
+    if (http != null) {
+      return http;
+    } else if (tcp != null) {
+      return tcp;
+    } else if (process != null) {
+      return process;
+    } else if (command != null && type.equals("command") && ownCommand.isEmpty()) {
+      ownCommand.addAll(arguments);
+      return new Monitor.Check.Own();
+    } else if (command != null) {
+      return new Monitor.Check.Command(arguments);
+    }
+    boolean hasOwnCheck = !type.equals("external") && !type.equals("command");
+    if (!hasOwnCheck && given.isEmpty() && fields.readable()) {
+      String none = "a monitor that checks nothing, as type " + type + " has no check of its own";
+      problems.add(fields.place(), none, "one of " + String.join(", ", CHECK_TYPES));
+    }
+    return new Monitor.Check.Own();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.handoff.config;
+
+import dev.handoff.events.text.PlainText;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects what is wrong with one file. */
+public final class Problems {
+
+  /** Enough to show a pattern. A hostile file must not flood the terminal. */
+  private static final int MAX_PROBLEMS = 100;
+
+  private static final int MAX_QUOTE_LENGTH = 60;
+
+  private final String file;
+  private String source = "";
+  private final List<SpecProblem> problems = new ArrayList<>();
+  private final List<SpecProblem> warnings = new ArrayList<>();
+
+  /**
+   * Creates an empty collection.
+   *
+   * @param file the file name for messages
+   */
+  public Problems(String file) {
+    this.file = file;
+  }
+
+  /** Sets the text of the file, to find positions that no YAML node marks. */
+  void setSource(String text) {
+    source = text;
+  }
+
+  String source() {
+    return source;
+  }
+
+  /** Notes a problem; see {@link SpecProblem} for the two texts. */
+  public void add(Place place, String wrong, String allowed) {
+    if (problems.size() < MAX_PROBLEMS) {
+      problems.add(new SpecProblem(file, place.line(), place.column(), wrong, allowed));
+    }
+  }
+
+  void warn(Place place, String what) {
+    if (warnings.size() < MAX_PROBLEMS) {
+      warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + what, ""));
+    }
+  }
+
+  /** Whether nothing is wrong so far. */
+  public boolean none() {
+    return problems.isEmpty();
+  }
+
+  boolean full() {
+    return problems.size() >= MAX_PROBLEMS;
+  }
+
+  /** All problems, in the order of the file. */
+  public List<SpecProblem> sorted() {
+    return problems.stream().sorted().distinct().toList();
+  }
+
+  /** All warnings, a line each, in the order of the file. */
+  public List<String> warnings() {
+    return warnings.stream().sorted().distinct().map(SpecProblem::toString).toList();
+  }
+
+  /**
+   * Quotes text from the file for a message: in single quotes, on one line, shortened, and without
+   * terminal control characters.
+   */
+  public static String quoted(String text) {
+    return "'" + PlainText.line(text, MAX_QUOTE_LENGTH + 1) + "'";
+  }
+}

@@ -1,0 +1,57 @@
+package dev.handoff.config;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/**
+ * Warns of names that suggest a password. A spec must not hold secrets, because everyone who may
+ * view the cluster can read it. A file path is not a secret.
+ */
+final class SecretNames {
+
+  private static final List<String> ENDINGS =
+      List.of("password", "passwd", "passphrase", "secret", "token");
+
+  private static final Set<String> WORDS =
+      Set.of("key", "apikey", "pass", "pwd", "credential", "credentials");
+
+  private final Problems problems;
+
+  SecretNames(Problems problems) {
+    this.problems = problems;
+  }
+
+  /**
+   * Checks user-defined names and their values.
+   *
+   * @param key of the mapping that has them, which may be missing
+   */
+  void check(Fields service, String key) {
+    if (service.optional(key) instanceof MappingNode names) {
+      for (NodeTuple each : names.getValue()) {
+        if (each.getKeyNode() instanceof ScalarNode name
+            && isSecret(name.getValue())
+            && each.getValueNode() instanceof ScalarNode value
+            && !value.getValue().startsWith("/")) {
+          problems.warn(
+              Place.of(name),
+              Problems.quoted(name.getValue())
+                  + " looks like a secret, and anyone who can view the cluster can read it: put "
+                  + "it into a file on the nodes, and its path here");
+        }
+      }
+    }
+  }
+
+  /** Words begin with a capital, or after what is neither letter nor digit. */
+  private static boolean isSecret(String name) {
+    String spaced = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+    return Arrays.stream(spaced.split("[^a-z0-9]+", -1))
+        .anyMatch(word -> WORDS.contains(word) || ENDINGS.stream().anyMatch(word::endsWith));
+  }
+}

@@ -1,0 +1,88 @@
+package dev.handoff.config;
+
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads one service. */
+final class ServiceReader {
+
+  static final List<String> TYPES = List.of("process", "systemd", "ocf", "command", "external");
+
+  /** Pacemaker's default timeout of an action. */
+  static final Duration ACTION_TIMEOUT = Duration.ofSeconds(20);
+
+  static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
+  static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+
+  /** Variables by which loaders, shells and interpreters are made to run other code. */
+  private static final Pattern LOADS_CODE =
+      Pattern.compile(
+          "LD_.*|GCONV_PATH|BASH_ENV|ENV|SHELLOPTS|BASHOPTS|PYTHON.*|PERL5.*|RUBY(OPT|LIB)"
+              + "|NODE_(OPTIONS|PATH)|JAVA_TOOL_OPTIONS|_JAVA_OPTIONS|JDK_JAVA_OPTIONS");
+
+  private final Problems problems;
+  private final MonitorReader monitors;
+  private final SecretNames secrets;
+
+  ServiceReader(Problems problems) {
+    this.problems = problems;
+    this.monitors = new MonitorReader(problems);
+    this.secrets = new SecretNames(problems);
+  }
+
+  Service read(String name, String type, Fields fields) {
+    MonitorReader.Monitors watched = monitors.read(fields, type);
+    Kind kind = kind(type, fields, watched);
+    return new Service(
+        name,
+        kind,
+        watched.checks(),
+        fields.duration("start-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
+        fields.duration("stop-timeout", ACTION_TIMEOUT, MIN_TIMEOUT, MAX_TIMEOUT),
+        fields.choice("runs", Service.Runs.ACTIVE),
+        fields.optionalInteger("port", 1, 65_535),
+        !type.equals("external") && fields.optional("standby-check") != null
+            ? fields.command("standby-check")
+            : List.of());
+  }
+
+  private Kind kind(String type, Fields fields, MonitorReader.Monitors watched) {
+    return switch (type) {
+      case "process" ->
+          new Kind.Supervised(
+              fields.command("command"),
+              environment(fields),
+              fields.optionalText("directory", Formats.ANY));
+      case "systemd" -> new Kind.Systemd(fields.text("unit", Formats.UNIT));
+      case "ocf" -> {
+        secrets.check(fields, "parameters");
+        yield new Kind.Ocf(
+            fields.text("agent", Formats.AGENT), fields.strings("parameters", Formats.PARAMETER));
+      }
+      case "command" ->
+          new Kind.Command(fields.command("start"), fields.command("stop"), watched.ownCommand());
+      case "external" -> new Kind.External();
+      default -> throw new IllegalStateException("no service is of type " + type);
+    };
+  }
+
+  /** Only the nodes know which variables they allow, but a warning before a failover helps. */
+  private Map<String, String> environment(Fields fields) {
+    secrets.check(fields, "environment");
+    Map<String, String> environment = fields.strings("environment", Formats.VARIABLE);
+    for (String name : environment.keySet()) {
+      if (LOADS_CODE.matcher(name).matches()) {
+        problems.warn(
+            fields.placeOf("environment"),
+            name
+                + " can make a program run other code: a node starts the service only if 'allow' in"
+                + " its beacon.yaml permits it");
+      }
+    }
+    return environment;
+  }
+}

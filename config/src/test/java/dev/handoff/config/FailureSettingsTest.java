@@ -1,0 +1,58 @@
+package dev.handoff.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.Service;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The keys {@code fall}, {@code retry-interval} and {@code standby-check}. */
+class FailureSettingsTest {
+
+  @Test
+  void retryIntervalDefaultsToTheInterval() {
+    assertEquals(
+        new Monitor.Retry(3, Duration.ofSeconds(5)),
+        service("monitor: {interval: 5s, fall: 3}").monitors().getFirst().retry());
+  }
+
+  @Test
+  void retryIntervalIsRead() {
+    assertEquals(
+        new Monitor.Retry(2, Duration.ofSeconds(1)),
+        service("monitor: {fall: 2, retry-interval: 1s}").monitors().getFirst().retry());
+  }
+
+  @Test
+  void fallOfZeroIsRefused() {
+    assertInstanceOf(SpecResult.Invalid.class, read("monitor: {fall: 0}"));
+  }
+
+  @Test
+  void standbyCheckIsRead() {
+    assertEquals(List.of("nginx", "-t"), service("standby-check: [nginx, -t]").standbyCheck());
+  }
+
+  private static Service service(String keys) {
+    return assertInstanceOf(SpecResult.Valid.class, read(keys))
+        .spec()
+        .groups()
+        .getFirst()
+        .services()
+        .getFirst();
+  }
+
+  private static SpecResult read(String keys) {
+    return SpecReader.read(
+        "spec",
+        """
+        cluster: c
+        nodes: {a: {}, b: {}}
+        groups: {web: {resources: {nginx: {type: systemd, unit: nginx, %s}}}}
+        """
+            .formatted(keys));
+  }
+}

@@ -1,0 +1,209 @@
+package dev.handoff.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Settings that are valid but probably unintended. */
+class SpecWarningsTest {
+
+  private static List<String> warnings(String yaml) {
+    SpecResult result = SpecReader.read("f", yaml);
+    return assertInstanceOf(SpecResult.Valid.class, result, result::toString).warnings();
+  }
+
+  @Test
+  void warnsOfATimeoutLongerThanItsInterval() {
+    assertEquals(
+        List.of(
+            "f:3:77: warning: the monitor's timeout of 1m is longer than its interval of 10s:"
+                + " a check that hangs delays the next ones"),
+        warnings(
+            """
+            cluster: w
+            nodes: {a: }
+            groups: {g: {resources: {s: {type: systemd, unit: httpd, monitor: {timeout: 60s}}}}}
+            """));
+  }
+
+  @Test
+  void warnsOfAPasswordInASpec() {
+    assertEquals(
+        List.of(
+            "f:4:61: warning: 'PGPASSWORD' looks like a secret, and anyone who can view the"
+                + " cluster can read it: put it into a file on the nodes, and its path here"),
+        warnings(
+            """
+            cluster: w
+            nodes: {a: }
+            groups: {g: {resources: {
+              s: {type: process, command: [/usr/bin/app], environment: {PGPASSWORD: x}}}}}
+            """));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"passwd: x", "api_token: x", "clientSecret: x", "ssh-key: x", "key: 7"})
+  void warnsOfNamesThatSecretsHave(String parameter) {
+    assertEquals(1, warnings(agent(parameter)).size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"key: /etc/app/key", "keyboard: x", "monkey: x", "tokens_file: /run/t"})
+  void doesNotWarnOfOtherNamesOrPaths(String parameter) {
+    assertEquals(List.of(), warnings(agent(parameter)));
+  }
+
+  private static String agent(String parameter) {
+    return """
+    cluster: w
+    nodes: {a: }
+    groups: {g: {resources: {s: {type: ocf, agent: "heartbeat:app", parameters: {%s}}}}}
+    """
+        .formatted(parameter);
+  }
+
+  @Test
+  void warnsOfAVariableThatMakesAProgramRunOtherCode() {
+    assertEquals(
+        List.of(
+            "f:4:43: warning: LD_PRELOAD can make a program run other code: a node starts the"
+                + " service only if 'allow' in its beacon.yaml permits it"),
+        warnings(
+            """
+            cluster: w
+            nodes: {a: }
+            groups: {g: {resources: {s: {type: process, command: [s],
+                                         environment: {LD_PRELOAD: x.so, PORT: 80}}}}}
+            """));
+  }
+
+  @Test
+  void warnsOfAnAttributeThatNobodyPublishes() {
+    assertEquals(
+        List.of(
+            "f:5:5: warning: no node and no probe has the attribute 'pingd';"
+                + " did you mean 'ping'?"),
+        warnings(
+            """
+            cluster: w
+            nodes: {a: }
+            groups: {g: {resources: {s: {type: systemd, unit: httpd}}}}
+            constraints:
+              - {type: location, group: g, score: 1, rule: "defined pingd and #uname eq a"}
+            probes: {ping: {type: ping, hosts: [h]}}
+            """));
+  }
+
+  @Test
+  void warnsOfAGroupThatMayRunNowhere() {
+    assertEquals(
+        List.of(
+            "f:4:16: warning: group 'h' may run nowhere: the cluster is not symmetric and no"
+                + " location names the group"),
+        warnings(
+            """
+            cluster: w
+            nodes: {a: }
+            groups: {g: {resources: {s: {type: systemd, unit: s}}},
+                           h: {resources: {t: {type: systemd, unit: t}}}}
+            symmetric-cluster: false
+            constraints: [{type: location, group: s, score: 0, node: a}]
+            """));
+  }
+
+  @Test
+  void warnsOfATimeoutTooShortForTheKernelToTakeAnAddressFromADeadNode() {
+    String spec =
+        """
+        cluster: w
+        nodes: {a: {interface: eni-1}, b: {interface: eni-2}}
+        beat: {interval: 500ms, timeout: %s}
+        isolation: {after: 1s, do: stop}
+        groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9%s}}}}
+        """;
+
+    assertEquals(
+        List.of(
+            "f:4:12: warning: a node whose beacon is dead or paused keeps the address 'vip' on"
+                + " its interface while another has it: a timeout of 3s is too short to lease it,"
+                + " 3300ms is enough"),
+        warnings(spec.formatted("3s", ", prefix: 24")));
+    assertEquals(List.of(), warnings(spec.formatted("3300ms", ", prefix: 24")));
+    assertEquals(List.of(), warnings(spec.formatted("3s", "")));
+  }
+
+  private static final String TWO_ADDRESSES =
+      """
+      cluster: w
+      nodes: {a: {interface: eni-1}, b: {interface: eni-2}}
+      groups:
+        g: {resources: {e: {type: elastic-ip, allocation: eipalloc-1}}}
+        h: {resources: {f: {type: elastic-ip, allocation: eipalloc-2}}}
+      """;
+
+  @Test
+  void warnsOfElasticIpsThatDisplaceEachOther() {
+    assertEquals(
+        List.of(
+            "f:5:19: warning: elastic-ip 'f' would displace 'e' from the primary private IP when"
+                + " both groups run on one node: give one of them a 'private-ip', or keep the"
+                + " groups apart by a colocation of score -INFINITY"),
+        warnings(TWO_ADDRESSES));
+  }
+
+  @Test
+  void doesNotWarnOfElasticIpsThatAreKeptApart() {
+    String apart = "constraints: [{type: colocation, group: e, with: h, score: -INFINITY}]\n";
+    assertEquals(List.of(), warnings(TWO_ADDRESSES + apart));
+  }
+
+  @Test
+  void doesNotWarnOfElasticIpsOnDifferentPrivateIps() {
+    String different = TWO_ADDRESSES.replace("-2}}}", "-2, private-ip: 10.0.0.9}}}");
+    assertEquals(List.of(), warnings(different));
+  }
+
+  private static String onOci(String interval, String nodes) {
+    return """
+    cluster: w
+    beat:
+      timeout: 5s
+      interval: %s
+    nodes: {%s}
+    groups: {g: {resources: {s: {type: systemd, unit: httpd}}}}
+    """
+        .formatted(interval, nodes);
+  }
+
+  private static final String TWO_NODES = "a: {instance: ocid1.instance.oc1..a}, b: ";
+
+  @Test
+  void warnsOfBeatsOnOciThatTheControllerAndTheOtherNodeCannotBothRead() {
+    assertEquals(
+        List.of(
+            "f:4:13: warning: OCI allows 5 reads of a node's beats per second, and there are"
+                + " 2 per interval: below 400ms some are throttled,"
+                + " which may delay a failover"),
+        warnings(onOci("399ms", TWO_NODES)));
+    assertEquals(List.of(), warnings(onOci("400ms", TWO_NODES)));
+  }
+
+  @Test
+  void warnsEarlierOfThreeNodesBecauseTwoWatchEach() {
+    String three = TWO_NODES + ", c: ";
+
+    assertEquals(1, warnings(onOci("599ms", three)).size());
+    assertEquals(List.of(), warnings(onOci("600ms", three)));
+    assertEquals(List.of(), warnings(onOci("600ms", three + ", d: ")));
+  }
+
+  @Test
+  void doesNotWarnOfShortIntervalsOutsideOci() {
+    assertEquals(List.of(), warnings(onOci("200ms", "a: {instance: i-1}, b: ")));
+    assertEquals(List.of(), warnings(onOci("200ms", "a: , b: ")));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.config;
+
+import org.jspecify.annotations.NullMarked;

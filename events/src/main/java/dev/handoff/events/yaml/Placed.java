@@ -1,4 +1,0 @@
-package dev.handoff.events.yaml;
-
-/** A value with its position in the file. */
-record Placed<T>(T value, Place place) {}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.events.yaml;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Acceptance runs on AWS, and on a local AWS API server with beacons on this machine. */
-@NullMarked
-package dev.handoff.console.acceptance.aws;
-
-import org.jspecify.annotations.NullMarked;

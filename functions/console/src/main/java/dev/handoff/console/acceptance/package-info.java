@@ -1,8 +1,0 @@
-/**
- * An acceptance run creates an installation and two nodes in an account, causes and measures
- * failovers, and removes everything.
- */
-@NullMarked
-package dev.handoff.console.acceptance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests that keep the documentation in line with the product. */
-@NullMarked
-package dev.handoff.console.docs;
-
-import org.jspecify.annotations.NullMarked;

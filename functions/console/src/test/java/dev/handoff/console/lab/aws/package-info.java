@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.console.lab.aws;
-
-import org.jspecify.annotations.NullMarked;

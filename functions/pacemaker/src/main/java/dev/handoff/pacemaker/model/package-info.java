@@ -1,8 +1,0 @@
-/**
- * The model of a Pacemaker configuration, common to a CIB and the output of {@code crm configure
- * show} and {@code pcs config}.
- */
-@NullMarked
-package dev.handoff.pacemaker.model;
-
-import org.jspecify.annotations.NullMarked;

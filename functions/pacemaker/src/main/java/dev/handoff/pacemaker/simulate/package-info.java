@@ -1,8 +1,0 @@
-/**
- * Reads Pacemaker's cluster information base (CIB) and places its resources, as far as they use
- * what the controller supports.
- */
-@NullMarked
-package dev.handoff.pacemaker.simulate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.pacemaker.importer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.handoff.pacemaker.simulate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.controller.Operator;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.simulation.fault.ActiveFaults;
+import dev.handoff.simulation.fault.Fault;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GroundTruth;
+import dev.handoff.simulation.invariant.History;
+import dev.handoff.simulation.invariant.Invariants;
+import dev.handoff.simulation.node.Machine;
+import dev.handoff.simulation.node.NodeFaultInjector;
+import dev.handoff.simulation.port.Cloud;
+import dev.handoff.simulation.port.Mailbox;
+import dev.handoff.simulation.world.EventQueue;
+import dev.handoff.simulation.world.SeededRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+
+/** A simulated cluster named c whose faults a test chooses. All invariants are checked. */
+abstract class ScriptedCluster {
+
+  final EventQueue queue = new EventQueue();
+  final History history = new History(queue, false, Invariants::all);
+  final SeededRandom random = new SeededRandom(1);
+  final Map<String, Machine> machines = new TreeMap<>();
+  final Cloud cloud =
+      new Cloud(
+          Provider.AWS,
+          queue,
+          new ActiveFaults(),
+          history,
+          new PowerSwitch(Map.of("c", machines), queue, random, Set.of()),
+          false);
+  final Functions functions = new Functions(cloud, random, ports -> ports);
+
+  @AfterEach
+  void noInvariantIsBroken() {
+    functions.end();
+    assertEquals(List.of(), history.violations());
+  }
+
+  void start(String yaml) {
+    SpecResult read = SpecReader.read("spec", yaml);
+    ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
+    history.add(new GroundTruth(spec));
+    spec.addresses().forEach(cloud.addresses()::create);
+    for (String node : spec.nodes().stream().map(NodeSpec::name).toList()) {
+      machines.put(node, new Machine(cloud, "c", node, random.fork(node), functions, machines));
+    }
+    machines.values().forEach(Machine::powerOn);
+    functions.operate("c", new OperatorCommand.Apply(spec), _ -> {});
+    functions.schedule("c");
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
+  /** Returns as soon as the operator has the reply. */
+  void maintenance(boolean on) {
+    List<Operator.Reply> replies = new ArrayList<>();
+    functions.operate("c", new OperatorCommand.Maintenance(on), replies::add);
+    while (replies.isEmpty()) {
+      pass(Duration.ofMillis(10));
+    }
+  }
+
+  /** Begins a fault of a node or of its httpd, lets it take effect, and returns what ends it. */
+  Runnable fault(String node, FaultKind kind) {
+    Fault fault = new Fault(kind, queue.now(), 0, 0, 0, 1, 0);
+    NodeFaultInjector injector = injector(node);
+    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
+    injector.begin(fault);
+    pass(Duration.ofMinutes(2));
+    return () -> injector.end(fault);
+  }
+
+  /** Returns the nodes that run a service two minutes from now. */
+  List<String> running(String service) {
+    pass(Duration.ofMinutes(2));
+    return machines.values().stream().filter(m -> m.runs(service)).map(Machine::name).toList();
+  }
+
+  ClusterRecord record() {
+    return Objects.requireNonNull(history.truth("c").record());
+  }
+
+  /** Returns what a function would read about the nodes now. */
+  Map<String, NodeReading> readings() {
+    Map<String, NodeReading> readings = new TreeMap<>();
+    for (String node : machines.keySet()) {
+      Mailbox mailbox = cloud.mailbox("c/" + node);
+      readings.put(node, mailbox.reading(record().spec(), node, mailbox.orders()));
+    }
+    return readings;
+  }
+
+  void pass(Duration time) {
+    queue.runUntil(queue.now() + time.toNanos());
+  }
+
+  NodeFaultInjector injector(String node) {
+    return new NodeFaultInjector(
+        Objects.requireNonNull(machines.get(node)), cloud, history.truth("c").spec());
+  }
+}

@@ -1,0 +1,39 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.config.PlanChecks;
+import dev.handoff.config.SpecChecks;
+import dev.handoff.controller.decision.Plans;
+import dev.handoff.events.Plan;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.simulation.fault.Provider;
+import dev.handoff.simulation.world.SeededRandom;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class SpecsTest {
+
+  private static final int SEEDS = 2_000;
+
+  @ParameterizedTest
+  @EnumSource
+  void generatesOnlySpecsThatTheControllerAccepts(Provider provider) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
+      assertEquals(List.of(), SpecChecks.problems(spec), "seed " + seed + ": " + spec);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aBeaconAcceptsThePlanOfEverySpec(Provider provider) {
+    for (long seed = 0; seed < SEEDS; seed++) {
+      ClusterSpec spec = Specs.draw("cluster1", provider, new SeededRandom(seed));
+      Plan plan = Plans.of(spec, spec.nodes().getLast(), NodeSpec::name);
+      assertEquals(List.of(), PlanChecks.problems(plan), "seed " + seed + ": " + spec);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.handoff</groupId>
+    <artifactId>handoff</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>tools</artifactId>
+  <name>Handoff: tools</name>
+  <description>The commands that test Handoff itself. They run in a clone and are not installed.</description>
+
+  <properties>
+    <!-- Lab scenarios run in real time and leave two cores mostly idle. -->
+    <test.jvms>2</test.jvms>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.handoff</groupId>
+      <artifactId>console</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Without it, the SDKs' logger prints three extra lines for each command. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- After packaging: the command line against the zip that is deployed. -->
+            <id>artifact</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*IT.java</include>
+              </includes>
+              <systemPropertyVariables>
+                <handoff.artifact>${project.basedir}/../functions/aws/target/handoff-aws-lambda.zip</handoff.artifact>
+                <handoff.image>${project.basedir}/../functions/oci/target/image</handoff.image>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- The launcher builds without tests, and so skips these downloads. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!handoff.launcher</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Generates hostile input from a seed. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>events</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The contract suites that every implementation of a port passes. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>controller</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>console</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.handoff</groupId>
+          <artifactId>import</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Our own Oracle Cloud emulator; no other exists. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>oci</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- API servers, DynamoDB Local and a subscribed queue, for the lab on AWS. -->
+          <groupId>dev.handoff</groupId>
+          <artifactId>aws</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- AWS's DynamoDB emulator. Its licence forbids shipping it. -->
+          <groupId>com.amazonaws</groupId>
+          <artifactId>DynamoDBLocal</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- AWS's own runtime interface client starts the built function as Lambda would. -->
+          <groupId>com.amazonaws</groupId>
+          <artifactId>aws-lambda-java-runtime-interface-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Reads the queue that is subscribed to the topic. -->
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>sqs</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Parses the documentation, for the tests of its links and examples. -->
+          <groupId>org.commonmark</groupId>
+          <artifactId>commonmark</artifactId>
+          <version>${commonmark.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- EC2 and SNS as LocalStack emulates them, where Docker runs. -->
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-localstack</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

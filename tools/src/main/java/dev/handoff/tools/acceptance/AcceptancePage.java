@@ -1,0 +1,71 @@
+package dev.handoff.tools.acceptance;
+
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.Timestamps;
+import dev.handoff.status.report.Html;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The report as one HTML file, which needs no script, no other file and no network. */
+public final class AcceptancePage {
+
+  private AcceptancePage() {}
+
+  /** Returns the complete file. */
+  public static String html(AcceptanceReport report) {
+    Run run = report.run();
+    Html html = Html.page("Acceptance run " + run.id());
+    html.raw("<p class=\"kind\">").text("Acceptance report").raw("</p>\n");
+    html.element("h1", report.summary());
+    html.facts(
+        List.of(
+            List.of("Run", run.id()),
+            List.of("Where", run.target().describe()),
+            List.of("Begun", Timestamps.iso(run.begun())),
+            List.of("Ended", run.ended() == null ? "not finished" : Timestamps.iso(run.ended()))));
+    if (!report.standIns().isEmpty()) {
+      html.element("h2", "Simulated");
+      html.element("p", "This run used no account. These parts were simulated:");
+      html.raw("<ul>\n");
+      report.standIns().forEach(each -> html.element("li", each));
+      html.raw("</ul>\n");
+    }
+    html.element("h2", "Checks");
+    html.table(
+        List.of("Outcome", "Check", "Details"),
+        report.results().stream()
+            .map(result ->
+                List.of(
+                    ReportText.label(result.outcome()),
+                    result.check().title() + ". " + result.check().proves(),
+                    result.detail()))
+            .toList());
+    failovers(run.failovers(), html);
+    return html.endPage();
+  }
+
+  private static void failovers(List<Failover> failovers, Html html) {
+    if (failovers.isEmpty()) {
+      return;
+    }
+    html.element("h2", "Failovers");
+    html.facts(ReportText.LEGEND);
+    List<List<String>> rows = new ArrayList<>();
+    for (Failover failover : failovers) {
+      for (Failover.Arrival arrival : failover.arrivals()) {
+        rows.add(
+            List.of(
+                failover.check().title(),
+                arrival.address(),
+                DurationFormat.describe(failover.noticed()),
+                DurationFormat.describe(failover.decided()),
+                ReportText.orUnknown(arrival.accepted()),
+                DurationFormat.describe(arrival.seen()),
+                DurationFormat.describe(arrival.waited()) + ", " + arrival.client()));
+      }
+    }
+    html.table(
+        List.of("Cause", "Address", "Noticed", "Decided", "Accepted", "Seen", "Waited, client"),
+        rows);
+  }
+}

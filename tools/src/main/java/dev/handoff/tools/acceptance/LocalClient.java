@@ -1,0 +1,31 @@
+package dev.handoff.tools.acceptance;
+
+import dev.handoff.lab.net.OutageLog;
+import dev.handoff.tools.acceptance.Testbed.Client;
+import java.time.Duration;
+
+/** A client in this process. */
+public record LocalClient(OutageLog gaps) implements Client {
+
+  private static final Duration STEADY = Duration.ofSeconds(1);
+
+  @Override
+  public void mark() {
+    gaps.mark(System.nanoTime());
+  }
+
+  @Override
+  public boolean isServed() {
+    return gaps.steadyFor(System.nanoTime()).compareTo(STEADY) >= 0;
+  }
+
+  @Override
+  public Duration waited() {
+    return gaps.largest(System.nanoTime());
+  }
+
+  @Override
+  public String place() {
+    return "this machine";
+  }
+}

@@ -1,0 +1,90 @@
+package dev.handoff.tools.acceptance;
+
+import dev.handoff.cli.text.DurationFormat;
+import dev.handoff.cli.text.Timestamps;
+import dev.handoff.events.text.Kebab;
+import dev.handoff.tools.acceptance.Failover.Arrival;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The report as text for a terminal. */
+public final class ReportText {
+
+  /** The legend of the durations, for text and HTML. */
+  static final List<List<String>> LEGEND =
+      List.of(
+          List.of("noticed", "from the cause to the controller's first journal entry about it"),
+          List.of("decided", "from the cause to the decision to move the group"),
+          List.of("accepted", "from the cause until the cloud accepted the call"),
+          List.of("seen", "from the cause until the cloud showed the address at the new node"),
+          List.of("waited", "longest time without an answer to a client that asks all the time"));
+
+  private ReportText() {}
+
+  /** Formats a result as one line. */
+  static String line(CheckResult result) {
+    return "%-12s  %s: %s"
+        .formatted(label(result.outcome()), result.check().title(), result.detail());
+  }
+
+  static String label(CheckResult.Outcome outcome) {
+    return Kebab.of(outcome).replace('-', ' ');
+  }
+
+  /** Returns all lines, without line breaks. */
+  public static List<String> lines(AcceptanceReport report) {
+    Run run = report.run();
+    List<String> lines = new ArrayList<>();
+    lines.add("Acceptance run %s on %s".formatted(run.id(), run.target().describe()));
+    lines.add(
+        "from %s to %s"
+            .formatted(
+                Timestamps.iso(run.begun()),
+                run.ended() == null ? "(not finished)" : Timestamps.iso(run.ended())));
+    if (!report.standIns().isEmpty()) {
+      lines.add("");
+      lines.add("SIMULATED. These stood in for the cloud:");
+      report.standIns().forEach(each -> lines.add("  " + each));
+    }
+    lines.add("");
+    report.results().forEach(result -> lines.add(line(result)));
+    if (!run.failovers().isEmpty()) {
+      lines.add("");
+      LEGEND.forEach(each -> lines.add("%-8s  %s".formatted(each.getFirst(), each.getLast())));
+      run.failovers().forEach(failover -> lines.addAll(lines(failover)));
+    }
+    lines.add("");
+    lines.add(report.summary());
+    return lines;
+  }
+
+  private static List<String> lines(Failover failover) {
+    List<String> lines = new ArrayList<>();
+    lines.add("");
+    lines.add(
+        "%s (%s -> %s): noticed %s, decided %s"
+            .formatted(
+                failover.check().title(),
+                failover.from(),
+                failover.to(),
+                DurationFormat.describe(failover.noticed()),
+                DurationFormat.describe(failover.decided())));
+    for (Arrival arrival : failover.arrivals()) {
+      lines.add(
+          "  %-11s  accepted %-8s  seen %-8s  waited %-8s  client: %s"
+              .formatted(
+                  arrival.address(),
+                  orUnknown(arrival.accepted()),
+                  DurationFormat.describe(arrival.seen()),
+                  DurationFormat.describe(arrival.waited()),
+                  arrival.client()));
+    }
+    return lines;
+  }
+
+  static String orUnknown(@Nullable Duration duration) {
+    return duration == null ? "unknown" : DurationFormat.describe(duration);
+  }
+}

@@ -1,0 +1,189 @@
+package dev.handoff.tools.acceptance.aws;
+
+import com.google.gson.JsonObject;
+import dev.handoff.aws.ec2.Xml;
+import dev.handoff.console.installation.AwsInstallation;
+import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.controller.port.Time;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.tools.acceptance.AcceptanceCheck;
+import dev.handoff.tools.acceptance.CheckResult;
+import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
+import dev.handoff.tools.acceptance.LocalClient;
+import dev.handoff.tools.acceptance.NodeClock;
+import dev.handoff.tools.acceptance.Outputs;
+import dev.handoff.tools.acceptance.Poller;
+import dev.handoff.tools.acceptance.RemoteClient;
+import dev.handoff.tools.acceptance.Testbed;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Instances of an account, and the function that AWS runs. */
+final class AwsTestbed implements Testbed {
+
+  /** A node's units, as named in the Terraform module. */
+  private static final String SERVICE = "handoff-acceptance";
+
+  private static final String BEACON = "handoff-beacon";
+
+  private static final String PRINT_TIME = "date +%s.%N; ";
+  private static final Duration POWER_POLL_INTERVAL = Duration.ofSeconds(5);
+  private static final int POWER_ATTEMPTS = 60;
+
+  private final AwsInstallation installation;
+  private final ClusterClient client;
+  private final AwsApi api;
+  private final Time time;
+  private final NodeCommands commands;
+  private final ClusterSpec spec;
+  private final AlertQueue alerts;
+  private final ProbeClient publicClient;
+  private final Map<String, Client> clients = new LinkedHashMap<>();
+  private final Instant begun;
+
+  /**
+   * @param outputs of the root module
+   */
+  AwsTestbed(AwsInstallation installation, AwsApi api, ClusterSpec spec, JsonObject outputs) {
+    this.installation = installation;
+    this.client = new InstallationClient(installation, spec.cluster());
+    this.api = api;
+    this.spec = spec;
+    this.time = installation.time();
+    this.begun = time.now();
+    this.commands = new NodeCommands(api, time);
+    this.alerts = new AlertQueue(api, Outputs.text(outputs, "alerts"));
+    URI publicUrl = URI.create("http://" + Outputs.text(outputs, "public_ip") + "/");
+    this.publicClient = ProbeClient.start(new UrlProbe(publicUrl));
+    String other = Outputs.text(outputs, "client");
+    RemoteClient.Source file = () -> commands.run(other, "cat /run/handoff-acceptance/seen.json");
+    spec.addresses()
+        .forEach(address ->
+            clients.put(
+                address.name(),
+                switch (address) {
+                  case Address.Route route ->
+                      new RemoteClient(file, url(route.destination().replaceFirst("/.*", "")));
+                  case Address.PrivateIp ip -> new RemoteClient(file, url(ip.address()));
+                  case Address.ElasticIp _, Address.PublicIp _ ->
+                      new LocalClient(publicClient.gaps());
+                }));
+  }
+
+  private static String url(String address) {
+    return "http://" + address + "/";
+  }
+
+  /** Stores the spec. Idempotent. */
+  void apply() throws ClusterClientException {
+    Poller.forPermissions(time, () -> client.operate(new OperatorCommand.Apply(spec)));
+  }
+
+  @Override
+  public ClusterClient controller() {
+    return client;
+  }
+
+  @Override
+  public Map<String, Client> clients() {
+    return clients;
+  }
+
+  private String instance(String node) {
+    return Objects.requireNonNull(spec.node(node).orElseThrow().instance());
+  }
+
+  @Override
+  public Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException {
+    return switch (failure) {
+      case SERVICE_KILLED ->
+          NodeClock.read(
+              commands.run(instance(node), PRINT_TIME + "systemctl kill --signal=KILL " + SERVICE));
+      // Only the beacon is cut off: its clients, Run Command and the metadata service are not.
+      case STORE_CUT_OFF ->
+          NodeClock.read(
+              commands.run(
+                  instance(node),
+                  PRINT_TIME
+                      + "systemctl set-property --runtime "
+                      + BEACON
+                      + " IPAddressDeny=any IPAddressAllow=localhost IPAddressAllow=link-local"));
+      case NODE_STOPPED -> {
+        Instant now = time.now();
+        api.ec2("StopInstances", Map.of("InstanceId.1", instance(node), "Force", "true"));
+        yield now;
+      }
+      default -> throw new IllegalArgumentException(failure + " is not a node failure");
+    };
+  }
+
+  @Override
+  public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
+    switch (failure) {
+      case STORE_CUT_OFF ->
+          commands.run(
+              instance(node),
+              "systemctl set-property --runtime " + BEACON + " IPAddressDeny= IPAddressAllow=");
+      case NODE_STOPPED -> start(instance(node));
+      default -> {
+        // The beacon restarts a killed service when it is needed.
+      }
+    }
+  }
+
+  /** Starts an instance once it has stopped. An earlier start would fail. */
+  private void start(String instance) throws ClusterClientException {
+    for (int attempt = 1; !state(instance).equals("stopped"); attempt++) {
+      if (attempt == POWER_ATTEMPTS) {
+        throw new ClusterClientException(instance + " does not stop", false);
+      }
+      time.pause(POWER_POLL_INTERVAL);
+    }
+    api.ec2("StartInstances", Map.of("InstanceId.1", instance));
+  }
+
+  private String state(String instance) throws ClusterClientException {
+    Xml found = api.ec2("DescribeInstances", Map.of("InstanceId.1", instance));
+    return found
+        .items("reservationSet")
+        .getFirst()
+        .items("instancesSet")
+        .getFirst()
+        .text("instanceState", "name");
+  }
+
+  @Override
+  public AcceptedCalls acceptedCalls() throws ClusterClientException {
+    return CallHistory.read(api, spec.addresses().toList(), begun);
+  }
+
+  @Override
+  public Optional<List<ReceivedAlert>> alerts() throws ClusterClientException {
+    return Optional.of(alerts.take());
+  }
+
+  @Override
+  public void checkCloud(Consumer<CheckResult> results) {
+    new AwsChecks(installation, api, commands, this).run(spec, results);
+  }
+
+  @Override
+  public void close() {
+    publicClient.close();
+    api.close();
+    client.close();
+  }
+}

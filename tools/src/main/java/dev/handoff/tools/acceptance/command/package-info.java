@@ -1,0 +1,5 @@
+/** The options of {@code handoff acceptance}. */
+@NullMarked
+package dev.handoff.tools.acceptance.command;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package dev.handoff.tools.acceptance.oci;
+
+import com.google.gson.JsonObject;
+import com.oracle.bmc.core.model.Instance.LifecycleState;
+import com.oracle.bmc.core.requests.GetInstanceRequest;
+import com.oracle.bmc.core.requests.InstanceActionRequest;
+import com.oracle.bmc.model.BmcException;
+import dev.handoff.console.doctor.OciDoctor;
+import dev.handoff.console.installation.InstallationClient;
+import dev.handoff.console.installation.OciInstallation;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.lab.net.ProbeClient;
+import dev.handoff.lab.net.UrlProbe;
+import dev.handoff.status.client.ClusterClient;
+import dev.handoff.status.client.ClusterClientException;
+import dev.handoff.tools.acceptance.AcceptanceCheck;
+import dev.handoff.tools.acceptance.CheckResult;
+import dev.handoff.tools.acceptance.Failover.AcceptedCalls;
+import dev.handoff.tools.acceptance.LocalClient;
+import dev.handoff.tools.acceptance.Outputs;
+import dev.handoff.tools.acceptance.Poller;
+import dev.handoff.tools.acceptance.Poller.PollResult;
+import dev.handoff.tools.acceptance.RemoteClient;
+import dev.handoff.tools.acceptance.Testbed;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Instances of a tenancy, and the function that Oracle runs. */
+final class OciTestbed implements Testbed {
+
+  private static final Duration POWER_TIMEOUT = Duration.ofMinutes(10);
+
+  private final OciInstallation installation;
+  private final ClusterClient client;
+  private final ClusterSpec spec;
+  private final Messages messages;
+  private final Poller poller;
+  private final ProbeClient publicClient;
+  private final Map<String, Client> clients = new LinkedHashMap<>();
+
+  /**
+   * @param outputs of the root module
+   */
+  OciTestbed(OciInstallation installation, ClusterSpec spec, JsonObject outputs) {
+    this.installation = installation;
+    this.spec = spec;
+    this.client = new InstallationClient(installation, spec.cluster());
+    this.poller = new Poller(installation.time());
+    Map<String, URI> urls = new HashMap<>();
+    outputs
+        .getAsJsonObject("messages")
+        .getAsJsonObject("value")
+        .asMap()
+        .forEach((machine, url) -> urls.put(machine, URI.create(url.getAsString())));
+    this.messages = new Messages(urls, installation.time());
+    this.publicClient =
+        ProbeClient.start(new UrlProbe(URI.create(url(Outputs.text(outputs, "public_ip")))));
+    spec.addresses().forEach(address -> clients.put(address.name(), client(address)));
+  }
+
+  private static String url(String address) {
+    return "http://" + address + "/";
+  }
+
+  private Client client(Address address) {
+    RemoteClient.Source file = () -> messages.read("client");
+    return switch (address) {
+      case Address.Route route ->
+          new RemoteClient(file, url(route.destination().replaceFirst("/.*", "")));
+      case Address.PrivateIp ip -> new RemoteClient(file, url(ip.address()));
+      case Address.PublicIp _, Address.ElasticIp _ -> new LocalClient(publicClient.gaps());
+    };
+  }
+
+  /** Stores the spec. Idempotent. */
+  void apply() throws ClusterClientException {
+    Poller.forPermissions(
+        installation.time(), () -> client.operate(new OperatorCommand.Apply(spec)));
+  }
+
+  @Override
+  public ClusterClient controller() {
+    return client;
+  }
+
+  @Override
+  public Map<String, Client> clients() {
+    return clients;
+  }
+
+  @Override
+  public Instant cause(AcceptanceCheck failure, String node) throws ClusterClientException {
+    return switch (failure) {
+      case SERVICE_KILLED -> messages.order(node, "kill");
+      case STORE_CUT_OFF -> messages.order(node, "cut");
+      case NODE_STOPPED -> {
+        Instant now = installation.time().now();
+        power(node, "STOP");
+        yield now;
+      }
+      default -> throw new IllegalArgumentException(failure + " is not a node failure");
+    };
+  }
+
+  @Override
+  public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
+    switch (failure) {
+      case STORE_CUT_OFF -> messages.order(node, "join");
+      case NODE_STOPPED -> {
+        poller.until(node + " is stopped", POWER_TIMEOUT, () -> stopped(node));
+        power(node, "START");
+      }
+      default -> {
+        // The beacon restarts a killed service when it is needed.
+      }
+    }
+  }
+
+  private String instance(String node) {
+    return Objects.requireNonNull(spec.node(node).orElseThrow().instance());
+  }
+
+  private void power(String node, String action) throws ClusterClientException {
+    try {
+      installation
+          .compute()
+          .instanceAction(
+              InstanceActionRequest.builder().instanceId(instance(node)).action(action).build());
+    } catch (BmcException e) {
+      throw new ClusterClientException(
+          action + " of " + node + " was refused: " + e.getMessage(), false);
+    }
+  }
+
+  private PollResult<Boolean> stopped(String node) throws ClusterClientException {
+    try {
+      LifecycleState state =
+          installation
+              .compute()
+              .getInstance(GetInstanceRequest.builder().instanceId(instance(node)).build())
+              .getInstance()
+              .getLifecycleState();
+      return state == LifecycleState.Stopped
+          ? PollResult.found(true)
+          : PollResult.missing("it is " + state);
+    } catch (BmcException e) {
+      throw new ClusterClientException(
+          "the state of " + node + " cannot be read: " + e.getMessage(), false);
+    }
+  }
+
+  /** Returns no times: Oracle's Audit service is not queried. */
+  @Override
+  public AcceptedCalls acceptedCalls() {
+    return (address, from, until) -> Optional.empty();
+  }
+
+  /** Returns empty: Notifications delivers to users, functions and webhooks, not queues. */
+  @Override
+  public Optional<List<ReceivedAlert>> alerts() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void checkCloud(Consumer<CheckResult> results) {
+    List<dev.handoff.console.doctor.Check> found = new ArrayList<>();
+    String version = OciTestbed.class.getPackage().getImplementationVersion();
+    new OciDoctor(installation, null, version, found::add).run();
+    results.accept(CheckResult.ofDoctor(found));
+  }
+
+  @Override
+  public void close() {
+    publicClient.close();
+    messages.close();
+    client.close();
+  }
+}

@@ -1,0 +1,128 @@
+package dev.handoff.tools.simulate;
+
+import dev.handoff.importer.cib.ConfigurationReader;
+import dev.handoff.importer.cib.Element;
+import dev.handoff.importer.cib.XmlTree;
+import dev.handoff.importer.model.ClusterProperties;
+import dev.handoff.importer.model.Configuration;
+import dev.handoff.importer.model.IgnoredSetting.Effect;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.Values;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.Policy;
+import dev.handoff.placement.Policy.Quorum;
+import dev.handoff.placement.Unit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Converts a CIB into a placement problem. It rejects unsupported features by name and never
+ * guesses.
+ */
+public final class CibReader {
+
+  private CibReader() {}
+
+  /**
+   * Reads a CIB file.
+   *
+   * @param now the time to use if the CIB has no {@code execution-date}
+   */
+  public static Reading read(Path file, Instant now) {
+    try {
+      return read(XmlTree.read(file), now);
+    } catch (Malformed e) {
+      return new Reading.Invalid(e.describe());
+    } catch (IOException e) {
+      return new Reading.Invalid("cannot be read: " + e);
+    }
+  }
+
+  /** Reads a CIB document. */
+  public static Reading read(byte[] document, Instant now) {
+    try {
+      return read(XmlTree.read(document), now);
+    } catch (Malformed e) {
+      return new Reading.Invalid(e.describe());
+    }
+  }
+
+  private static Reading read(Element root, Instant now) {
+    Set<String> refusals = new LinkedHashSet<>();
+    Reading reading;
+    try {
+      reading = parse(root, now, refusals);
+    } catch (Malformed e) {
+      reading = new Reading.Invalid(e.describe());
+    }
+    return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
+  }
+
+  private static Reading parse(Element root, Instant now, Set<String> refusals) throws Malformed {
+    if (!root.is("cib")) {
+      throw new Malformed("the root element is <%s>, not <cib>".formatted(root.name()));
+    }
+    Configuration configuration = ConfigurationReader.read(root, ZoneId.systemDefault());
+    Instant date = root.time("execution-date");
+    Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
+    cib.refuseIgnored(Effect.PLACEMENT);
+    Nodes nodes = new Nodes(cib);
+    Resources resources = new Resources(cib);
+    List<Unit> units = new Observations(cib, nodes, resources).units();
+    List<PlacementConstraint> constraints =
+        new ArrayList<>(new Health(cib, nodes, resources).constraints());
+    constraints.addAll(new Constraints(cib, nodes, resources).placementConstraints());
+    constraints.addAll(resources.clones().all());
+    constraints.addAll(resources.unmanagedGroups());
+    return new Reading.Understood(
+        new PlacementProblem(cib.now(), policy(cib), nodes.candidates(), units, constraints),
+        cib.options().values().keySet().stream()
+            .filter(name -> !ClusterProperties.isKnown(name))
+            .toList());
+  }
+
+  private static Policy policy(Cib cib) throws Malformed {
+    Settings options = cib.options();
+    if (!options.value("placement-strategy", "default").equals("default")) {
+      cib.refuse("placement-strategy " + options.value("placement-strategy", ""));
+    }
+    if (options.bool("shutdown-lock", false)) {
+      cib.refuse("shutdown-lock");
+    }
+    // If fencing is enabled but nothing can fence, Pacemaker manages nothing.
+    boolean fencingUnavailable =
+        cib.fencing() && !cib.hasFenceDevice() && !options.isTrue("have-watchdog");
+    return new Policy(
+        options.bool("symmetric-cluster", true),
+        fencingUnavailable || options.bool("maintenance-mode", false),
+        options.bool("stop-all-resources", false),
+        quorum(cib));
+  }
+
+  private static Quorum quorum(Cib cib) {
+    String policy = cib.options().value("no-quorum-policy", "stop").toLowerCase(Locale.ROOT);
+    if (Values.isTrue(cib.root().get("have-quorum"))) {
+      return Quorum.HELD;
+    }
+    return switch (policy) {
+      case "ignore" -> Quorum.HELD;
+      case "freeze" -> Quorum.LOST_FREEZE;
+      case "suicide", "fence" -> {
+        if (cib.fencing()) {
+          cib.refuse("no-quorum-policy " + policy);
+        }
+        yield Quorum.LOST_STOP;
+      }
+      default -> Quorum.LOST_STOP;
+    };
+  }
+}

@@ -1,0 +1,206 @@
+package dev.handoff.tools.simulate;
+
+import dev.handoff.events.spec.Meta;
+import dev.handoff.importer.cib.Element;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.Values;
+import dev.handoff.placement.Candidate;
+import dev.handoff.placement.Candidate.Availability;
+import dev.handoff.placement.Member;
+import dev.handoff.placement.Member.FailCount;
+import dev.handoff.placement.Member.Failure;
+import dev.handoff.placement.Member.Observed;
+import dev.handoff.placement.Member.Reaction;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.Unit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Joins the configured resources with their state from the status section. */
+final class Observations {
+
+  private final Cib cib;
+  private final Nodes nodes;
+  private final Resources resources;
+  private final FailCounts failCounts;
+
+  Observations(Cib cib, Nodes nodes, Resources resources) throws Malformed {
+    this.cib = cib;
+    this.nodes = nodes;
+    this.resources = resources;
+    this.failCounts = new FailCounts(cib, nodes);
+    cib.attempt(this::refuseOrphans);
+  }
+
+  List<Unit> units() throws Malformed {
+    List<Unit> units = new ArrayList<>();
+    for (Resources.Root root : resources.roots()) {
+      PlacementConstraint.Clone clone = resources.clones().get(root.id());
+      cib.attempt(() ->
+          units.addAll(
+              clone == null
+                  ? List.of(unit(root, ""))
+                  : new CloneInstances(this, root, clone).units(nodes)));
+    }
+    return units;
+  }
+
+  /**
+   * Builds the unit of a root or, with a suffix such as {@code :0}, of a unique clone's instance.
+   */
+  Unit unit(Resources.Root root, String suffix) throws Malformed, UnsupportedFeature {
+    List<Member> members = new ArrayList<>();
+    for (Resource resource : root.members()) {
+      members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
+    }
+    return new Unit(root.id() + suffix, root.priority(), members, root.group());
+  }
+
+  /** Returns a resource with its history on the given nodes. */
+  Member member(Resource resource, List<Candidate> on) throws Malformed, UnsupportedFeature {
+    Member.Settings settings = resource.settings();
+    Duration timeout = settings.meta().failureTimeout();
+    List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
+    List<String> activeOn = new ArrayList<>();
+    List<Failure> failures = new ArrayList<>();
+    boolean managed = settings.managed() && !cib.options().bool("maintenance-mode", false);
+    for (Candidate node : on) {
+      List<Element> operations = operations(node.name(), resource.id());
+      if (operations.isEmpty() || isSafelyDown(node, managed)) {
+        continue;
+      }
+      History history =
+          new History(cib, resource, timeout, failCounts.on(counts, node.name()), managed);
+      history.replay(operations);
+      timeout = history.failureTimeout();
+      if (history.isActive() && node.availability() == Availability.OFFLINE) {
+        throw new UnsupportedFeature("node %s would have to be fenced".formatted(node.name()));
+      }
+      if (history.isActive()) {
+        activeOn.add(node.name());
+      }
+      if (history.isFailCountCleared()) {
+        counts.removeIf(count -> count.node().equals(node.name()));
+      }
+      failures.addAll(failures(resource, node, history, managed));
+    }
+    if (activeOn.size() > 1) {
+      throw new UnsupportedFeature(
+          "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
+    }
+    if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
+      settings = settings.with(withoutTimeout(settings.meta()));
+    }
+    return new Member(resource.id(), settings, new Observed(activeOn, counts, failures));
+  }
+
+  private static Meta withoutTimeout(Meta meta) {
+    return new Meta(
+        meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO);
+  }
+
+  /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
+  private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws Malformed {
+    if (!resource.settings().meta().failureTimeout().isPositive()) {
+      return false;
+    }
+    for (FailCount count : counts) {
+      if (count.count() > 0) {
+        for (Element operation : operations(count.node(), resource.id())) {
+          if (OnFail.blocks(resource, operation)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * A failed resource is recovered when maintenance ends, and resources ordered after it wait. They
+   * do not wait for a permanently unmanaged one.
+   */
+  private boolean isInMaintenance(Resource resource, Candidate node) throws Malformed {
+    return resource.maintenance()
+        || node.availability() == Availability.MAINTENANCE
+        || cib.options().bool("maintenance-mode", false);
+  }
+
+  private boolean isOtherAgent(Resource resource, Candidate node) {
+    return entries(node.name()).stream()
+        .anyMatch(e -> resource.id().equals(e.get("id")) && !resource.hasAgentOf(e));
+  }
+
+  private List<Element> operations(String node, String resource) {
+    for (Element entry : entries(node)) {
+      if (resource.equals(entry.get("id"))) {
+        return entry.children("lrm_rsc_op");
+      }
+    }
+    return List.of();
+  }
+
+  List<Element> entries(String node) {
+    Element state = nodes.state(node);
+    Element lrm = state == null ? null : state.child("lrm");
+    Element list = lrm == null ? null : lrm.child("lrm_resources");
+    return list == null ? List.of() : list.children("lrm_resource");
+  }
+
+  /**
+   * Orphans (running but no longer configured) are stopped without side effects. If left running,
+   * they would count as load.
+   */
+  private void refuseOrphans() throws Malformed, UnsupportedFeature {
+    boolean stopped =
+        cib.isOn("stop-removed-resources") && !cib.options().bool("maintenance-mode", false);
+    for (Candidate node : nodes.candidates()) {
+      for (Element entry : entries(node.name())) {
+        String id = entry.get("id", "");
+        String name = CloneIndex.withoutNumber(id);
+        boolean orphan = cib.primitives().noneMatch(p -> p.id().equals(id) || p.id().equals(name));
+        if (orphan && !entry.children("lrm_rsc_op").isEmpty()) {
+          if (!stopped || (cib.fencing() && isFailed(entry))) {
+            throw new UnsupportedFeature(
+                "resource %s has a history but is not configured".formatted(id));
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean isFailed(Element entry) throws Malformed {
+    for (Element operation : entry.children("lrm_rsc_op")) {
+      if (Operation.targetRc(operation) != Operation.rc(operation)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private List<Failure> failures(
+      Resource resource, Candidate node, History history, boolean managed)
+      throws Malformed, UnsupportedFeature {
+    List<Failure> failures = new ArrayList<>();
+    if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RESTART));
+    }
+    if (history.needsRecovery() && (managed || isInMaintenance(resource, node))) {
+      failures.add(new Failure(node.name(), Reaction.RECOVER));
+    }
+    for (Reaction reaction : history.reactions()) {
+      failures.add(new Failure(node.name(), reaction));
+    }
+    return failures;
+  }
+
+  private boolean isSafelyDown(Candidate node, boolean managed) {
+    return node.availability() == Availability.OFFLINE
+        && (!cib.fencing()
+            || (managed
+                && cib.fencesLostNodes()
+                && !Values.isTrue(node.attributes().get("maintenance"))));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.handoff.tools.simulate;
+
+import dev.handoff.importer.cib.Element;
+import dev.handoff.importer.model.Entry;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.Settings;
+import dev.handoff.importer.model.UnsupportedFeature;
+import java.util.Locale;
+
+/** The reaction to a failed operation, from mildest to most severe. */
+enum OnFail {
+  IGNORE,
+  RECOVER,
+  MIGRATE,
+  BLOCK,
+  STOP,
+  STANDBY;
+
+  /** Returns whether it persists after a later success. */
+  boolean isPersistent() {
+    return this == MIGRATE || this == STOP || this == STANDBY;
+  }
+
+  /** Returns the operation's setting, else the op_defaults value, else the default for its kind. */
+  static OnFail of(Cib cib, Resource resource, Operation operation)
+      throws Malformed, UnsupportedFeature {
+    Entry.Operation configured = resource.operation(operation.key());
+    boolean own = configured != null && configured.settings().get("on-fail") != null;
+    Settings meta = cib.settings(configured);
+    if (meta.get("role_after_failure") != null) {
+      throw new UnsupportedFeature("role_after_failure");
+    }
+    boolean stop = operation.task().equals("stop");
+    String value = meta.value("on-fail", "").toLowerCase(Locale.ROOT);
+    if (stop && (value.equals("standby") || value.equals("demote") || value.equals("stop"))) {
+      value = "";
+    }
+    return switch (value) {
+      case "" -> byDefault(cib, resource, stop);
+      case "restart" -> RECOVER;
+      case "ignore", "nothing" -> IGNORE;
+      case "stop" -> STOP;
+      case "standby" -> STANDBY;
+      case "migrate" -> MIGRATE;
+      case "block" -> block(resource, own);
+      case "fence" -> {
+        if (cib.fencing()) {
+          throw new UnsupportedFeature("on-fail=fence of resource " + resource.id());
+        }
+        yield STOP;
+      }
+      default ->
+          throw new UnsupportedFeature("on-fail=%s of resource %s".formatted(value, resource.id()));
+    };
+  }
+
+  private static OnFail byDefault(Cib cib, Resource resource, boolean stop)
+      throws UnsupportedFeature {
+    if (stop && cib.fencing()) {
+      throw new UnsupportedFeature("a failed stop of resource " + resource.id());
+    }
+    return stop ? BLOCK : RECOVER;
+  }
+
+  /** Pacemaker disables the failure-timeout only if the operation itself sets block. */
+  private static OnFail block(Resource resource, boolean own) throws UnsupportedFeature {
+    if (!own && resource.settings().meta().failureTimeout().isPositive()) {
+      throw new UnsupportedFeature("failure-timeout with on-fail=block as a default");
+    }
+    return BLOCK;
+  }
+
+  /** Returns whether a history entry is a failure of an operation that itself sets block. */
+  static boolean blocks(Resource resource, Element operation) throws Malformed {
+    String key = resource.key(operation);
+    String id = operation.get("id", "");
+    boolean failed = Operation.targetRc(operation) != Operation.rc(operation);
+    Entry.Operation op = resource.operation(key);
+    return op != null
+        && op.settings().value("on-fail", "").equals("block")
+        && (id.equalsIgnoreCase(resource.id() + "_last_failure_0")
+            || (id.equalsIgnoreCase(key) && failed));
+  }
+}

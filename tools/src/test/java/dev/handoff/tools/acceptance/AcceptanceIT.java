@@ -1,0 +1,184 @@
+package dev.handoff.tools.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.handoff.aws.client.AwsClients;
+import dev.handoff.aws.client.AwsSettings;
+import dev.handoff.aws.client.AwsSettings.Endpoints;
+import dev.handoff.aws.ec2.Ec2Query;
+import dev.handoff.aws.ec2.Reply;
+import dev.handoff.aws.ec2.Xml;
+import dev.handoff.aws.local.DynamoDbLocalServer;
+import dev.handoff.aws.local.LocalFunction;
+import dev.handoff.aws.local.MotoServer;
+import dev.handoff.aws.local.TerraformMirror;
+import dev.handoff.cli.ExitCode;
+import dev.handoff.events.json.Json;
+import dev.handoff.tools.acceptance.CheckResult.Outcome;
+import dev.handoff.tools.acceptance.terraform.Terraform;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+
+/**
+ * Runs the command on a local AWS API server with real Terraform and beacons. Kills it three times
+ * at random points. Reproduce with {@code -Dhandoff.seed=N}.
+ */
+final class AcceptanceIT {
+
+  private static final List<String> RESUME = List.of("--resume");
+  private static final Duration LONGEST = Duration.ofMinutes(20);
+
+  @TempDir private Path folder = Path.of("");
+
+  private final long seed = Long.getLong("handoff.seed", System.nanoTime() % 1_000);
+  private final Random random = new Random(seed);
+  private URI server = URI.create("http://127.0.0.1:1");
+
+  @Test
+  void repeatedlyKilledRunPassesAndLeavesNothing() throws Exception {
+    assumeTrue(Terraform.find(System.getenv()).isPresent(), "no terraform on the PATH");
+    assumeTrue(MotoServer.shared().isPresent(), MotoServer.MISSING);
+    server = MotoServer.shared().orElseThrow().endpoint();
+
+    // Kill during creation: pending resources are not in the state.
+    List<String> words = new ArrayList<>(List.of("--endpoint", server.toString()));
+    words.addAll(CommandProcess.newRun(folder, LocalFunction.artifact().toAbsolutePath()));
+    Process creating = start(words);
+    int created = 1 + random.nextInt(50);
+    await(creating, () -> finished("terraform.log") >= created);
+    killAll(creating);
+
+    // Kill during failovers: nodes and controller die with the command.
+    Process testing = start(RESUME);
+    int results = 2 + random.nextInt(6);
+    await(testing, () -> run().results().size() >= results);
+    killAll(testing);
+
+    // Kill during removal.
+    Process removing = start(RESUME);
+    await(removing, () -> run().phase() == Run.Phase.REMOVING);
+    long before = finished("terraform.log");
+    int removed = 1 + random.nextInt(50);
+    await(removing, () -> finished("terraform.log") >= before + removed);
+    killAll(removing);
+
+    Process last = start(RESUME);
+    assertTrue(last.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS), this::output);
+
+    assertEquals(ExitCode.DONE, last.exitValue(), this::output);
+    assertEquals(Run.Phase.REMOVED, run().phase());
+    assertEquals(4, run().failovers().size(), this::output);
+    assertEquals(List.of(), left(run().id()), this::output);
+    for (String ending : new String[] {"txt", "json", "html"}) {
+      String report = Files.readString(folder.resolve("run/report." + ending));
+      assertTrue(report.contains("DynamoDB Local"), report);
+    }
+    assertFalse(
+        run().results().stream().anyMatch(r -> r.outcome() == Outcome.PASSED),
+        "nothing has passed on a real account");
+  }
+
+  private Process start(List<String> words) throws IOException {
+    Path terraform = TerraformMirror.configuration(folder);
+    return CommandProcess.start(folder, Map.of("TF_CLI_CONFIG_FILE", terraform.toString()), words);
+  }
+
+  private void await(Process process, BooleanSupplier moment) throws InterruptedException {
+    long end = System.nanoTime() + LONGEST.toNanos();
+    while (!moment.getAsBoolean()) {
+      assertTrue(process.isAlive() && System.nanoTime() < end, this::output);
+      Thread.sleep(100);
+    }
+  }
+
+  /** Kills the command and Terraform, like a power loss. */
+  private static void killAll(Process process) throws InterruptedException {
+    List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
+    process.destroyForcibly().waitFor();
+    all.forEach(ProcessHandle::destroyForcibly);
+    all.forEach(each -> each.onExit().join());
+  }
+
+  /** Counts Terraform's completed steps. */
+  private long finished(String log) {
+    Path file = folder.resolve("run/modules/terraform/acceptance/aws").resolve(log);
+    try (Stream<String> lines = Files.lines(file)) {
+      return lines.filter(line -> line.contains("\"type\":\"apply_complete\"")).count();
+    } catch (IOException e) {
+      return 0; // Not started yet.
+    }
+  }
+
+  private Run run() {
+    try {
+      return Json.read(Files.readString(folder.resolve("run/run.json")), Run.class);
+    } catch (Exception e) {
+      throw new AssertionError("no run", e);
+    }
+  }
+
+  private String output() {
+    try {
+      return "seed " + seed + "\n" + Files.readString(folder.resolve("output"));
+    } catch (IOException e) {
+      return "seed " + seed + ", no output";
+    }
+  }
+
+  /** Lists remaining instances, addresses and tables without using the command's code. */
+  private List<String> left(String run) {
+    List<String> left = new ArrayList<>();
+    AwsSettings settings =
+        new AwsSettings(
+            DynamoDbLocalServer.REGION,
+            DynamoDbLocalServer.ACCOUNT,
+            run,
+            new Endpoints(server, server, server));
+    try (Ec2Query ec2 =
+            new Ec2Query(settings, DynamoDbLocalServer.CREDENTIALS, Duration.ofSeconds(30));
+        DynamoDbClient tables =
+            new AwsClients(settings, DynamoDbLocalServer.CREDENTIALS).dynamoDb()) {
+      tables.listTables().tableNames().stream()
+          .filter(name -> name.contains(run))
+          .forEach(left::add);
+      left.addAll(ids(ec2, "DescribeAddresses", "addressesSet", "allocationId"));
+      left.addAll(ids(ec2, "DescribeSubnets", "subnetSet", "subnetId"));
+      for (Xml reservation : items(ec2, "DescribeInstances", "reservationSet")) {
+        reservation.items("instancesSet").stream()
+            .filter(instance -> !instance.text("instanceState", "name").equals("terminated"))
+            .map(instance -> instance.text("instanceId"))
+            .forEach(left::add);
+      }
+    }
+    return left;
+  }
+
+  private static List<String> ids(Ec2Query ec2, String action, String set, String id) {
+    return items(ec2, action, set).stream().map(item -> item.text(id)).collect(Collectors.toList());
+  }
+
+  /** Nothing else runs on that server which could have such a tag. */
+  private static List<Xml> items(Ec2Query ec2, String action, String set) {
+    return ec2.call(action, Map.of("Filter.1.Name", "tag-key", "Filter.1.Value.1", Run.TAG))
+            instanceof Reply.Success success
+        ? success.body().items(set)
+        : List.of(new Xml("unreadable", "", List.of()));
+  }
+}

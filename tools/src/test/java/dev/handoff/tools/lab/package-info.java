@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.tools.lab;
+
+import org.jspecify.annotations.NullMarked;

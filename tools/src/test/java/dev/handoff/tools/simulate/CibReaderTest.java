@@ -1,0 +1,205 @@
+package dev.handoff.tools.simulate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CibReaderTest {
+
+  private static final String HEALTHY =
+      """
+      <cib crm_feature_set="3.15.0" have-quorum="1">
+        <configuration>
+          <crm_config>
+            <cluster_property_set id="cib-bootstrap-options">
+              <nvpair id="o" name="stonith-enabled" value="false"/>
+            </cluster_property_set>
+          </crm_config>
+          <nodes>
+            <node id="1" uname="n1"/>
+            <node id="2" uname="n2"/>
+          </nodes>
+          <resources>
+            <primitive id="r" class="ocf" provider="heartbeat" type="Dummy"/>
+          </resources>
+          <constraints>
+            <rsc_location id="l" rsc="r" node="n2" score="10"/>
+          </constraints>
+        </configuration>
+        <status>
+          <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member"/>
+          <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member"/>
+        </status>
+      </cib>
+      """;
+
+  private static Reading read(String document) {
+    return CibReader.read(document.getBytes(StandardCharsets.UTF_8), RandomCib.NOW);
+  }
+
+  private static String invalid(String document) {
+    return assertInstanceOf(Reading.Invalid.class, read(document)).why();
+  }
+
+  private static String unsupported(String document) {
+    return assertInstanceOf(Reading.Unsupported.class, read(document)).why();
+  }
+
+  @Test
+  void placesAHealthyCluster() {
+    assertEquals(Map.of("r", "n2"), Differential.ours(HEALTHY));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5, 40, 300, 700})
+  void aTruncatedFileIsNotWellFormed(int length) {
+    assertTrue(invalid(HEALTHY.substring(0, length)).endsWith("not well-formed XML"));
+  }
+
+  @Test
+  void anEmptyFileIsRefused() {
+    assertEquals("the file is empty", invalid(""));
+  }
+
+  @Test
+  void aBinaryFileIsRefused() {
+    assertTrue(invalid("\u0000\u0001\u0002PK").contains("not well-formed"));
+  }
+
+  @Test
+  void anotherKindOfXmlIsRefused() {
+    assertEquals("the root element is <html>, not <cib>", invalid("<html/>"));
+    assertEquals("line 1: <cib> is not a CIB with a <configuration>", invalid("<cib/>"));
+  }
+
+  @Test
+  void anEntityBombIsRefused() {
+    String bomb =
+        """
+        <!DOCTYPE cib [<!ENTITY a "aaaaaaaaaa"><!ENTITY b "&a;&a;&a;&a;&a;&a;&a;&a;&a;&a;">]>
+        <cib><configuration><nodes>&b;</nodes></configuration></cib>
+        """;
+
+    assertTrue(invalid(bomb).contains("a document type is not allowed"), invalid(bomb));
+  }
+
+  @Test
+  void doesNotFetchExternalFiles() {
+    String external = "<!DOCTYPE cib SYSTEM \"file:///etc/passwd\"><cib><configuration/></cib>";
+
+    assertTrue(invalid(external).contains("a document type is not allowed"));
+  }
+
+  @Test
+  void rejectsTenMegabyteFile() {
+    String huge = HEALTHY.replace("</cib>", " ".repeat(10 << 20) + "</cib>");
+
+    assertEquals("the file is larger than 8 MB", invalid(huge));
+  }
+
+  @Test
+  void endlessNestingIsRefused() {
+    String deep = "<cib>" + "<x>".repeat(1000) + "</x>".repeat(1000) + "</cib>";
+
+    assertTrue(invalid(deep).contains("nested too deeply"), invalid(deep));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "score=\"10\"|score=\"ten\"|line 16: location of r (l): 'ten' is not a score",
+        "uname=\"n2\"/>|uname=\"n1\"/>|line 10: two nodes are called n1",
+        "<node id=\"1\" uname=\"n1\"/>|<node id=\"1\"/>|line 9: <node> has no uname",
+        "id=\"l\" rsc|rsc|line 16: <rsc_location> has no id"
+      })
+  void reportsInvalidValue(String right, String wrong, String message) {
+    assertEquals(message, invalid(HEALTHY.replaceFirst(right, wrong)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "<master id='c'><primitive id='p' class='lsb' type='p'/></master>|promotable clone c",
+        "<bundle id=\"b\"/>|bundle b (containers are not managed; a service may run one)",
+        "<primitive id=\"x\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>|remote node x"
+      })
+  void reportsUnsupportedResourceKind(String resource, String why) {
+    assertEquals(why, unsupported(HEALTHY.replace("</resources>", resource + "</resources>")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "<rsc_ticket id=\"t\"/>|rsc_ticket t (multi-site clusters are not supported)",
+        "<rsc_order id=\"o\" first=\"r\" then=\"r\" kind=\"Serialize\"/>"
+            + "|order of r then r (o): there is no 'Serialize': use an order, or none",
+        "<rsc_order id=\"o\" first=\"r\" then=\"r\" first-action=\"stop\"/>"
+            + "|order of r then r (o): only starts can be ordered; stops run in reverse order",
+        "<rsc_colocation id=\"c\" rsc=\"r\" with-rsc=\"r\" node-attribute=\"rack\"/>"
+            + "|colocation of r with r (c): only colocation on the same node is supported",
+        "<rsc_location id=\"d\" rsc=\"r\" node=\"n1\" score=\"0\" resource-discovery=\"never\"/>"
+            + "|location of r (d): it limits resource-discovery"
+      })
+  void aConstraintOfAKindThatWeDoNotHaveIsNamed(String constraint, String why) {
+    assertEquals(
+        why, unsupported(HEALTHY.replace("</constraints>", constraint + "</constraints>")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "placement-strategy, utilization, placement-strategy utilization",
+    "shutdown-lock, true, shutdown-lock"
+  })
+  void reportsUnsupportedOption(String option, String value, String why) {
+    String pair = "<nvpair id=\"x\" name=\"%s\" value=\"%s\"/>".formatted(option, value);
+    String document = HEALTHY.replace("</cluster_property_set>", pair + "</cluster_property_set>");
+
+    assertEquals(why, unsupported(document));
+  }
+
+  @Test
+  void reportsResourceActiveOnTwoNodes() {
+    String history =
+        """
+        <lrm><lrm_resources><lrm_resource id="r" class="ocf" provider="heartbeat" type="Dummy">
+        <lrm_rsc_op id="r_start_0" operation="start" interval="0" rc-code="0" op-status="0"
+          call-id="1" transition-key="1:1:0:12345678-1234-1234-1234-123456789012"/>
+        </lrm_resource></lrm_resources></lrm></node_state>
+        """;
+    String document =
+        HEALTHY.replaceAll("(<node_state [^>]*)/>", "$1>" + history.replace("\n", " "));
+
+    assertEquals("resource r is active on several nodes: [n1, n2]", unsupported(document));
+  }
+
+  @Test
+  void reportsNodeThatNeedsFencing() {
+    String document =
+        HEALTHY
+            .replace("value=\"false\"", "value=\"true\"")
+            .replace("in_ccm=\"true\" crmd=\"online\" join=\"member\"", "in_ccm=\"false\"");
+
+    assertEquals(Map.of("r", "-"), Differential.ours(document));
+    assertEquals(
+        "node n1 would have to be fenced; node n2 would have to be fenced",
+        unsupported(document.replaceAll("<node_state [^>]*/>", "")));
+  }
+
+  @Test
+  void aRuleThatContainsItselfIsInvalid() {
+    String rule = "><rule id='x' score='1'><rule id-ref='x'/></rule></rsc_location>";
+    assertEquals(
+        "line 16: a rule contains itself, or too many other rules",
+        invalid(HEALTHY.replace("node=\"n2\" score=\"10\"/>", rule)));
+  }
+}

@@ -1,0 +1,230 @@
+package dev.handoff.tools.simulate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.config.SpecReader;
+import dev.handoff.config.SpecResult;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.importer.ImportCommand;
+import dev.handoff.importer.cib.Element;
+import dev.handoff.importer.cib.XmlTree;
+import dev.handoff.importer.model.Malformed;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.tools.simulate.CloneComparison.Instance;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/**
+ * Places random clusters three times: by crm_simulate, as a CIB, and as the imported spec. For more
+ * of them: {@code -Dhandoff.import-differential=FIRST:COUNT}.
+ */
+class ImportDifferentialTest {
+  /** Resources that become a probe, a service on every node, fencing, or part of an address. */
+  private static final Set<String> NOT_PLACED = Set.of("gateway", "proxy", "cache", "fence", "x8");
+
+  private static final String LOSS = ": not carried over: ";
+
+  private enum Outcome {
+    /** The import is complete, and all three placements are equal. */
+    AGREE,
+    /** The import exits with 1 and marks a loss. All three placements are still equal. */
+    LOSS_AND_AGREE,
+    /** The import exits with 1 and marks a loss. Only the spec is placed differently. */
+    LOSS_AND_OTHER_PLACEMENT,
+    /** A failure: a loss in the spec does not excuse another placement of the CIB. */
+    LOSS_AND_CIB_DIFFERENT,
+    DIFFERENT
+  }
+
+  private final List<String> differences = new ArrayList<>();
+  private final Map<String, Integer> features = new TreeMap<>();
+  private final Map<String, Integer> losses = new TreeMap<>();
+  private final Map<String, Integer> clones = new TreeMap<>();
+
+  @TempDir Path folder = Path.of("");
+
+  @Test
+  void theImportedSpecIsPlacedAsPacemakerPlacesTheCib() throws IOException, Malformed {
+    CrmSimulate.assumeInstalled();
+    String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
+    int count = Integer.parseInt(range[1]);
+    Map<Outcome, Integer> outcomes = new TreeMap<>();
+    int complete = 0;
+    int incomplete = 0;
+    for (long seed = Long.parseLong(range[0]); complete < count; seed++) {
+      CibVariant variant = CibVariant.of(seed);
+      Outcome outcome = compare("seed " + seed, variant);
+      outcomes.merge(outcome, 1, Integer::sum);
+      if (outcome == Outcome.AGREE || outcome == Outcome.DIFFERENT) {
+        complete++;
+        Element cib = XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8));
+        count(cib.children().getFirst().all().flatMap(ImportDifferentialTest::features), features);
+      } else {
+        assertTrue(++incomplete < 10 + count * 2 / 3, "too many imports are incomplete");
+      }
+    }
+    System.out.println("complete imports with each feature: " + features);
+    losses.forEach((why, clusters) -> System.out.printf("%6d exit with 1: %s%n", clusters, why));
+    System.out.printf("complete imports by clone instances: %s%n%s%n", clones, outcomes);
+    assertEquals(List.of(), differences);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "follower-of-blocked-primitive",
+        "managed-member-of-unmanaged-group",
+        "colocation-within-group",
+        "opt-in-location-behind-clone"
+      })
+  void rareClustersAgree(String name) throws IOException {
+    CrmSimulate.assumeInstalled();
+    String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
+    Outcome outcome = compare(name, new CibVariant(cib));
+    assertTrue(
+        outcome == Outcome.AGREE || outcome == Outcome.LOSS_AND_AGREE, outcome + " " + differences);
+  }
+
+  /** These seeds once differed. */
+  @ParameterizedTest
+  @ValueSource(
+      longs = {
+        613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 8377, 13184,
+        14022, 1003250, 1004059, 1009390, 1010386
+      })
+  void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
+    CrmSimulate.assumeInstalled();
+    compare("seed " + seed, CibVariant.of(seed));
+    assertEquals(List.of(), differences);
+  }
+
+  private Outcome compare(String name, CibVariant variant) throws IOException {
+    byte[] simulated = variant.simulated().getBytes(StandardCharsets.UTF_8);
+    PlacementProblem cib =
+        assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW), name)
+            .problem();
+    Path file = Files.writeString(folder.resolve("cib.xml"), variant.reference());
+    Map<String, String> theirs = CrmSimulate.placement(file);
+    StringWriter text = new StringWriter();
+    boolean complete = runImport(name, Files.writeString(file, variant.imported()), text);
+    if (!SpecPlacement.place(cib).equals(theirs)) {
+      Outcome outcome =
+          different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
+      return complete ? outcome : Outcome.LOSS_AND_CIB_DIFFERENT;
+    }
+    ClusterSpec spec =
+        assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", text.toString()), name)
+            .spec();
+    PlacementProblem problem = SpecPlacement.of(spec, cib);
+    boolean equal = placed(problem).equals(placed(cib));
+    if (!complete) {
+      return equal ? Outcome.LOSS_AND_AGREE : Outcome.LOSS_AND_OTHER_PLACEMENT;
+    }
+    Set<Instance> instances = new CloneComparison(spec, problem, cib, theirs).results();
+    instances.remove(Instance.EQUAL);
+    count(
+        instances.isEmpty() ? Stream.of("ALL_EQUAL") : instances.stream().map(Instance::name),
+        clones);
+    return equal && !instances.contains(Instance.DIFFERENT)
+        ? Outcome.AGREE
+        : different(
+            name + ": spec " + placed(problem) + ", clones " + instances + ", Pacemaker " + theirs);
+  }
+
+  /**
+   * Returns whether the import is complete. The exit code, the remarks and the spec must agree on
+   * that.
+   */
+  private boolean runImport(String name, Path file, StringWriter spec) {
+    StringWriter remarks = new StringWriter();
+    int exit =
+        new CommandLine(new ImportCommand())
+            .setOut(new PrintWriter(spec))
+            .setErr(new PrintWriter(remarks))
+            .execute("--cloud=AWS", file.toString());
+    List<String> lost = remarks.toString().lines().filter(line -> line.contains(LOSS)).toList();
+    assertEquals(lost.isEmpty() ? 0 : 1, exit, name);
+    assertEquals(
+        lost.isEmpty(),
+        spec.toString().lines().noneMatch(line -> line.strip().startsWith("# fill in:")),
+        name);
+    count(lost.stream().map(ImportDifferentialTest::reason), losses);
+    return lost.isEmpty();
+  }
+
+  /** Returns the reason of a remark, with X in place of ids. */
+  private static String reason(String remark) {
+    return remark
+        .replaceFirst(".*?" + LOSS + ".*?: (\\w+=\\S+: )?", "")
+        .replaceAll("[\\w.-]*[a-z]\\d[\\w.-]*", "X");
+  }
+
+  private static void count(Stream<String> ofCluster, Map<String, Integer> clusters) {
+    ofCluster.distinct().forEach(key -> clusters.merge(key, 1, Integer::sum));
+  }
+
+  /** Also prints the difference, so that a long run shows it at once. */
+  private Outcome different(String how) {
+    System.out.println(how);
+    differences.add(how);
+    return Outcome.DIFFERENT;
+  }
+
+  static Map<String, String> placed(PlacementProblem problem) {
+    Map<String, String> nodes = new TreeMap<>();
+    SpecPlacement.place(problem).forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
+    // An address is down if one of its two agents is.
+    if ("-".equals(nodes.get("x8"))) {
+      nodes.put("v8", "-");
+    }
+    nodes.keySet().removeAll(NOT_PLACED);
+    return nodes;
+  }
+
+  private static Stream<String> features(Element element) {
+    return element.attributes().entrySet().stream()
+        .map(a ->
+            switch (a.getKey()) {
+              case "id" ->
+                  element.name()
+                      + (CibVariant.plain(a.getValue()).equals(a.getValue()) ? "" : " renamed")
+                      + Stream.of("resource_set", "group", "rule", "instance_attributes")
+                          .filter(child -> element.child(child) != null)
+                          .map(child -> " of " + child)
+                          .collect(Collectors.joining());
+              case "rsc", "with-rsc", "first", "then" ->
+                  element.name()
+                      + " "
+                      + a.getKey()
+                      + (a.getValue().endsWith("-clone") ? ":" + a.getValue() : "");
+              case "name",
+                  "class",
+                  "type",
+                  "kind",
+                  "operation",
+                  "on-fail",
+                  "sequential",
+                  "boolean-op" ->
+                  element.name() + " " + a.getKey() + ":" + a.getValue();
+              default -> element.name() + " " + a.getKey();
+            });
+  }
+}

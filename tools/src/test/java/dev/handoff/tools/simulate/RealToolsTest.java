@@ -1,0 +1,105 @@
+package dev.handoff.tools.simulate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.handoff.importer.Samples;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The real pcs and crm print a CIB, and their texts give the same spec as its XML. For more random
+ * clusters: {@code -Dhandoff.real-tools=COUNT}.
+ */
+final class RealToolsTest {
+  @TempDir Path folder = Path.of("");
+
+  static Stream<String> clusters() {
+    return Stream.concat(
+        Stream.of(
+            "vip-apache-ping/cib.xml",
+            "cases/b2-negative-set.xml",
+            "cases/c1-drbd.xml",
+            "cases/c3-awsvip-apart.xml",
+            "cases/c4-deep-monitors.xml"),
+        IntStream.range(0, Integer.getInteger("handoff.real-tools", 4))
+            .mapToObj(Integer::toString));
+  }
+
+  private static String cib(String cluster) {
+    return cluster.endsWith(".xml")
+        ? Samples.text(cluster)
+        : ImportableCib.of(Long.parseLong(cluster))
+            // The tools do not resolve references.
+            .replaceAll("<nvpair id-ref[^>]*>", "")
+            .replaceAll("(?s)<rsc_location((?!<rsc_).)*?<rule id-ref.*?</rsc_location>", "");
+  }
+
+  @ParameterizedTest(name = "crm {0}")
+  @MethodSource("clusters")
+  void crmConfigureShowGivesTheSpecOfTheCib(String cluster) throws Exception {
+    // crm does not print this type: findings/crm-show-drops-string-type.sh
+    String cib = cib(cluster).replace(" type='string'", "");
+    // It also does not show where one sequential set ends and the next one begins.
+    cib = cib.replaceAll("</resource_set>\\s*<resource_set[^>]*>", "");
+    assertEquals(comparable(cib), comparable(printed(cib, "crm", "configure", "show")));
+  }
+
+  /**
+   * pcs prints no node attributes, does not know templates, and omits the node of a location set.
+   */
+  @ParameterizedTest(name = "pcs {0}")
+  @MethodSource("clusters")
+  void pcsConfigGivesTheSpecOfTheCib(String cluster) throws Exception {
+    String cib =
+        cib(cluster)
+            .replaceAll("<nvpair [^>]*name='(site|load)'[^>]*>", "")
+            .replaceAll("template='\\w+'", "class='systemd' type='postfix'")
+            .replaceAll("(?s)<rsc_location[^>]*>\\s*<resource_set.*?</rsc_location>", "");
+    assertEquals(comparable(cib), comparable(printed(cib, "pcs", "-f", "cib.xml", "config")));
+  }
+
+  private String printed(String cib, String... command) throws IOException, InterruptedException {
+    assumeTrue(
+        Files.isExecutable(Path.of("/usr/sbin", command[0])),
+        command[0] + " is not installed (Debian: pcs, crmsh)");
+    assumeTrue(
+        !command[0].equals("crm") || Files.isWritable(Path.of("/var/log/crmsh")),
+        "crm cannot write its log as this user");
+    command[0] = "/usr/sbin/" + command[0];
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+    builder
+        .environment()
+        .put("CIB_file", Files.writeString(folder.resolve("cib.xml"), cib).toString());
+    builder.environment().put("HOME", folder.toString());
+    Process process = builder.start();
+    process.getOutputStream().close();
+    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), text);
+    return text;
+  }
+
+  /** Returns the spec without comments. Sorts nodes, groups and constraints, as the tools do. */
+  private static String comparable(String text) {
+    return Stream.of(
+            Samples.withoutComments(Samples.imported(text).spec()).split("\n+(?=( {2})?\\S)", -1))
+
+        // pcs takes the name from the corosync.conf of this machine.
+        .filter(block -> !block.strip().startsWith("cluster:"))
+        // Extra load follows from the order of definition, which the tools do not print.
+        .filter(
+            block -> !block.contains("type: extra-load") && !block.strip().equals("constraints:"))
+        .map(block -> block.strip().replaceAll("\\s+", " "))
+        .sorted()
+        .collect(Collectors.joining("\n"));
+  }
+}

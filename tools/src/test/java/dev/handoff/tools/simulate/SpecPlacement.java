@@ -1,0 +1,112 @@
+package dev.handoff.tools.simulate;
+
+import static dev.handoff.tools.simulate.CibVariant.plain;
+
+import dev.handoff.controller.decision.PlacementPreview;
+import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Probe;
+import dev.handoff.placement.Candidate;
+import dev.handoff.placement.Member;
+import dev.handoff.placement.PlacementConstraint;
+import dev.handoff.placement.PlacementProblem;
+import dev.handoff.placement.PlacementResult.MemberPlacement;
+import dev.handoff.placement.Unit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Places a spec as the controller does, in the situation that the status of a CIB describes. */
+final class SpecPlacement {
+  private SpecPlacement() {}
+
+  /** Returns the controller's problem for the spec. */
+  static PlacementProblem of(ClusterSpec spec, PlacementProblem cib) {
+    ClusterRecord record = Operations.create(spec, 1, cib.now(), null);
+    PlacementProblem configured =
+        PlacementPreview.of(
+                new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()))
+            .problem();
+    Map<String, Member.Observed> seen = new HashMap<>();
+    cib.units()
+        .forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));
+    List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
+    List<Candidate> nodes =
+        IntStream.range(0, cib.nodes().size())
+            .mapToObj(i -> configured.nodes().get(i).in(cib.nodes().get(i).availability()))
+            .toList();
+    // The beats report no services; those that run everywhere count as healthy.
+    List<PlacementConstraint> placementConstraints =
+        configured.constraints().stream()
+            .filter(w ->
+                !(w instanceof PlacementConstraint.OnNode on
+                    && on.origin() == PlacementConstraint.Origin.NOT_READY))
+            .toList();
+    return new PlacementProblem(cib.now(), configured.policy(), nodes, units, placementConstraints);
+  }
+
+  /** A service that runs everywhere has its clone's fail-counts, and is active on the owner. */
+  private static Unit observed(Unit unit, Map<String, Member.Observed> seen) {
+    List<String> owner =
+        unit.members().stream()
+            .flatMap(m -> seen.getOrDefault(plain(m.name()), m.observed()).activeOn().stream())
+            .limit(1)
+            .toList();
+    List<Member> members = new ArrayList<>();
+    for (Member m : unit.members()) {
+      Member.Observed clone = seen.get(m.name() + ":0");
+      members.add(
+          new Member(
+              m.name(),
+              m.settings(),
+              clone == null
+                  ? seen.getOrDefault(plain(m.name()), m.observed())
+                  : new Member.Observed(owner, clone.failCounts(), List.of())));
+    }
+    return new Unit(unit.name(), unit.priority(), members, unit.group());
+  }
+
+  /** Returns where the primitives run. Two instances on one node are one process. */
+  static Map<String, String> place(PlacementProblem problem) {
+    return CrmSimulate.summary(
+        new Reading.Understood(problem, List.of())
+            .place().stream()
+                .map(m -> new MemberPlacement(CloneIndex.withoutNumber(m.member()), m.node()))
+                .distinct()
+                .toList());
+  }
+
+  /** Returns one beat per node, with the attributes that the spec has probes for. */
+  private static Map<String, NodeReading> readings(ClusterSpec spec, PlacementProblem cib) {
+    Map<String, NodeReading> readings = new TreeMap<>();
+    for (Candidate node : cib.nodes()) {
+      Map<String, String> measured = new TreeMap<>(node.attributes());
+      measured.keySet().retainAll(spec.probes().stream().map(Probe::name).toList());
+      Beat beat =
+          new Beat(
+              spec.cluster(),
+              node.name(),
+              "boot",
+              1,
+              Duration.ZERO,
+              cib.now(),
+              false,
+              false,
+              "",
+              List.of(),
+              List.of(),
+              measured,
+              List.of());
+      readings.put(node.name(), new NodeReading.Heard(beat, null));
+    }
+    return readings;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.tools.simulate;
+
+import org.jspecify.annotations.NullMarked;
