@@ -24,7 +24,7 @@ def from_alarm(alarm):
         "subject": f"{alarm['NewStateValue']}: {alarm['AlarmName']}",
         "severity": "critical",
         "resolves": alarm["NewStateValue"] == "OK",
-        "happening": {"type": "alarm"},
+        "details": {"type": "alarm"},
     }
 
 
@@ -44,7 +44,7 @@ def to_pagerduty(alert):
             "summary": alert["subject"],
             "severity": alert["severity"],
             "source": alert.get("cluster", "handoff"),
-            "custom_details": alert["happening"],
+            "custom_details": alert["details"],
         },
     })
 
@@ -55,7 +55,7 @@ def to_eventbridge(alert):
     result = boto3.client("events").put_events(Entries=[{
         "EventBusName": os.environ["EVENT_BUS"],
         "Source": "handoff",
-        "DetailType": alert["happening"]["type"],
+        "DetailType": alert["details"]["type"],
         "Detail": json.dumps(alert),
     }])
     if result["FailedEntryCount"]:

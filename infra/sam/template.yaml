@@ -947,7 +947,7 @@ Resources:
                 ["Handoff/${Name}", "GroupsDown"], [".", "ClustersHeld"],
                 ["AWS/SQS", "ApproximateNumberOfMessagesVisible", "QueueName", "${Failed.QueueName}"]]}},
             {"type": "log", "x": 12, "y": 9, "width": 12, "height": 6, "properties": {"title": "Journal", "region": "${AWS::Region}", "view": "table",
-              "query": "SOURCE '${Log}' | fields @timestamp, cluster, happening.type, happening.group, happening.from, happening.to, happening.node | filter event = 'journal' | sort @timestamp desc | limit 50"}}
+              "query": "SOURCE '${Log}' | fields @timestamp, cluster, details.type, details.group, details.from, details.to, details.node | filter event = 'journal' | sort @timestamp desc | limit 50"}}
           ]}
         - OptionalAlarms: !If
             - HasAllAlarms

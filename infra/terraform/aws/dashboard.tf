@@ -19,7 +19,7 @@ locals {
         query = join(" | ", [
           "SOURCE '${aws_cloudwatch_log_group.function.name}'",
           "filter event = \"journal\"",
-          "fields @timestamp, cluster, happening.type, happening.group, happening.from, happening.to",
+          "fields @timestamp, cluster, details.type, details.group, details.from, details.to",
           "sort @timestamp desc",
           "limit 50",
         ])

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  *     version wrote the entry
  */
 public record JournalEntry(
-    String cluster, long number, Instant at, ClusterEvent happening, @Nullable Incident incident) {
+    String cluster, long number, Instant at, ClusterEvent details, @Nullable Incident incident) {
 
   private static final int RADIX = 36;
 
   /** An entry that belongs to no incident. */
-  public JournalEntry(String cluster, long number, Instant at, ClusterEvent happening) {
-    this(cluster, number, at, happening, null);
+  public JournalEntry(String cluster, long number, Instant at, ClusterEvent details) {
+    this(cluster, number, at, details, null);
   }
 
   /** Returns a copy that belongs to an incident. */
   public JournalEntry of(@Nullable Incident other) {
-    return new JournalEntry(cluster, number, at, happening, other);
+    return new JournalEntry(cluster, number, at, details, other);
   }
 
   /** Returns the stable id of the entry and of its alert. */

@@ -6,7 +6,7 @@ import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.FloatingAddresses;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.config.PlanChecks;
 import dev.handoff.events.Plan;
@@ -59,7 +59,7 @@ final class PlanLoader {
       } else {
         events.accept(new Event.PlanRefused(plan.version(), planError));
       }
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       events.accept(new Event.PlanUnavailable(String.valueOf(e.getMessage())));
     }
   }

@@ -4,7 +4,7 @@ import dev.handoff.beacon.loop.Action;
 import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.threads.Background;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.events.Beat;
@@ -42,7 +42,7 @@ final class StoreCalls {
   void readPeers(Action.ReadPeers action) {
     try {
       events.accept(new Event.PeersRead(action.reading(), transport.peers(action.peers())));
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       events.accept(new Event.PeersUnreadable(action.reading(), String.valueOf(e.getMessage())));
     }
   }
@@ -50,7 +50,7 @@ final class StoreCalls {
   void pollOrders(Action.PollOrders action) {
     try {
       events.accept(new Event.OrdersPolled(action.task(), transport.orders()));
-    } catch (StoreUnavailable _) {
+    } catch (StoreUnavailableException _) {
       // The loop then sends a beat, whose failure is logged.
       events.accept(new Event.OrdersPolled(action.task(), null));
     }

@@ -9,7 +9,7 @@ import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -112,7 +112,7 @@ public final class FakeCloud implements AutoCloseable {
     } else if (path.equals("/beats")) {
       try {
         beats.add(Json.read(body, Beat.class));
-      } catch (MalformedEvent e) {
+      } catch (MalformedMessageException e) {
         reply(exchange, 400, String.valueOf(e.getMessage()));
         return;
       }

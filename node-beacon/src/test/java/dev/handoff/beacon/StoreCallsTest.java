@@ -8,7 +8,7 @@ import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.Identity;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.loop.Status;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -106,23 +106,23 @@ class StoreCallsTest {
     }
 
     @Override
-    public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
+    public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
       try {
         slow.await();
         return PEERS;
       } catch (InterruptedException e) {
-        throw new StoreUnavailable("interrupted", e);
+        throw new StoreUnavailableException("interrupted", e);
       }
     }
 
     @Override
-    public @Nullable Orders orders() throws StoreUnavailable {
-      throw new StoreUnavailable("the store is down");
+    public @Nullable Orders orders() throws StoreUnavailableException {
+      throw new StoreUnavailableException("the store is down");
     }
 
     @Override
-    public Plan plan(String version) throws StoreUnavailable {
-      throw new StoreUnavailable("there is none");
+    public Plan plan(String version) throws StoreUnavailableException {
+      throw new StoreUnavailableException("there is none");
     }
   }
 }

@@ -1,14 +1,14 @@
 package dev.handoff.console;
 
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.help.CommandIndex;
 import dev.handoff.cli.help.HelpPage;
 import dev.handoff.cli.help.HelpText;
 import dev.handoff.cli.operator.OperatorVerb;
 import dev.handoff.cli.run.Commands;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.status.client.ClusterClient;
@@ -131,12 +131,16 @@ public final class Handoff implements CommandIndex {
       verb.warnings().forEach(leaf.commandLine().getErr()::println);
       try (ClusterClient controller = connection.openToChange()) {
         if (!(controller instanceof LabClient) && !verb.placeholders().isEmpty()) {
-          throw new InvalidInput(String.join("\n", verb.placeholders()) + "\nnothing was changed");
+          throw new InvalidInputException(
+              String.join("\n", verb.placeholders()) + "\nnothing was changed");
         }
         leaf.commandLine().getOut().println(controller.operate(wanted));
       }
       return ExitCode.DONE;
-    } catch (InvalidInput | NoController | ClusterClientException | RuntimeException e) {
+    } catch (InvalidInputException
+        | NoControllerException
+        | ClusterClientException
+        | RuntimeException e) {
       return Commands.printError(e, leaf.commandLine());
     }
   }

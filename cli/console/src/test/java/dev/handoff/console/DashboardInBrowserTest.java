@@ -79,7 +79,7 @@ final class DashboardInBrowserTest {
   }
 
   private static void showsANodeThatWasNeverHeardAndThenIs(Tab tab, ScenarioTarget target)
-      throws ScenarioTarget.ActionFailed {
+      throws ScenarioTarget.ActionFailedException {
     tab.await("document.querySelector('.node.unseen')?.getBoundingClientRect().width > 100");
     tab.await("document.querySelector('#nodes').textContent.includes('never seen')");
     target.perform(new ScenarioStep.StartNode("node-b"));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.connection.RunningLabs;
 import dev.handoff.lab.client.LabFile;
 import java.io.IOException;
@@ -49,18 +49,18 @@ final class NoGuessingTest {
   void aChangeIsRefusedWhenSeveralLabsMatch() {
     String message =
         String.valueOf(
-            assertThrows(InvalidInput.class, () -> RunningLabs.choose(LABS, null, true))
+            assertThrows(InvalidInputException.class, () -> RunningLabs.choose(LABS, null, true))
                 .getMessage());
     assertTrue(message.contains("--endpoint http://127.0.0.1:2  (cluster mail"), message);
   }
 
   @Test
-  void theNameOfAClusterChoosesItsLab() throws InvalidInput {
+  void theNameOfAClusterChoosesItsLab() throws InvalidInputException {
     assertEquals(LABS.getLast(), RunningLabs.choose(LABS, "mail", true));
   }
 
   @Test
-  void aCommandThatOnlyReadsTakesTheNewestLab() throws InvalidInput {
+  void aCommandThatOnlyReadsTakesTheNewestLab() throws InvalidInputException {
     assertEquals(LABS.getFirst(), RunningLabs.choose(LABS, null, false));
   }
 }

@@ -75,7 +75,7 @@ final class OperateTest {
     terminal.assertOutput("2 moves and bans of web cleared");
   }
 
-  private void failures(ScenarioTarget target) throws ScenarioTarget.ActionFailed {
+  private void failures(ScenarioTarget target) throws ScenarioTarget.ActionFailedException {
     terminal.awaitHealthyOn("node-b");
     target.perform(new ScenarioStep.Kill("node-b", "httpd"));
     terminal.await(() -> failCount("node-b") == 1);

@@ -8,7 +8,7 @@ import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,29 +22,30 @@ import org.jspecify.annotations.Nullable;
  * IPaddr2 puts it on the interface; a {@code private-ip} does both.
  */
 record AddressPairs(Layout layout, Remarks findings) {
-  void merge() throws Malformed {
+  void merge() throws MalformedConfigurationException {
     List<Primitive> addresses =
         layout.entries().stream()
             .filter(entry -> !(entry instanceof Clone))
             .flatMap(Entry::primitives)
-            .filter(p -> Addresses.movedAddress(p) != null)
+            .filter(p -> ImportedAddresses.movedAddress(p) != null)
             .toList();
     for (Primitive cloud : addresses) {
       Primitive local =
           addresses.stream()
               .filter(p ->
                   isLocal(p)
-                      && Objects.equals(Addresses.movedAddress(p), Addresses.movedAddress(cloud)))
+                      && Objects.equals(
+                          ImportedAddresses.movedAddress(p), ImportedAddresses.movedAddress(cloud)))
               .findFirst()
               .orElse(null);
       if (local != null && !isLocal(cloud)) {
-        boolean route = Addresses.isRoute(cloud);
+        boolean route = ImportedAddresses.isRoute(cloud);
         merge(route ? local : cloud, route ? cloud : local);
       }
     }
   }
 
-  private void merge(Primitive dropped, Primitive other) throws Malformed {
+  private void merge(Primitive dropped, Primitive other) throws MalformedConfigurationException {
     Entry ofOther = layout.rootOf(other.id());
     if (layout.rootOf(dropped.id()) == null || ofOther == null) {
       return;
@@ -61,7 +62,7 @@ record AddressPairs(Layout layout, Remarks findings) {
             "the address " + kept.id() + " covers both the cloud and the interface");
     new ConsumableSettings(dropped.id(), dropped.meta().without("resource-stickiness"))
         .dismissRest(findings, "those of " + kept.id() + " apply");
-    Addresses.reportOnFail(dropped, Settings.NONE, findings);
+    ImportedAddresses.reportOnFail(dropped, Settings.NONE, findings);
     layout.constraints().removeIf(c -> c.ends().containsAll(List.of(dropped.id(), kept.id())));
     layout.replaced().add(dropped.id());
     layout.merged().put(dropped.id(), kept.id());
@@ -80,7 +81,8 @@ record AddressPairs(Layout layout, Remarks findings) {
     }
   }
 
-  private void reportDifferences(Primitive dropped, Primitive kept, Entry home) throws Malformed {
+  private void reportDifferences(Primitive dropped, Primitive kept, Entry home)
+      throws MalformedConfigurationException {
     EffectiveMeta lost = layout.meta(dropped);
     EffectiveMeta meta = layout.meta(kept);
     String what = dropped.id() + " is merged into " + kept.id();
@@ -104,7 +106,7 @@ record AddressPairs(Layout layout, Remarks findings) {
    * more. That can be the second agent, which the spec does not have.
    */
   private void reportNegativeLocations(Primitive dropped, Primitive kept, Entry home)
-      throws Malformed {
+      throws MalformedConfigurationException {
     List<String> ids = List.of(dropped.id(), kept.id(), home.id());
     boolean hasDependents =
         home.primitives().anyMatch(p -> !ids.contains(p.id()))
@@ -124,7 +126,7 @@ record AddressPairs(Layout layout, Remarks findings) {
 
   /** Both agents hold the address on its node, so the one that is kept gets the sum. */
   private Primitive withStickinessOf(Primitive dropped, Primitive kept, Entry home)
-      throws Malformed {
+      throws MalformedConfigurationException {
     String name = "resource-stickiness";
     Score more = layout.meta(dropped).score(name);
     if (more.value() <= 0) {

@@ -8,7 +8,7 @@ import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -39,7 +39,7 @@ final class Clones {
     this.probes = probes;
   }
 
-  void convert() throws Malformed {
+  void convert() throws MalformedConfigurationException {
     List<Clone> plain = new ArrayList<>();
     for (Entry entry : List.copyOf(layout.entries())) {
       remarks.about(entry.id());
@@ -71,14 +71,14 @@ final class Clones {
     }
   }
 
-  private void addProbes(Entry entry) throws Malformed {
+  private void addProbes(Entry entry) throws MalformedConfigurationException {
     for (Primitive ping : entry.primitives().filter(Probes::isProbe).toList()) {
       probes.add(ping);
       layout.replaced().add(ping.id());
     }
   }
 
-  private void replace(Entry entry, String why) throws Malformed {
+  private void replace(Entry entry, String why) throws MalformedConfigurationException {
     Set<String> ids = Layout.ids(entry);
     layout.entries().remove(entry);
     layout.replaced().addAll(ids);
@@ -100,7 +100,7 @@ final class Clones {
   }
 
   /** Returns all reasons why a clone cannot be a plain service on every node. */
-  private List<String> unsupportedReasons(Clone clone) throws Malformed {
+  private List<String> unsupportedReasons(Clone clone) throws MalformedConfigurationException {
     List<String> reasons = new ArrayList<>();
     Settings meta = clone.meta();
     Setting max = meta.get("clone-max");
@@ -121,7 +121,7 @@ final class Clones {
             < (from.nodes().isEmpty() ? 2 : from.nodes().size())) {
       reasons.add("it runs on only some nodes (clone-max)");
     }
-    if (clone.primitives().anyMatch(Addresses::isAddress)) {
+    if (clone.primitives().anyMatch(ImportedAddresses::isAddress)) {
       reasons.add("a cloud routes an address to one node only");
     }
     if (clone.primitives().anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
@@ -140,7 +140,7 @@ final class Clones {
   }
 
   /** In an opt-in cluster, a clone runs on every node only if each node has a location. */
-  private void reportOptIn(Entry entry) throws Malformed {
+  private void reportOptIn(Entry entry) throws MalformedConfigurationException {
     List<String> missing = new ArrayList<>(from.nodes().stream().map(Entry.Node::name).toList());
     for (ConfiguredConstraint constraint : layout.constraints()) {
       if (constraint instanceof Location l

@@ -1,7 +1,7 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.Names.Named;
+import dev.handoff.importer.ImportedNames.Named;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
@@ -9,10 +9,10 @@ import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Converts the constraints whose resources are in the spec. */
 final class Constraints {
 
-  private final Names names;
+  private final ImportedNames names;
   private final Remarks remarks;
   private final Locations locations;
   private final CycleDetector colocated = new CycleDetector();
@@ -50,7 +50,7 @@ final class Constraints {
     this.locations = new Locations(conversion, published);
   }
 
-  void add(ConfiguredConstraint constraint) throws Malformed {
+  void add(ConfiguredConstraint constraint) throws MalformedConfigurationException {
     remarks.about(constraint.ends().getFirst());
     try {
       if (constraint instanceof Location location) {
@@ -70,7 +70,7 @@ final class Constraints {
         case Order o -> order(o, primary, dependent);
         case OfSets _ -> throw new IllegalArgumentException("the layout has only pairs");
       }
-    } catch (UnsupportedFeature e) {
+    } catch (UnsupportedFeatureException e) {
       remarks.leftOut(constraint, e.reason());
     }
   }
@@ -96,7 +96,8 @@ final class Constraints {
     return lines.values().stream().flatMap(List::stream).toList();
   }
 
-  private void colocation(Colocation c, Named dependent, Named primary) throws Malformed {
+  private void colocation(Colocation c, Named dependent, Named primary)
+      throws MalformedConfigurationException {
     if (c.score().equals(Score.ZERO)) {
       remarks.notNeeded(c, "with a score of 0 it has no effect");
     } else if (dependent.group().equals(primary.group())) {
@@ -147,10 +148,11 @@ final class Constraints {
     return named == null ? id : named.name();
   }
 
-  private void order(Order o, Named first, Named then) throws Malformed {
+  private void order(Order o, Named first, Named then) throws MalformedConfigurationException {
     String kind = o.settings().value("kind", "Mandatory");
     if (!kind.matches("(?i)optional|mandatory")) {
-      throw new Malformed(o.line(), 0, o.describe() + ": unknown kind " + Quoting.shortened(kind));
+      throw new MalformedConfigurationException(
+          o.line(), 0, o.describe() + ": unknown kind " + Quoting.shortened(kind));
     }
     boolean optional = o.isOptional();
     if (first.group().equals(then.group())) {
@@ -180,7 +182,8 @@ final class Constraints {
     }
   }
 
-  private void withinGroup(ConfiguredConstraint constraint, boolean agrees) throws Malformed {
+  private void withinGroup(ConfiguredConstraint constraint, boolean agrees)
+      throws MalformedConfigurationException {
     Entry group = layout.rootOf(constraint.ends().getFirst());
     boolean managed = true;
     for (Entry member : Stream.ofNullable(group).flatMap(Entry::primitives).toList()) {
@@ -195,11 +198,11 @@ final class Constraints {
     }
   }
 
-  private Named named(String id) throws UnsupportedFeature {
+  private Named named(String id) throws UnsupportedFeatureException {
     Named named = names.of(id);
     if (named != null) {
       return named;
     }
-    throw new UnsupportedFeature("the spec has no group or service '" + id + "'");
+    throw new UnsupportedFeatureException("the spec has no group or service '" + id + "'");
   }
 }

@@ -7,10 +7,10 @@ import dev.handoff.importer.model.Configuration;
  *
  * @param from the configuration that is converted
  */
-record Conversion(Configuration from, TargetCloud cloud, Names names, Remarks findings) {
+record Conversion(Configuration from, TargetCloud cloud, ImportedNames names, Remarks findings) {
 
   Conversion(Configuration from, TargetCloud cloud, Remarks findings) {
-    this(from, cloud, new Names(findings), findings);
+    this(from, cloud, new ImportedNames(findings), findings);
   }
 
   /** Reports the operation defaults that no operation inherits. */

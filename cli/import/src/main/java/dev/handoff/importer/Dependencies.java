@@ -54,7 +54,7 @@ final class Dependencies {
    * dependents also become unmanaged: Handoff neither starts nor stops them.
    */
   static void mark(List<Need> needs, Layout layout, Conversion conversion, Groups groups) {
-    Names names = conversion.names();
+    ImportedNames names = conversion.names();
     Map<String, List<Need>> byNeeded =
         needs.stream()
             .collect(Collectors.groupingBy(Need::needed, TreeMap::new, Collectors.toList()));
@@ -71,7 +71,7 @@ final class Dependencies {
           continue;
         }
         open.addAll(byNeeded.getOrDefault(need.dependent(), List.of()));
-        Names.Named named = names.of(need.dependent());
+        ImportedNames.Named named = names.of(need.dependent());
         if (named != null) {
           conversion
               .findings()

@@ -11,7 +11,7 @@ import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
           "priority");
 
   /** Adds the services to the first group that they must run with, or to a new group. */
-  void add(Clone clone) throws Malformed {
+  void add(Clone clone) throws MalformedConfigurationException {
     Set<String> together = Layout.ids(clone);
     List<ConfiguredConstraint> constraints = layout.takeConstraints(together);
     List<Primitive> services =
@@ -92,7 +92,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
     }
   }
 
-  private void allowEverywhere(Primitive service) throws Malformed {
+  private void allowEverywhere(Primitive service) throws MalformedConfigurationException {
     layout.everywhere().add(service.id());
     if (layout.isOptIn()) {
       Where all = new Where.By(new Rule.Defined("#uname"));
@@ -108,7 +108,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
    */
   private void report(
       ConfiguredConstraint constraint, Clone clone, Set<String> together, boolean movesHost)
-      throws Malformed {
+      throws MalformedConfigurationException {
     boolean kept =
         switch (constraint) {
           case Location l -> l.score().value() == 0 || (l.score().value() > 0 && !movesHost);
@@ -140,7 +140,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
 
   /** The services come before the first member that needs them, or else last. */
   private void join(Entry host, List<Primitive> services, List<ConfiguredConstraint> constraints)
-      throws Malformed {
+      throws MalformedConfigurationException {
     List<String> dependents =
         constraints.stream().filter(Layout::isMandatory).map(c -> c.ends().getFirst()).toList();
     List<Primitive> members = new ArrayList<>(host.primitives().toList());
@@ -182,7 +182,7 @@ record EverywhereServices(Configuration from, Layout layout, Remarks remarks) {
   /**
    * The first member chooses a group's node, so the group takes over what the former one wanted.
    */
-  private void passToGroup(String former, Group group) throws Malformed {
+  private void passToGroup(String former, Group group) throws MalformedConfigurationException {
     String first = group.members().getFirst().id();
     for (ListIterator<ConfiguredConstraint> all = layout.constraints().listIterator();
         all.hasNext(); ) {

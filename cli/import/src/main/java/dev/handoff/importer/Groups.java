@@ -1,10 +1,10 @@
 package dev.handoff.importer;
 
-import dev.handoff.importer.Names.Named;
+import dev.handoff.importer.ImportedNames.Named;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,9 +14,9 @@ import java.util.Objects;
 
 /** Converts groups and standalone primitives into spec groups. */
 final class Groups {
-  private final Names names;
+  private final ImportedNames names;
   private final Remarks remarks;
-  private final Addresses addresses;
+  private final ImportedAddresses addresses;
   private final Services services;
   private final MetaAttributes meta;
   private final Layout layout;
@@ -27,7 +27,7 @@ final class Groups {
   Groups(Conversion conversion, MetaAttributes meta, Layout layout) {
     this.names = conversion.names();
     this.remarks = conversion.findings();
-    this.addresses = new Addresses(conversion);
+    this.addresses = new ImportedAddresses(conversion);
     this.services = new Services(conversion);
     this.meta = meta;
     this.layout = layout;
@@ -52,7 +52,7 @@ final class Groups {
     fields.add(Field.of("managed", "false"));
   }
 
-  void add(Entry entry) throws Malformed {
+  void add(Entry entry) throws MalformedConfigurationException {
     String name = names.allocate(entry.id(), entry.line());
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     List<Primitive> kept = new ArrayList<>();
@@ -82,7 +82,9 @@ final class Groups {
     }
     groups.put(name, new Converted(options.group(), resources));
     if (groups.size() == 1
-        && layout.entries().stream().flatMap(Entry::primitives).noneMatch(Addresses::isAddress)) {
+        && layout.entries().stream()
+            .flatMap(Entry::primitives)
+            .noneMatch(ImportedAddresses::isAddress)) {
       remarks.note(
           0,
           "the cluster has no address",
@@ -90,11 +92,13 @@ final class Groups {
     }
   }
 
-  private List<Field> fields(Primitive member, String name) throws Malformed {
+  private List<Field> fields(Primitive member, String name) throws MalformedConfigurationException {
     remarks.about(member.id());
     List<Field> fields =
         new ArrayList<>(
-            Addresses.isAddress(member) ? addresses.fields(member, name) : services.fields(member));
+            ImportedAddresses.isAddress(member)
+                ? addresses.fields(member, name)
+                : services.fields(member));
     if (!fields.isEmpty() && layout.everywhere().contains(member.id())) {
       fields.add(Field.of("runs", "everywhere"));
     }

@@ -6,7 +6,7 @@ import dev.handoff.importer.crm.CrmReader;
 import dev.handoff.importer.keepalived.ConfReader;
 import dev.handoff.importer.keepalived.Source;
 import dev.handoff.importer.model.Configuration;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.pcs.PcsReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,7 +61,7 @@ public final class Importer {
         sources.add(load(other.toString(), other, true));
       }
       return converted(sources, new NearbyFiles(sources));
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       return new ImportResult.Refused(e.describe(file));
     }
   }
@@ -70,40 +70,43 @@ public final class Importer {
   public ImportResult read(byte[] bytes) {
     try {
       return converted(List.of(decoded(file, bytes, false)), (_, _) -> List.of());
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       return new ImportResult.Refused(e.describe(file));
     }
   }
 
-  private static Source load(String name, Path path, boolean keepalived) throws Malformed {
+  private static Source load(String name, Path path, boolean keepalived)
+      throws MalformedConfigurationException {
     try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
       return decoded(name, in.readNBytes(MAX_BYTES + 1), keepalived);
     } catch (NoSuchFileException e) {
-      throw new Malformed(name, 0, 0, "there is no such file");
+      throw new MalformedConfigurationException(name, 0, 0, "there is no such file");
     } catch (IOException e) {
-      throw new Malformed(name, 0, 0, "cannot be read: " + e.getMessage());
+      throw new MalformedConfigurationException(name, 0, 0, "cannot be read: " + e.getMessage());
     }
   }
 
-  private ImportResult converted(List<Source> sources, Source.Finder finder) throws Malformed {
+  private ImportResult converted(List<Source> sources, Source.Finder finder)
+      throws MalformedConfigurationException {
     List<Source> confs =
         sources.stream().filter(source -> ConfReader.recognizes(source.text())).toList();
     if (!confs.isEmpty()) {
       return new KeepalivedImport(new Remarks(file), finder).convert(confs, cloud, specName);
     }
     if (sources.size() > 1) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           0, 0, "only keepalived has several files: give one Pacemaker configuration");
     }
     return PacemakerImport.convert(
         configuration(sources.getFirst().text()), cloud, new Remarks(file), specName);
   }
 
-  private static Configuration configuration(String printed) throws Malformed {
+  private static Configuration configuration(String printed)
+      throws MalformedConfigurationException {
     String text = withoutMessages(printed);
     List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     if (lines.isEmpty()) {
-      throw new Malformed(0, 0, "empty");
+      throw new MalformedConfigurationException(0, 0, "empty");
     }
     if (lines.getFirst().startsWith("<")) {
       return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
@@ -114,23 +117,24 @@ public final class Importer {
       } else if (CrmReader.begins(line.split("\\s", 2)[0])) {
         return CrmReader.read(text, ConfigurationReader::readElement);
       } else if (line.matches("(sudo )?pcs .*")) {
-        throw new Malformed(
+        throw new MalformedConfigurationException(
             0,
             0,
             "these are pcs commands, and pcs adds defaults when it runs them: import the output of"
                 + " 'pcs cluster cib'");
       }
     }
-    throw new Malformed(
+    throw new MalformedConfigurationException(
         1,
         1,
         "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs config'"
             + " prints");
   }
 
-  private static Source decoded(String name, byte[] bytes, boolean keepalived) throws Malformed {
+  private static Source decoded(String name, byte[] bytes, boolean keepalived)
+      throws MalformedConfigurationException {
     if (bytes.length > MAX_BYTES) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           name, 0, 0, "larger than " + (MAX_BYTES >> 20) + " MB: too large for a configuration");
     }
     try {
@@ -142,7 +146,7 @@ public final class Importer {
       if ((keepalived || ConfReader.recognizes(text)) && text.indexOf(0) < 0) {
         return new Source(name, text);
       }
-      throw new Malformed(name, 0, 0, "not UTF-8 text");
+      throw new MalformedConfigurationException(name, 0, 0, "not UTF-8 text");
     }
   }
 

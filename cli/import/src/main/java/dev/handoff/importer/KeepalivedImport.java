@@ -4,7 +4,7 @@ import dev.handoff.importer.Remark.Kind;
 import dev.handoff.importer.keepalived.ConfReader;
 import dev.handoff.importer.keepalived.Directive;
 import dev.handoff.importer.keepalived.Source;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class KeepalivedImport {
           + "|(rt_)?priority|no_swap|cpu_affinity|rlimit_rttime|process_name|netlink_.*|rx_bufs_.*)";
 
   private final Remarks remarks;
-  private final Names names;
+  private final ImportedNames names;
   private final Source.Finder finder;
   private final Map<String, Directive> confs = new LinkedHashMap<>();
 
@@ -41,7 +41,7 @@ final class KeepalivedImport {
 
   KeepalivedImport(Remarks remarks, Source.Finder finder) {
     this.remarks = remarks;
-    this.names = new Names(remarks);
+    this.names = new ImportedNames(remarks);
     this.finder = finder;
   }
 
@@ -49,10 +49,11 @@ final class KeepalivedImport {
    * Converts the configurations.
    *
    * @param cloud the cloud to write placeholders for; null to infer it from the scripts
-   * @throws Malformed if a file is malformed, or if nothing can be carried over
+   * @throws MalformedConfigurationException if a file is malformed, or if nothing can be carried
+   *     over
    */
   ImportResult convert(List<Source> sources, @Nullable TargetCloud cloud, String specName)
-      throws Malformed {
+      throws MalformedConfigurationException {
     List<Directive> read = new ArrayList<>();
     for (Source source : sources) {
       read.add(ConfReader.read(source, finder));
@@ -125,7 +126,7 @@ final class KeepalivedImport {
     return "ip-" + address.replaceAll("[.:]", "-");
   }
 
-  private void addNode(String node, Directive conf) throws Malformed {
+  private void addNode(String node, Directive conf) throws MalformedConfigurationException {
     confs.put(node, conf);
     Map<String, Integer> uses = new HashMap<>();
     Map<Directive, VrrpGroup> synced = new HashMap<>();

@@ -11,10 +11,10 @@ import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,21 +46,21 @@ final class Layout {
     constraints.addAll(other.constraints);
   }
 
-  Layout(Configuration from, Remarks remarks) throws Malformed {
+  Layout(Configuration from, Remarks remarks) throws MalformedConfigurationException {
     this.from = from;
     entries = new ArrayList<>(from.resources());
     for (ConfiguredConstraint constraint : from.constraints()) {
       try {
         if (constraint.settings().get("rsc-pattern") != null) {
-          throw new UnsupportedFeature(
+          throw new UnsupportedFeatureException(
               "name patterns are not supported: write a location for each group");
         }
         constraints.addAll(constraint.expanded());
-      } catch (UnsupportedFeature e) {
+      } catch (UnsupportedFeatureException e) {
         remarks.about(constraint.ends().getLast()).leftOut(constraint, e.reason());
       }
       if (constraints.size() > MAX_PAIRS) {
-        throw new Malformed(
+        throw new MalformedConfigurationException(
             constraint.line(), 0, "constraints that bind more than " + MAX_PAIRS + " pairs");
       }
     }
@@ -100,7 +100,7 @@ final class Layout {
    * Marks the colocations between a regrouped resource and another. Their effect depends on which
    * members are first and last. Only a mandatory colocation with a merged address stays the same.
    */
-  void reportRegrouped(Remarks remarks) throws Malformed {
+  void reportRegrouped(Remarks remarks) throws MalformedConfigurationException {
     for (String id : regrouped) {
       Entry root = rootOf(id);
       Set<String> ids = root == null ? Set.of() : ids(root);
@@ -130,7 +130,7 @@ final class Layout {
   }
 
   /** Returns whether a resource runs only where a location allows it. */
-  boolean isOptIn() throws Malformed {
+  boolean isOptIn() throws MalformedConfigurationException {
     return !from.defaults().properties().bool("symmetric-cluster", true);
   }
 
@@ -160,7 +160,7 @@ final class Layout {
   }
 
   /** Returns whether it is a location with a finite negative score. */
-  static boolean avoids(ConfiguredConstraint constraint) throws Malformed {
+  static boolean avoids(ConfiguredConstraint constraint) throws MalformedConfigurationException {
     return constraint instanceof Location l
         && l.score().value() < 0
         && !l.score().isMinusInfinity();

@@ -3,12 +3,12 @@ package dev.handoff.importer;
 import dev.handoff.events.rule.RuleText;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.Names.Named;
+import dev.handoff.importer.ImportedNames.Named;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.Where;
-import dev.handoff.importer.model.Malformed;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.placement.AttributeCondition;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ final class Locations {
   private static final List<String> OF_OPERATORS =
       List.of("cli-ban-", "cli-prefer-", "cli-standby-");
 
-  private final Names names;
+  private final ImportedNames names;
   private final Remarks remarks;
 
   private final boolean fromPcs;
@@ -40,11 +40,12 @@ final class Locations {
   }
 
   /** Returns one line of YAML. */
-  String line(Location location, Named group) throws Malformed, UnsupportedFeature {
+  String line(Location location, Named group)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     ConsumableSettings remaining =
         new ConsumableSettings(location.describe(), location.settings().without("score", "role"));
     if (remaining.takeFirst("score-attribute", "score-attribute-mangled") != null) {
-      throw new UnsupportedFeature(
+      throw new UnsupportedFeatureException(
           "score-attribute: a score is a number; write one rule for each value of the attribute");
     }
     remaining.reportRest(remarks, name -> "a location has a node or a rule, and a score");
@@ -53,20 +54,21 @@ final class Locations {
         .formatted(Quoting.yaml(group.name()), where(location), score);
   }
 
-  private String where(Location location) throws UnsupportedFeature {
+  private String where(Location location) throws UnsupportedFeatureException {
     switch (location.where()) {
       case Where.On(String id) -> {
         String node = names.node(id);
         if (node != null) {
           return "node: " + Quoting.yaml(node);
         }
-        throw new UnsupportedFeature("unknown node " + Quoting.shortened(id));
+        throw new UnsupportedFeatureException("unknown node " + Quoting.shortened(id));
       }
       case Where.By(Rule rule) -> {
         for (String id : nodes(location).toList()) {
           String node = names.node(id);
           if (node != null && !node.equals(id)) {
-            throw new UnsupportedFeature("its rule names a node that is now '" + node + "'");
+            throw new UnsupportedFeatureException(
+                "its rule names a node that is now '" + node + "'");
           }
         }
         AttributeCondition.in(rule).forEach(test -> checkAttribute(test.attribute(), location));
@@ -74,20 +76,21 @@ final class Locations {
         if (text != null) {
           return "rule: " + Quoting.quoted(text);
         }
-        throw new UnsupportedFeature("its rule cannot be written in a spec");
+        throw new UnsupportedFeatureException("its rule cannot be written in a spec");
       }
     }
   }
 
   /** Refuses a location that a manual move or ban has left, and names the command for it. */
-  void refuseManual(Location location) throws UnsupportedFeature {
+  void refuseManual(Location location) throws UnsupportedFeatureException {
     if (OF_OPERATORS.stream().anyMatch(location.id()::startsWith)) {
       String verb = location.id().startsWith("cli-prefer-") ? "move" : "ban";
       Named named = names.of(location.resource());
       String group = named != null ? named.group() : location.resource();
       String command =
           String.join(" ", "handoff", verb, group, nodes(location).findFirst().orElse("")).strip();
-      throw new UnsupportedFeature("left by a manual move or ban; to keep it, run: " + command);
+      throw new UnsupportedFeatureException(
+          "left by a manual move or ban; to keep it, run: " + command);
     }
   }
 

@@ -4,7 +4,7 @@ import dev.handoff.importer.SettingValues.Range;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -55,7 +55,7 @@ final class MetaAttributes {
   }
 
   /** Returns the fields under {@code defaults} and reports the rest. */
-  List<Field> defaults() throws Malformed {
+  List<Field> defaults() throws MalformedConfigurationException {
     ConsumableSettings remaining = new ConsumableSettings("rsc_defaults", defaults.settings());
     List<Field> fields = new ArrayList<>();
     for (String name : PLACEMENT_OPTIONS) {
@@ -83,7 +83,8 @@ final class MetaAttributes {
    * @param own the group's meta-attributes; empty for a standalone primitive
    * @param members the imported members; a standalone primitive is a group of one
    */
-  OfGroup of(String id, Settings own, List<Primitive> members) throws Malformed {
+  OfGroup of(String id, Settings own, List<Primitive> members)
+      throws MalformedConfigurationException {
     List<Field> fields = new ArrayList<>();
     Map<String, List<Field>> differing = new LinkedHashMap<>();
     members.forEach(member -> differing.put(member.id(), new ArrayList<>()));
@@ -146,11 +147,11 @@ final class MetaAttributes {
       List<Primitive> members,
       List<Field> fields,
       Map<String, List<Field>> differing)
-      throws Malformed {
+      throws MalformedConfigurationException {
     // Addresses have no fail-count, because the controller retries them.
     boolean countsFailures = !name.equals("resource-stickiness");
     List<Primitive> counted =
-        members.stream().filter(m -> !(countsFailures && Addresses.isAddress(m))).toList();
+        members.stream().filter(m -> !(countsFailures && ImportedAddresses.isAddress(m))).toList();
     List<Primitive> relevant = counted.isEmpty() ? members : counted;
     Set<String> values = new LinkedHashSet<>();
     for (Primitive member : relevant) {
@@ -179,7 +180,7 @@ final class MetaAttributes {
 
   /** Adds the states that differ from those that the spec would inherit. */
   private void states(EffectiveMeta meta, EffectiveMeta inherited, List<Field> fields)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Setting role = meta.get("target-role");
     if (meta.hasCloneRole() && role != null) {
       remarks.leftOut(
@@ -195,7 +196,7 @@ final class MetaAttributes {
 
   private void memberScores(
       EffectiveMeta member, EffectiveMeta group, Settings own, List<Field> fields)
-      throws Malformed {
+      throws MalformedConfigurationException {
     if (member.isManaged() && !new EffectiveMeta(group.id(), own).isManaged()) {
       // Pacemaker pins an unmanaged group to its node, including the members that are managed.
       fields.removeIf(field -> field.key().equals("resource-stickiness"));
@@ -219,7 +220,7 @@ final class MetaAttributes {
   }
 
   /** Formats a value for the spec. Uses Pacemaker's default if it is not set. */
-  private String value(String name, EffectiveMeta meta) throws Malformed {
+  private String value(String name, EffectiveMeta meta) throws MalformedConfigurationException {
     Setting setting = meta.get(name);
     return switch (name) {
       case "resource-stickiness" -> meta.score(name).toString();

@@ -5,7 +5,7 @@ import static dev.handoff.importer.SettingValues.Range.OF_MONITOR;
 
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -29,7 +29,7 @@ final class Monitors {
   }
 
   /** Returns the {@code monitor} field; empty if the service's default check applies. */
-  List<Field> fields(Primitive primitive) throws Malformed {
+  List<Field> fields(Primitive primitive) throws MalformedConfigurationException {
     List<String> monitors = new ArrayList<>();
     String check = check(primitive);
     for (Operation operation : primitive.operations()) {
@@ -78,7 +78,8 @@ final class Monitors {
   }
 
   /** Returns one monitor without braces, or null if it is left out. */
-  private @Nullable String monitor(Primitive primitive, Operation operation) throws Malformed {
+  private @Nullable String monitor(Primitive primitive, Operation operation)
+      throws MalformedConfigurationException {
     String what = primitive.id() + ": monitor";
     ConsumableSettings remaining = new ConsumableSettings(what, operation.settings());
     Setting role = remaining.take("role");
@@ -114,7 +115,7 @@ final class Monitors {
   }
 
   private String flow(String what, String check, Setting interval, ConsumableSettings remaining)
-      throws Malformed {
+      throws MalformedConfigurationException {
     StringJoiner flow = new StringJoiner(", ").setEmptyValue("");
 
     if (!check.isEmpty()) {
@@ -139,7 +140,8 @@ final class Monitors {
     return own == null ? defaults.get(name) : own;
   }
 
-  private void onFail(String what, @Nullable Setting onFail, StringJoiner flow) throws Malformed {
+  private void onFail(String what, @Nullable Setting onFail, StringJoiner flow)
+      throws MalformedConfigurationException {
     if (onFail == null) {
       return;
     }
@@ -153,7 +155,7 @@ final class Monitors {
               what + " on-fail=" + wanted,
               "on-fail is restart, and beyond the threshold the group moves");
       default ->
-          throw new Malformed(
+          throw new MalformedConfigurationException(
               onFail.line(), 0, what + ": unknown on-fail '" + Quoting.shortened(wanted) + "'");
     }
   }

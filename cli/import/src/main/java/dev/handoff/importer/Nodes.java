@@ -4,7 +4,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.Entry.Node;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -30,7 +30,7 @@ final class Nodes {
    *
    * @param published attributes that probes publish
    */
-  Map<String, List<Field>> byName(Set<String> published) throws Malformed {
+  Map<String, List<Field>> byName(Set<String> published) throws MalformedConfigurationException {
     Map<String, List<Field>> byName = new LinkedHashMap<>();
     for (Node node : nodes()) {
       String name = conversion.names().declareNode(node.name(), node.line());
@@ -64,7 +64,8 @@ final class Nodes {
     return List.copyOf(named.values());
   }
 
-  private List<Field> attributes(Node node, Set<String> published) throws Malformed {
+  private List<Field> attributes(Node node, Set<String> published)
+      throws MalformedConfigurationException {
     List<Field> attributes = new ArrayList<>();
     for (Map.Entry<String, Setting> entry : node.attributes().byName().entrySet()) {
       String name = entry.getKey();
@@ -85,7 +86,8 @@ final class Nodes {
     return attributes;
   }
 
-  private void state(Node node, String name, String what, Setting setting) throws Malformed {
+  private void state(Node node, String name, String what, Setting setting)
+      throws MalformedConfigurationException {
     if (Values.bool("node " + node.name() + ": " + name, setting)) {
       remarks.leftOut(
           setting.line(),

@@ -5,7 +5,7 @@ import dev.handoff.importer.keepalived.Directive;
 import dev.handoff.importer.keepalived.ShellCommand;
 import dev.handoff.importer.keepalived.ShellTrace;
 import dev.handoff.importer.keepalived.Source;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ final class NotifyScripts {
   }
 
   /** Reads the notify lines of an instance or a sync group. */
-  void read(Directive conf, Directive block) throws Malformed {
+  void read(Directive conf, Directive block) throws MalformedConfigurationException {
     for (String state : STATES) {
       List<ShellCommand> commands = new ArrayList<>();
       for (Directive line : block.take("notify_" + state.toLowerCase(Locale.ROOT))) {

@@ -5,7 +5,7 @@ import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.IgnoredSetting;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +19,12 @@ final class PacemakerImport {
    * Converts a configuration.
    *
    * @param cloud the cloud to write placeholders for; null to infer it from the agents
-   * @throws Malformed if a value is malformed, or if no resource can be carried over
+   * @throws MalformedConfigurationException if a value is malformed, or if no resource can be
+   *     carried over
    */
   static ImportResult convert(
       Configuration input, @Nullable TargetCloud cloud, Remarks remarks, String specName)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Configuration from = MetaAttributes.withObsoleteDefaults(input);
     reportUnread(from, remarks);
     Conversion conversion =
@@ -65,7 +66,8 @@ final class PacemakerImport {
     return text.result();
   }
 
-  private static List<Field> head(Conversion conversion, MetaAttributes meta) throws Malformed {
+  private static List<Field> head(Conversion conversion, MetaAttributes meta)
+      throws MalformedConfigurationException {
     Properties properties = new Properties(conversion);
     List<Field> defaults = new ArrayList<>(meta.defaults());
     defaults.addAll(properties.defaults());

@@ -5,7 +5,7 @@ import dev.handoff.events.spec.Score;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementConstraint;
@@ -23,7 +23,7 @@ final class PlacementOrder {
   private PlacementOrder() {}
 
   /** Returns the ids of the layout's primitives. Those of a clone appear once. */
-  static List<String> of(Layout layout) throws Malformed {
+  static List<String> of(Layout layout) throws MalformedConfigurationException {
     List<Unit> units = new ArrayList<>();
     List<PlacementConstraint> constraints = new ArrayList<>();
     for (Entry entry : layout.entries()) {

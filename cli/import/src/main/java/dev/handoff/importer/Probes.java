@@ -7,7 +7,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class Probes {
     return byAttribute;
   }
 
-  void add(Primitive ping) throws Malformed {
+  void add(Primitive ping) throws MalformedConfigurationException {
     ConsumableSettings remaining = new ConsumableSettings(ping.id(), ping.parameters());
     Setting name = remaining.take("name");
     Setting hosts = remaining.take("host_list");
@@ -78,7 +78,8 @@ final class Probes {
   }
 
   /** The multiplier is always written: the agent defaults to 1, a probe does not. */
-  private String multiplier(Primitive ping, ConsumableSettings remaining) throws Malformed {
+  private String multiplier(Primitive ping, ConsumableSettings remaining)
+      throws MalformedConfigurationException {
     Setting setting = remaining.take("multiplier");
     if (setting == null) {
       return "1";
@@ -92,7 +93,7 @@ final class Probes {
 
   /** The agent's default has changed over time. A probe uses the latest one. */
   private void attempts(Primitive ping, ConsumableSettings remaining, List<Field> fields)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Setting setting = remaining.take("attempts");
     if (setting == null) {
       return;
@@ -106,7 +107,8 @@ final class Probes {
     fields.add(Field.of("attempts", Integer.toString(clamped)));
   }
 
-  private void operations(Primitive ping, List<Field> fields) throws Malformed {
+  private void operations(Primitive ping, List<Field> fields)
+      throws MalformedConfigurationException {
     boolean monitored = false;
     for (Operation operation : ping.operations()) {
       String what = ping.id() + ": " + operation.name();

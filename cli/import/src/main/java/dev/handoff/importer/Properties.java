@@ -4,7 +4,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.importer.model.ClusterProperties;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
 import java.util.List;
@@ -45,7 +45,7 @@ final class Properties {
     if (name == null || name.isEmpty()) {
       return Field.toFillIn("cluster", "imported", "the name of the cluster");
     }
-    String fitted = Names.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
+    String fitted = ImportedNames.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
     if (!fitted.equals(name)) {
       remarks.changed(
           property == null ? 0 : property.line(),
@@ -56,7 +56,7 @@ final class Properties {
   }
 
   /** Returns the other top-level fields and reports the remaining properties. */
-  List<Field> head() throws Malformed {
+  List<Field> head() throws MalformedConfigurationException {
     List<Field> fields = new java.util.ArrayList<>();
     if (fences()) {
       fields.add(Field.of("fence", "stop"));
@@ -82,7 +82,7 @@ final class Properties {
   }
 
   /** Returns the fields for {@code defaults}, which apply to every resource. */
-  List<Field> defaults() throws Malformed {
+  List<Field> defaults() throws MalformedConfigurationException {
     Setting fatal = remaining.take("start-failure-is-fatal");
     return fatal != null && !Values.bool("start-failure-is-fatal", fatal)
         ? List.of(Field.of("start-failure-is-fatal", "false"))
@@ -98,7 +98,7 @@ final class Properties {
   }
 
   /** Pacemaker fences by default, but only if it has a device. */
-  private boolean fences() throws Malformed {
+  private boolean fences() throws MalformedConfigurationException {
     Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
     remaining.take("stonith-enabled");
     List<Primitive> devices =
@@ -141,7 +141,7 @@ final class Properties {
     }
   }
 
-  private void states() throws Malformed {
+  private void states() throws MalformedConfigurationException {
     Setting maintenance = remaining.take("maintenance-mode");
     if (maintenance != null && Values.bool("maintenance-mode", maintenance)) {
       remarks.leftOut(

@@ -3,7 +3,7 @@ package dev.handoff.importer;
 import dev.handoff.importer.Remark.Kind;
 import dev.handoff.importer.keepalived.Directive;
 import dev.handoff.importer.model.ConfiguredConstraint;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -127,12 +127,12 @@ final class Remarks {
   }
 
   /** Returns the error, with all reasons, for when no resource can be imported. */
-  Malformed nothingToImport() {
+  MalformedConfigurationException nothingToImport() {
     StringBuilder why =
         new StringBuilder("none of its resources is supported: there is nothing to import");
     sorted().stream()
         .filter(Remark::isLoss)
         .forEach(loss -> why.append("; ").append(loss.what()).append(": ").append(loss.why()));
-    return new Malformed(0, 0, Quoting.oneLine(why.toString()));
+    return new MalformedConfigurationException(0, 0, Quoting.oneLine(why.toString()));
   }
 }

@@ -7,7 +7,7 @@ import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import java.util.Set;
 record RepeatedColocations(Layout layout, Remarks remarks) {
 
   /** Replaces or marks the colocations that can change placement. The others stay in the layout. */
-  void convert() throws Malformed {
+  void convert() throws MalformedConfigurationException {
     for (Entry entry : List.copyOf(layout.entries())) {
       if (entry instanceof Group group) {
         convert(group);
@@ -30,7 +30,7 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
     }
   }
 
-  private void convert(Group group) throws Malformed {
+  private void convert(Group group) throws MalformedConfigurationException {
     Set<String> ids = Layout.ids(group);
     List<Colocation> repeated = new ArrayList<>();
     List<ConfiguredConstraint> competing = new ArrayList<>();
@@ -68,7 +68,8 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
 
   /** Returns whether it equals a colocation of the group, and no other score passes through it. */
   private boolean repeatsOnlyStickiness(
-      Colocation c, Group group, List<ConfiguredConstraint> competing) throws Malformed {
+      Colocation c, Group group, List<ConfiguredConstraint> competing)
+      throws MalformedConfigurationException {
     for (Primitive member : group.members()) {
       if (!layout.meta(member).isManaged()) {
         return false;
@@ -86,7 +87,7 @@ record RepeatedColocations(Layout layout, Remarks remarks) {
                     || (other instanceof Colocation o && o.with().equals(group.id())));
   }
 
-  private void doubleStickiness(Colocation c, Group group) throws Malformed {
+  private void doubleStickiness(Colocation c, Group group) throws MalformedConfigurationException {
     List<Primitive> members = new ArrayList<>(group.members());
     int at = group.primitives().map(Primitive::id).toList().indexOf(c.resource());
     for (int i = at; i < members.size(); i++) {

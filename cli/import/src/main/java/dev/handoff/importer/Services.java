@@ -4,7 +4,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.importer.model.Agent;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Services {
   }
 
   /** Returns the fields of a service; empty if it is not supported. */
-  List<Field> fields(Primitive primitive) throws Malformed {
+  List<Field> fields(Primitive primitive) throws MalformedConfigurationException {
     String cloud = TargetCloud.unsupported(primitive.agent().type());
     if (cloud != null && primitive.agent().standard().matches("ocf|stonith")) {
       return List.of();
@@ -105,7 +105,8 @@ final class Services {
     parameters.reportRest(remarks, name -> "such a service has no parameters");
   }
 
-  private void actions(Primitive primitive, List<Field> fields) throws Malformed {
+  private void actions(Primitive primitive, List<Field> fields)
+      throws MalformedConfigurationException {
     for (String action : List.of("start", "stop")) {
       Setting general = conversion.from().defaults().operations().get("timeout");
       for (Operation operation : primitive.operations()) {

@@ -1,7 +1,7 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.text.Durations;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
 import java.time.Duration;
@@ -12,10 +12,12 @@ final class SettingValues {
 
   private SettingValues() {}
 
-  static Duration interval(String what, Setting setting, Remarks remarks) throws Malformed {
+  static Duration interval(String what, Setting setting, Remarks remarks)
+      throws MalformedConfigurationException {
     Duration interval = Values.interval(what, setting);
     if (interval.isNegative() || interval.toDays() > 36_500) {
-      throw new Malformed(setting.line(), 0, what + ": must be from 0 to 36500 days");
+      throw new MalformedConfigurationException(
+          setting.line(), 0, what + ": must be from 0 to 36500 days");
     }
     if (!Values.isExactInterval(setting.value())) {
       remarks.changed(
@@ -29,7 +31,7 @@ final class SettingValues {
 
   /** Clamps an interval to the range and formats it for the spec. */
   static String within(Range range, String what, Setting setting, Remarks remarks)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Duration requested = interval(what, setting, remarks);
     Duration clamped =
         requested.compareTo(range.least()) < 0
@@ -49,7 +51,8 @@ final class SettingValues {
   }
 
   /** Returns an operation's timeout, or Pacemaker's default of 20 s if it is absent or zero. */
-  static String timeout(String what, @Nullable Setting setting, Remarks remarks) throws Malformed {
+  static String timeout(String what, @Nullable Setting setting, Remarks remarks)
+      throws MalformedConfigurationException {
     return setting == null || interval(what, setting, remarks).isZero()
         ? "20s"
         : within(Range.OF_ACTION, what, setting, remarks);

@@ -30,7 +30,7 @@ final class SpecWriter {
    * @param tool the tool it is imported from
    * @param names locates the subject of each remark
    */
-  SpecWriter(String name, String tool, Remarks collected, Names names) {
+  SpecWriter(String name, String tool, Remarks collected, ImportedNames names) {
     this.name = name;
     this.findings = collected.sorted();
     for (Remark finding : findings) {
@@ -48,7 +48,7 @@ final class SpecWriter {
     losses(0, "");
   }
 
-  private static String path(Names.@Nullable Named named) {
+  private static String path(ImportedNames.@Nullable Named named) {
     if (named == null) {
       return "";
     }

@@ -1,14 +1,14 @@
 package dev.handoff.importer;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.Names.Named;
+import dev.handoff.importer.ImportedNames.Named;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
 import dev.handoff.importer.model.ConfiguredConstraint.Colocation;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.Where;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -45,7 +45,7 @@ final class TieLoads {
   }
 
   /** Returns the constraints as YAML, in the order in which they apply. Only a CIB gives any. */
-  List<String> lines() throws Malformed {
+  List<String> lines() throws MalformedConfigurationException {
     for (Entry root : original.entries()) {
       for (Entry member : root.primitives().toList()) {
         places.put(member.id(), places(member, root));
@@ -80,7 +80,8 @@ final class TieLoads {
   }
 
   /** An unmanaged clone counts where it happens to run. A spec cannot say that. */
-  private void reportUnmanagedClones(String id, List<String> earlier) throws Malformed {
+  private void reportUnmanagedClones(String id, List<String> earlier)
+      throws MalformedConfigurationException {
     for (Entry root : original.entries()) {
       if (root instanceof Entry.Clone
           && !original.meta(root).isManaged()
@@ -142,7 +143,7 @@ final class TieLoads {
     }
   }
 
-  private List<Place> places(Entry member, Entry root) throws Malformed {
+  private List<Place> places(Entry member, Entry root) throws MalformedConfigurationException {
     String id = member.id();
     if (layout.everywhere().contains(id)) {
       return ofService(id, root);
@@ -192,7 +193,7 @@ final class TieLoads {
   }
 
   /** Returns {@code node: score} for each node that the locations by node name allow. */
-  private List<String> allowedNodes(Entry root) throws Malformed {
+  private List<String> allowedNodes(Entry root) throws MalformedConfigurationException {
     Set<String> ids = Layout.ids(root);
     Map<String, Score> scores = new HashMap<>();
     for (ConfiguredConstraint constraint : original.constraints()) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The addresses of one group: its virtual addresses, and what its scripts move in the cloud. */
 final class VrrpAddresses {
-  private static final String IP = Addresses.IPV4.pattern();
+  private static final String IP = ImportedAddresses.IPV4.pattern();
   private static final String ID = "[A-Za-z0-9.-]+";
 
   private static final Pattern OCI_DESTINATION = Pattern.compile(IP + "/[0-9]{1,2}");
@@ -255,8 +255,8 @@ final class VrrpAddresses {
     routes.forEach((destination, tables) ->
         tables.removeIf(table -> moves.hasFixedTarget(routeName(destination, table))));
     routes.values().removeIf(Set::isEmpty);
-    Predicate<String> outside = ip -> PrivateIps.isOutside(ip, sources, routes.keySet());
-    PrivateIps.report(assigned(), devices, outside, shared, remarks);
+    Predicate<String> outside = ip -> ImportedPrivateIps.isOutside(ip, sources, routes.keySet());
+    ImportedPrivateIps.report(assigned(), devices, outside, shared, remarks);
   }
 
   private Map<String, String> assigned() {

@@ -6,7 +6,7 @@ import dev.handoff.events.text.Durations;
 import dev.handoff.importer.Remark.Kind;
 import dev.handoff.importer.keepalived.Directive;
 import dev.handoff.importer.keepalived.ShellWords;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +57,8 @@ final class VrrpChecks {
   }
 
   /** Reads the checks of an instance or a sync group. A fixed priority ignores weighted scripts. */
-  void read(Directive conf, Directive block, boolean fixedPriority) throws Malformed {
+  void read(Directive conf, Directive block, boolean fixedPriority)
+      throws MalformedConfigurationException {
     for (String kind : List.of("script", "process")) {
       for (Directive use : block.items("track_" + kind)) {
         List<Directive> found =
@@ -107,7 +108,8 @@ final class VrrpChecks {
     }
   }
 
-  private Tracked check(Directive block, Directive use, String kind) throws Malformed {
+  private Tracked check(Directive block, Directive use, String kind)
+      throws MalformedConfigurationException {
     String text = block.value(kind, "").strip();
     Matcher process = PROCESS.matcher(kind.equals("script") ? text : "pidof " + text);
     List<String> asks = process.matches() ? List.of(process.group(1)) : command(kind, text);
@@ -191,7 +193,7 @@ final class VrrpChecks {
    * @param gap the difference between the two highest priorities
    * @param mayBan whether the group preempts, and its checks can pass on a standby
    */
-  void convertWeights(String group, int gap, boolean mayBan, Names names) {
+  void convertWeights(String group, int gap, boolean mayBan, ImportedNames names) {
     List<Tracked> weighted = checks.values().stream().filter(check -> check.weight() != 0).toList();
     for (Tracked check : weighted) {
       String name = check.at().word(1);

@@ -3,7 +3,7 @@ package dev.handoff.importer;
 import dev.handoff.importer.Remark.Kind;
 import dev.handoff.importer.keepalived.Directive;
 import dev.handoff.importer.keepalived.Source;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ final class VrrpGroup {
    * @param synced whether it is in a sync group that does not allow weights
    */
   void addInstance(String node, Directive conf, Directive instance, boolean synced)
-      throws Malformed {
+      throws MalformedConfigurationException {
     addBlock(conf, instance, synced || instance.number("priority", 100) == 255);
     instance.items("virtual_ipaddress").forEach(ip -> addresses.add(conf, instance, ip));
     instance.items("virtual_ipaddress_excluded").forEach(ip -> addresses.add(conf, instance, ip));
@@ -92,14 +92,15 @@ final class VrrpGroup {
    *
    * @param fixedPriority whether keepalived ignores the block's weighted scripts
    */
-  void addBlock(Directive conf, Directive block, boolean fixedPriority) throws Malformed {
+  void addBlock(Directive conf, Directive block, boolean fixedPriority)
+      throws MalformedConfigurationException {
     remarks.about(name);
     checks.read(conf, block, fixedPriority);
     scripts.read(conf, block);
   }
 
   /** Returns the group's fields; empty if it has no resources. */
-  List<Field> fields(Names names, NodeInterface shared) {
+  List<Field> fields(ImportedNames names, NodeInterface shared) {
     remarks.about(name);
     NotifyScripts.Units units = scripts.convert();
     addresses.compare(roles.size(), shared);
@@ -131,7 +132,7 @@ final class VrrpGroup {
     if (resources.isEmpty()) {
       return List.of();
     }
-    names.put(name, new Names.Named(name, name, -1));
+    names.put(name, new ImportedNames.Named(name, name, -1));
     return first.preempts()
         ? List.of(Field.of("resources", resources))
         : List.of(Field.of("resource-stickiness", "INFINITY"), Field.of("resources", resources));

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -38,7 +38,7 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
-  public NodeSpec node(String name, String instance) throws InvalidInput, IOException {
+  public NodeSpec node(String name, String instance) throws InvalidInputException, IOException {
     List<CloudResource> named = matching(instances, name);
     String id =
         prompter.get(
@@ -55,7 +55,7 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
-  public String publicIp(String resource, String given) throws InvalidInput, IOException {
+  public String publicIp(String resource, String given) throws InvalidInputException, IOException {
     List<CloudResource> all = account.publicIps();
     List<CloudResource> held =
         all.stream().filter(new AddressChecks(cloud, nodes)::isOnANode).toList();
@@ -72,7 +72,7 @@ final class AccountLookup implements IdLookup {
 
   @Override
   public List<String> routeTables(String resource, List<String> given)
-      throws InvalidInput, IOException {
+      throws InvalidInputException, IOException {
     // There is no default: a route in the wrong table can cut off a whole subnet.
     List<CloudResource> all = account.routeTables(first().network());
     String request =
@@ -91,12 +91,12 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
-  public int prefix(String ip) throws InvalidInput {
+  public int prefix(String ip) throws InvalidInputException {
     return new AddressChecks(cloud, nodes).privateIp(ip);
   }
 
   @Override
-  public List<String> check(ClusterSpec spec) throws InvalidInput, IOException {
+  public List<String> check(ClusterSpec spec) throws InvalidInputException, IOException {
     AddressChecks checks = new AddressChecks(cloud, nodes);
     List<String> publicIps = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
@@ -129,14 +129,16 @@ final class AccountLookup implements IdLookup {
     return all.stream().filter(resource -> resource.matches(text)).toList();
   }
 
-  private static String one(List<CloudResource> all, String text) throws InvalidInput {
+  private static String one(List<CloudResource> all, String text) throws InvalidInputException {
     List<CloudResource> found = matching(all, text);
     return switch (found.size()) {
       case 1 -> found.getFirst().id();
       case 0 ->
-          throw new InvalidInput("'" + text + "' was not found; choose from:" + Prompter.list(all));
+          throw new InvalidInputException(
+              "'" + text + "' was not found; choose from:" + Prompter.list(all));
       default ->
-          throw new InvalidInput("'" + text + "' is ambiguous; use an ID:" + Prompter.list(found));
+          throw new InvalidInputException(
+              "'" + text + "' is ambiguous; use an ID:" + Prompter.list(found));
     };
   }
 }

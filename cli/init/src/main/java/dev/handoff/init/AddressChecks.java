@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.init.account.CloudResource;
 import dev.handoff.init.account.PrimaryInterface;
 import java.util.ArrayList;
@@ -16,16 +16,16 @@ import java.util.SequencedMap;
 record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nodes) {
 
   /** Returns the prefix length of a private IP, or rejects an IP that cannot move. */
-  int privateIp(String ip) throws InvalidInput {
+  int privateIp(String ip) throws InvalidInputException {
     PrimaryInterface first = nodes.sequencedValues().getFirst();
     for (var node : nodes.entrySet()) {
       if (!node.getValue().subnet().equals(first.subnet())) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "a private IP cannot leave its subnet, but the nodes are in %s and %s; use a route"
                 .formatted(first.subnet(), node.getValue().subnet()));
       }
       if (ip.equals(node.getValue().address())) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "%s is the primary IP of node %s and cannot move; choose a free or secondary IP"
                 .formatted(ip, node.getKey()));
       }
@@ -33,7 +33,7 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
     return first
         .prefixOf(ip)
         .orElseThrow(() ->
-            new InvalidInput(
+            new InvalidInputException(
                 "%s is not in the subnet of the nodes; choose an IP in %s, or use a route"
                     .formatted(ip, String.join(" or ", first.blocks()))));
   }

@@ -1,6 +1,6 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete) {
 
   /** Validates a spec. An error quotes the line, because the file is not written. */
-  static Draft of(String text, List<String> notes, boolean complete) throws InvalidInput {
+  static Draft of(String text, List<String> notes, boolean complete) throws InvalidInputException {
     return switch (SpecReader.read(ProjectFiles.SPEC, text)) {
       case SpecResult.Valid valid ->
           new Draft(
@@ -29,7 +29,7 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
       case SpecResult.Invalid invalid -> {
         SpecProblem problem = invalid.problems().getFirst();
         String line = text.lines().skip(problem.line() - 1L).findFirst().orElse("");
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "the spec would be invalid, so nothing was written\n"
                 + problem
                 + "\n  "

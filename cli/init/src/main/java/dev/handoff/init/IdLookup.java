@@ -1,6 +1,6 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.io.IOException;
@@ -21,24 +21,25 @@ interface IdLookup {
    *
    * @param instance the name or ID of its instance; empty if it has the name of the node
    */
-  NodeSpec node(String name, String instance) throws InvalidInput, IOException;
+  NodeSpec node(String name, String instance) throws InvalidInputException, IOException;
 
   /** Returns the ID of an Elastic IP or reserved public IP. */
-  String publicIp(String resource, String given) throws InvalidInput, IOException;
+  String publicIp(String resource, String given) throws InvalidInputException, IOException;
 
   /** Returns the IDs of the tables for a route, at least one. */
-  List<String> routeTables(String resource, List<String> given) throws InvalidInput, IOException;
+  List<String> routeTables(String resource, List<String> given)
+      throws InvalidInputException, IOException;
 
   /** Returns the prefix length for a private IP. */
-  int prefix(String ip) throws InvalidInput;
+  int prefix(String ip) throws InvalidInputException;
 
   /**
    * Compares the finished spec with the account.
    *
    * @return what the user should change or know before the first failover
-   * @throws InvalidInput if an address can never move between the nodes
+   * @throws InvalidInputException if an address can never move between the nodes
    */
-  List<String> check(ClusterSpec spec) throws InvalidInput, IOException;
+  List<String> check(ClusterSpec spec) throws InvalidInputException, IOException;
 
   /** Returns the values of Terraform variables that were found. */
   Map<String, String> variables();

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Kind;
@@ -36,15 +36,15 @@ final class ImportedSpec {
     this.lookup = lookup;
   }
 
-  Draft draft(CloudName cloud, Path file) throws InvalidInput, IOException {
+  Draft draft(CloudName cloud, Path file) throws InvalidInputException, IOException {
     TargetCloud target = cloud == CloudName.aws ? TargetCloud.AWS : TargetCloud.OCI;
     ImportResult.Imported imported =
         switch (new Importer(file.toString(), ProjectFiles.SPEC, target).read(file)) {
           case ImportResult.Imported result -> result;
-          case ImportResult.Refused refused -> throw new InvalidInput(refused.why());
+          case ImportResult.Refused refused -> throw new InvalidInputException(refused.why());
         };
     if (!imported.problems().isEmpty()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "%s does not convert to a valid spec; run 'handoff import' and edit its output\n%s"
               .formatted(file, String.join("\n", imported.problems())));
     }
@@ -76,7 +76,7 @@ final class ImportedSpec {
             .anyMatch(monitor -> monitor.check() instanceof Monitor.Check.Command);
   }
 
-  private void nodes(ClusterSpec spec) throws InvalidInput, IOException {
+  private void nodes(ClusterSpec spec) throws InvalidInputException, IOException {
     Map<String, String> given = NodeArguments.parse(options.nodes);
     List<String> names = spec.nodes().stream().map(NodeSpec::name).toList();
     for (String name : given.keySet()) {
@@ -86,7 +86,8 @@ final class ImportedSpec {
     for (NodeSpec node : spec.nodes()) {
       String instance = node.instance();
       if (instance == null) {
-        throw new InvalidInput("the configuration has no address to move; use 'handoff import'");
+        throw new InvalidInputException(
+            "the configuration has no address to move; use 'handoff import'");
       }
       NodeSpec found =
           lookup.node(
@@ -99,7 +100,7 @@ final class ImportedSpec {
     }
   }
 
-  private void publicIps(ClusterSpec spec) throws InvalidInput, IOException {
+  private void publicIps(ClusterSpec spec) throws InvalidInputException, IOException {
     List<Address> unknown =
         spec.addresses()
             .filter(address ->
@@ -107,7 +108,7 @@ final class ImportedSpec {
             .filter(address -> isPlaceholder(address.displayName()))
             .toList();
     if (!options.ip.isEmpty() && unknown.size() != 1) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "--ip needs an import with one unknown public IP, but this has " + unknown.size());
     }
     for (Address address : unknown) {
@@ -127,7 +128,7 @@ final class ImportedSpec {
         .orElse("");
   }
 
-  private void routes(ClusterSpec spec) throws InvalidInput, IOException {
+  private void routes(ClusterSpec spec) throws InvalidInputException, IOException {
     boolean asked = false;
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.Route route && isPlaceholder(route.tables().getFirst())) {
@@ -138,7 +139,8 @@ final class ImportedSpec {
       }
     }
     if (!asked && !options.routeTables.isEmpty()) {
-      throw new InvalidInput("the import has no route with unknown tables; remove --route-table");
+      throw new InvalidInputException(
+          "the import has no route with unknown tables; remove --route-table");
     }
   }
 

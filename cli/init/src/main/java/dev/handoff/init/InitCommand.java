@@ -2,7 +2,7 @@ package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.init.account.CloudAccount;
 import java.io.BufferedReader;
 import java.io.Console;
@@ -70,7 +70,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws InvalidInput, IOException {
+  public Integer call() throws InvalidInputException, IOException {
     new ProjectFiles(options.output).checkUnused();
     Prompter prompter = new Prompter(terminal.get().orElse(null), command.commandLine().getOut());
     CloudName cloud =
@@ -93,7 +93,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private int run(CloudName cloud, Prompter prompter, IdLookup lookup)
-      throws InvalidInput, IOException {
+      throws InvalidInputException, IOException {
     Draft draft =
         options.pacemaker == null
             ? new NewSpec(cloud, options, prompter, lookup).draft()
@@ -144,7 +144,7 @@ public final class InitCommand implements Callable<Integer> {
     return draft.complete() ? ExitCode.DONE : ExitCode.FAILED;
   }
 
-  private String compartment(Prompter prompter) throws InvalidInput, IOException {
+  private String compartment(Prompter prompter) throws InvalidInputException, IOException {
     return prompter.get(
         "--compartment",
         options.compartment,
@@ -156,12 +156,12 @@ public final class InitCommand implements Callable<Integer> {
                 "an OCID that starts with 'ocid1.compartment.'"));
   }
 
-  private static CloudName cloud(String text) throws InvalidInput {
+  private static CloudName cloud(String text) throws InvalidInputException {
     Prompter.require(text, text.matches("(?i)aws|oci"), "aws or oci");
     return CloudName.valueOf(text.toLowerCase(Locale.ROOT));
   }
 
-  private static List<String> emails(String text) throws InvalidInput {
+  private static List<String> emails(String text) throws InvalidInputException {
     List<String> emails = text.equals("none") ? List.of() : Prompter.words(text);
     for (String email : emails) {
       Prompter.require(email, email.matches("[^@]+@[^@]+"), "an e-mail address");

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,12 +101,12 @@ final class InitOptions {
   Path output = Path.of("");
 
   /** Rejects options that would have no effect, and a malformed region. */
-  void check(CloudName target) throws InvalidInput {
+  void check(CloudName target) throws InvalidInputException {
     if (target == CloudName.aws && !(compartment + image).isEmpty()) {
-      throw new InvalidInput("--compartment and --image apply only to --cloud oci");
+      throw new InvalidInputException("--compartment and --image apply only to --cloud oci");
     }
     if (pacemaker != null && !(address.isEmpty() && services.isEmpty())) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "--from-pacemaker supplies addresses and services; remove --address and --service");
     }
     Prompter.require(

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.Formats;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -24,7 +24,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
           + LinkSpec.DEFAULT.port()
           + " between them.";
 
-  Draft draft() throws InvalidInput, IOException {
+  Draft draft() throws InvalidInputException, IOException {
     String cluster =
         prompter.get(
             "--cluster",
@@ -59,7 +59,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
     return Draft.of(text, linked ? List.of(FIREWALL) : List.of(), true);
   }
 
-  private String nodes() throws InvalidInput, IOException {
+  private String nodes() throws InvalidInputException, IOException {
     String request = "Which instances are the nodes? Separate their names with commas.";
     Map<String, String> wanted =
         prompter.get(
@@ -80,7 +80,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
     return yaml.toString();
   }
 
-  private String address() throws InvalidInput, IOException {
+  private String address() throws InvalidInputException, IOException {
     List<String> kinds =
         List.of(cloud == CloudName.aws ? "elastic-ip" : "public-ip", "private-ip", "route");
     String request =
@@ -102,7 +102,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
                     kinds.contains(text),
                     String.join(", ", kinds) + " on " + cloud.describe()));
     if (!kind.equals("route") && !options.routeTables.isEmpty()) {
-      throw new InvalidInput("--route-table applies only to --address route");
+      throw new InvalidInputException("--route-table applies only to --address route");
     }
     String fields =
         switch (kind) {
@@ -115,7 +115,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
     return "type: " + kind + "\n" + fields;
   }
 
-  private String privateIp(String text) throws InvalidInput {
+  private String privateIp(String text) throws InvalidInputException {
     Prompter.require(
         text,
         text.matches("\\d+(\\.\\d+){3}(/\\d\\d?)?"),
@@ -125,7 +125,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
     return "address: " + parts[0] + "\nprefix: " + prefix;
   }
 
-  private String route() throws InvalidInput, IOException {
+  private String route() throws InvalidInputException, IOException {
     String given =
         prompter.get(
             "--ip",
@@ -147,7 +147,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
                 : "");
   }
 
-  private String services() throws InvalidInput, IOException {
+  private String services() throws InvalidInputException, IOException {
     return prompter.get(
         "--service",
         String.join(",", options.services),
@@ -155,7 +155,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
         NewSpec::units);
   }
 
-  private static String units(String text) throws InvalidInput {
+  private static String units(String text) throws InvalidInputException {
     if (Prompter.require(text, Formats.ANY).equals("none")) {
       return "";
     }

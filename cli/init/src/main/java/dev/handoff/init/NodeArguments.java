@@ -1,6 +1,6 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.Formats;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,13 +12,13 @@ final class NodeArguments {
   private NodeArguments() {}
 
   /** Returns the instance for each node name, in order. It is empty where none was given. */
-  static Map<String, String> parse(List<String> values) throws InvalidInput {
+  static Map<String, String> parse(List<String> values) throws InvalidInputException {
     Map<String, String> nodes = new LinkedHashMap<>();
     for (String value : values) {
       String[] parts = value.strip().split("=", 2);
       String name = Prompter.require(parts[0], Formats.NODE_NAME);
       if (nodes.put(name, parts.length == 2 ? parts[1] : "") != null) {
-        throw new InvalidInput("node " + name + " is given twice");
+        throw new InvalidInputException("node " + name + " is given twice");
       }
     }
     return nodes;

@@ -1,7 +1,7 @@
 package dev.handoff.init;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.ArrayList;
@@ -17,18 +17,19 @@ record OfflineLookup(CloudName cloud) implements IdLookup {
   }
 
   @Override
-  public NodeSpec node(String name, String instance) throws InvalidInput {
+  public NodeSpec node(String name, String instance) throws InvalidInputException {
     return new NodeSpec(
         name, id("i", "instance", name, instance), id("eni", "vnic", name, ""), Map.of());
   }
 
   @Override
-  public String publicIp(String resource, String given) throws InvalidInput {
+  public String publicIp(String resource, String given) throws InvalidInputException {
     return id("eipalloc", "publicip", resource, given);
   }
 
   @Override
-  public List<String> routeTables(String resource, List<String> given) throws InvalidInput {
+  public List<String> routeTables(String resource, List<String> given)
+      throws InvalidInputException {
     List<String> ids = new ArrayList<>();
     for (String table : given.isEmpty() ? List.of("") : given) {
       ids.add(id("rtb", "routetable", resource, table));
@@ -37,8 +38,9 @@ record OfflineLookup(CloudName cloud) implements IdLookup {
   }
 
   @Override
-  public int prefix(String ip) throws InvalidInput {
-    throw new InvalidInput("with --offline, add the prefix length of the subnet: " + ip + "/24");
+  public int prefix(String ip) throws InvalidInputException {
+    throw new InvalidInputException(
+        "with --offline, add the prefix length of the subnet: " + ip + "/24");
   }
 
   @Override
@@ -51,7 +53,8 @@ record OfflineLookup(CloudName cloud) implements IdLookup {
     return Map.of();
   }
 
-  private String id(String awsType, String ociType, String name, String given) throws InvalidInput {
+  private String id(String awsType, String ociType, String name, String given)
+      throws InvalidInputException {
     String prefix = cloud == CloudName.aws ? awsType + "-" : "ocid1." + ociType + ".";
     return given.isEmpty()
         ? prefix + PLACEHOLDER + "-" + name

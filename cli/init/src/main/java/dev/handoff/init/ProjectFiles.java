@@ -1,6 +1,6 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,7 +21,7 @@ record ProjectFiles(Path directory) {
    * Rejects a directory that is in use. Terraform would merge main.tf with other Terraform files,
    * and would destroy the resources of another state.
    */
-  void checkUnused() throws InvalidInput {
+  void checkUnused() throws InvalidInputException {
     if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
@@ -33,7 +33,7 @@ record ProjectFiles(Path directory) {
     try (var files = Files.newDirectoryStream(directory, names)) {
       var found = files.iterator();
       if (found.hasNext()) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             found.next() + " already exists; choose another directory with --output");
       }
     } catch (IOException e) {
@@ -41,7 +41,7 @@ record ProjectFiles(Path directory) {
     }
   }
 
-  void write(Map<String, String> files) throws InvalidInput, IOException {
+  void write(Map<String, String> files) throws InvalidInputException, IOException {
     List<Path> created = new ArrayList<>();
     try {
       Files.createDirectories(directory.toAbsolutePath());
@@ -57,8 +57,8 @@ record ProjectFiles(Path directory) {
     }
   }
 
-  private InvalidInput unusable(IOException cause) {
-    return new InvalidInput(
+  private InvalidInputException unusable(IOException cause) {
+    return new InvalidInputException(
         "cannot write to %s (%s); choose another directory with --output"
             .formatted(directory.toAbsolutePath(), cause));
   }

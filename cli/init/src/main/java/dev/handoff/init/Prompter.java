@@ -1,6 +1,6 @@
 package dev.handoff.init;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.Formats;
 import dev.handoff.init.account.CloudResource;
 import java.io.BufferedReader;
@@ -17,7 +17,7 @@ final class Prompter {
 
   /** Checks and converts a value. */
   interface Parser<T> {
-    T parse(String text) throws InvalidInput, IOException;
+    T parse(String text) throws InvalidInputException, IOException;
   }
 
   private final @Nullable BufferedReader terminal;
@@ -35,12 +35,12 @@ final class Prompter {
    * @param parser gets an empty text for no answer, and rejects it if there is no default
    */
   <T> T get(String option, String given, String request, Parser<T> parser)
-      throws InvalidInput, IOException {
+      throws InvalidInputException, IOException {
     if (!given.isEmpty() || terminal == null) {
       try {
         return parser.parse(given);
-      } catch (InvalidInput e) {
-        throw new InvalidInput(
+      } catch (InvalidInputException e) {
+        throw new InvalidInputException(
             given.isEmpty() ? option + " is missing. " + request : option + ": " + e.getMessage());
       }
     }
@@ -50,11 +50,12 @@ final class Prompter {
       out.flush();
       String answer = terminal.readLine();
       if (answer == null) {
-        throw new InvalidInput("the input ended before " + option + "; nothing was written");
+        throw new InvalidInputException(
+            "the input ended before " + option + "; nothing was written");
       }
       try {
         return parser.parse(answer.strip());
-      } catch (InvalidInput e) {
+      } catch (InvalidInputException e) {
         out.println(answer.isBlank() ? "This question needs an answer." : e.getMessage());
       }
     }
@@ -79,13 +80,13 @@ final class Prompter {
     return Stream.of(text.split("[,\\s]+", -1)).filter(word -> !word.isEmpty()).toList();
   }
 
-  static String require(String text, Formats form) throws InvalidInput {
+  static String require(String text, Formats form) throws InvalidInputException {
     return require(text, form.matches(text), form.allowed());
   }
 
-  static String require(String text, boolean valid, String expected) throws InvalidInput {
+  static String require(String text, boolean valid, String expected) throws InvalidInputException {
     if (!valid) {
-      throw new InvalidInput("'" + text + "' is not valid; expected: " + expected);
+      throw new InvalidInputException("'" + text + "' is not valid; expected: " + expected);
     }
     return text;
   }

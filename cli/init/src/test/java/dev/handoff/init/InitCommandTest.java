@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.Address;
@@ -81,7 +81,8 @@ final class InitCommandTest {
   })
   void invalidOptionsWriteNothing(String options, String message) throws IOException {
     String error =
-        String.valueOf(assertThrows(InvalidInput.class, () -> init(AWS + options)).getMessage());
+        String.valueOf(
+            assertThrows(InvalidInputException.class, () -> init(AWS + options)).getMessage());
 
     assertTrue(error.contains(message), error);
     assertEquals(List.of(), files());
@@ -93,7 +94,7 @@ final class InitCommandTest {
   void refusesADirectoryThatIsInUse(String name) throws IOException {
     Path mine = Files.writeString(folder.resolve(name), "mine");
 
-    assertThrows(InvalidInput.class, () -> init(AWS + "--address elastic-ip"));
+    assertThrows(InvalidInputException.class, () -> init(AWS + "--address elastic-ip"));
 
     assertEquals(List.of(mine), files());
     assertEquals("mine", Files.readString(mine));
@@ -104,7 +105,8 @@ final class InitCommandTest {
     Path mine = Files.writeString(folder.resolve("b"), "mine");
 
     assertThrows(
-        InvalidInput.class, () -> new ProjectFiles(folder).write(Map.of("a", "", "b", "")));
+        InvalidInputException.class,
+        () -> new ProjectFiles(folder).write(Map.of("a", "", "b", "")));
 
     assertEquals(List.of(mine), files());
     assertEquals("mine", Files.readString(mine));
@@ -114,7 +116,7 @@ final class InitCommandTest {
   void endOfInputWritesNothing() throws IOException {
     terminal = Optional.of(new BufferedReader(new StringReader("web\n")));
 
-    assertThrows(InvalidInput.class, () -> init("--cloud aws"));
+    assertThrows(InvalidInputException.class, () -> init("--cloud aws"));
 
     assertEquals(List.of(), files());
   }
@@ -137,7 +139,7 @@ final class InitCommandTest {
     assertTrue(Files.readString(Path.of("../../docs/get-started/init.md")).contains(steps), steps);
   }
 
-  private int init(String options) throws InvalidInput, IOException {
+  private int init(String options) throws InvalidInputException, IOException {
     InitCommand command =
         new InitCommand(
             (_, _, _) -> {

@@ -3,7 +3,7 @@ package dev.handoff.lab;
 import dev.handoff.controller.Evaluation;
 import dev.handoff.controller.Outcome;
 import dev.handoff.controller.Trigger;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
@@ -50,7 +50,7 @@ public final class Evaluations implements AutoCloseable {
   private void all() {
     try {
       store.clusters().forEach(cluster -> invoke(cluster, Trigger.SCHEDULE));
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       errors.accept(String.valueOf(e.getMessage()));
     }
   }

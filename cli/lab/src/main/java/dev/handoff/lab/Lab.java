@@ -20,7 +20,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.lab.cloud.LabCloud;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.net.LinkRelays;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.node.Beacons;
@@ -56,7 +56,7 @@ public final class Lab implements AutoCloseable {
   private final NodePorts ports = new NodePorts();
   private final Gateways gateways = new Gateways();
   private final LinkRelays relays = new LinkRelays();
-  private final Network network;
+  private final LabNetwork network;
   private final Ports controllerPorts;
   private final Evaluations evaluations;
   private final Operator operator;
@@ -89,7 +89,7 @@ public final class Lab implements AutoCloseable {
     cloud = factory.create(this::alerted, this::urgent, name -> machine(name).map(m -> m));
     spec = prepared(wanted);
     Ports plain = cloud.ports();
-    network = new Network(plain.addresses(), ports);
+    network = new LabNetwork(plain.addresses(), ports);
     LabPlans plans = new LabPlans(ports, Beacons.demoServer(), directory::fault, gateways::port);
     controllerPorts =
         plain
@@ -307,7 +307,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Cuts or restores a link of a node. */
-  public void connected(String node, Link from, boolean connected) throws IOException {
+  public void connected(String node, LabLink from, boolean connected) throws IOException {
     switch (from) {
       case GATEWAY -> gateways.connected(node, connected);
       case CLIENTS -> network.connected(spec, node, connected);

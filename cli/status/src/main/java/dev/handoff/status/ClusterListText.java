@@ -2,9 +2,9 @@ package dev.handoff.status;
 
 import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.cli.text.Row;
+import dev.handoff.status.ClusterHealth.Level;
+import dev.handoff.status.ClusterHealth.Problem;
 import dev.handoff.status.ClusterView.GroupView;
-import dev.handoff.status.Health.Level;
-import dev.handoff.status.Health.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /** Lists clusters one per line, worst first. */
 public final class ClusterListText {
 
-  private record Line(ClusterView view, Health health) {}
+  private record Line(ClusterView view, ClusterHealth health) {}
 
   private ClusterListText() {}
 
@@ -27,7 +27,7 @@ public final class ClusterListText {
   public static List<String> lines(List<ClusterView> views, int columns, AnsiColors colors) {
     List<Line> sorted =
         views.stream()
-            .map(view -> new Line(view, Health.of(view)))
+            .map(view -> new Line(view, ClusterHealth.of(view)))
             .sorted(
                 Comparator.comparing((Line line) -> line.health().level())
                     .reversed()

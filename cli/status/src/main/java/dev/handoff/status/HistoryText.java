@@ -38,7 +38,7 @@ public final class HistoryText {
                 Timestamps.iso(entry.at()),
                 ago + " ".repeat(Math.max(0, AGO_WIDTH - ago.length())));
     return new Row(
-        mark(entry.happening()), 0, head.length(), head + JournalMessages.of(entry.happening()));
+        mark(entry.details()), 0, head.length(), head + JournalMessages.of(entry.details()));
   }
 
   private static Mark mark(ClusterEvent event) {

@@ -48,7 +48,7 @@ public record JournalFilter(
   /** Returns whether the entry matches. */
   public boolean matches(JournalEntry entry) {
     JsonObject event =
-        JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class)).getAsJsonObject();
+        JsonParser.parseString(Json.write(entry.details(), ClusterEvent.class)).getAsJsonObject();
     return (since == null || !entry.at().isBefore(since))
         && (kinds.isEmpty() || kinds.contains(event.get("type").getAsString()))
         && (names.isEmpty() || mentions(event, GROUPS, names))

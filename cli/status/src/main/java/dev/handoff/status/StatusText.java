@@ -67,7 +67,7 @@ public final class StatusText {
   }
 
   private List<Row> rows() {
-    Health health = Health.of(view);
+    ClusterHealth health = ClusterHealth.of(view);
     rows.add(
         Row.heading(
             "Cluster %s: %s%s"
@@ -114,7 +114,7 @@ public final class StatusText {
     }
   }
 
-  static Mark mark(Health.Level level) {
+  static Mark mark(ClusterHealth.Level level) {
     return switch (level) {
       case OK -> Mark.WELL;
       case DEGRADED, UNKNOWN -> Mark.LOOK;
@@ -161,7 +161,8 @@ public final class StatusText {
     String where = group.owner() == null ? "" : " on " + group.owner();
     String why = group.detail() == null ? "" : ": " + group.detail();
     ServiceStatus service = group.service();
-    Mark mark = service.outage() == Outage.INTENDED ? Mark.NONE : mark(Health.level(service));
+    Mark mark =
+        service.outage() == Outage.INTENDED ? Mark.NONE : mark(ClusterHealth.level(service));
     String state =
         group.state() == GroupState.ACTIVE && !service.isServed()
             ? "placed"

@@ -114,10 +114,10 @@ class ClusterViewBuilderTest {
   void waitingServiceIsAProblem() {
     ClusterView view = view(Presence.PRESENT, beat());
 
-    assertEquals(Health.Level.DEGRADED, Health.of(view).level());
+    assertEquals(ClusterHealth.Level.DEGRADED, ClusterHealth.of(view).level());
     assertEquals(
         "front: worker waits: node-b has not reported yet whether it runs there",
-        Health.of(view).troubles().getFirst().words());
+        ClusterHealth.of(view).troubles().getFirst().words());
   }
 
   @Test

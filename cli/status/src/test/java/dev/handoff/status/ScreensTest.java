@@ -68,17 +68,17 @@ final class ScreensTest {
 
   @Test
   void eachProblemHasItsOwnMark() {
-    Map<Views, Health.Level> levels =
+    Map<Views, ClusterHealth.Level> levels =
         Arrays.stream(Views.values())
-            .collect(Collectors.toMap(v -> v, v -> Health.of(v.view()).level()));
+            .collect(Collectors.toMap(v -> v, v -> ClusterHealth.of(v.view()).level()));
 
     assertEquals(
         Map.of(
-            Views.WELL, Health.Level.OK,
-            Views.NO_RESERVE, Health.Level.DEGRADED,
-            Views.MOVING, Health.Level.MOVING,
-            Views.DOWN, Health.Level.DOWN,
-            Views.ON_HOLD, Health.Level.UNKNOWN),
+            Views.WELL, ClusterHealth.Level.OK,
+            Views.NO_RESERVE, ClusterHealth.Level.DEGRADED,
+            Views.MOVING, ClusterHealth.Level.MOVING,
+            Views.DOWN, ClusterHealth.Level.DOWN,
+            Views.ON_HOLD, ClusterHealth.Level.UNKNOWN),
         levels);
   }
 

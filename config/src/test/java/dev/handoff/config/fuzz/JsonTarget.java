@@ -9,7 +9,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.fuzz.Fuzz;
 import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 
@@ -35,11 +35,11 @@ public final class JsonTarget implements Fuzz.Target {
     }
   }
 
-  private static <T> void read(String json, Class<T> type) throws MalformedEvent {
+  private static <T> void read(String json, Class<T> type) throws MalformedMessageException {
     T value;
     try {
       value = Json.read(json, type);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       String message = String.valueOf(e.getMessage());
       SpecTarget.require(message.length() <= LONGEST_MESSAGE, message.length() + " is short");
       SpecTarget.require(Nasty.isPlainLine(message), "a plain line: " + message);

@@ -84,7 +84,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (in.peek() == JsonToken.NULL) {
         in.nextNull();
         if (required) {
-          throw new JsonMismatch(path + "." + name, "missing required value");
+          throw new JsonMismatchException(path + "." + name, "missing required value");
         }
         return null;
       }
@@ -96,7 +96,7 @@ final class CompleteRecords implements TypeAdapterFactory {
             case null, default -> false;
           };
       if (containsNull) {
-        throw new JsonMismatch(path + "." + name, "null among the elements");
+        throw new JsonMismatchException(path + "." + name, "null among the elements");
       }
       return value;
     }
@@ -121,7 +121,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       if (isMap) {
         return Map.of();
       }
-      throw new JsonMismatch(path + "." + name, "missing required value");
+      throw new JsonMismatchException(path + "." + name, "missing required value");
     }
   }
 
@@ -183,7 +183,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       }
       String path = in.getPath();
       if (in.peek() != JsonToken.BEGIN_OBJECT) {
-        throw new JsonMismatch(path, "an object was expected");
+        throw new JsonMismatchException(path, "an object was expected");
       }
       return construct(members(in, path), path);
     }
@@ -215,7 +215,7 @@ final class CompleteRecords implements TypeAdapterFactory {
       try {
         return (T) constructor.newInstance(values);
       } catch (ReflectiveOperationException | IllegalArgumentException e) {
-        throw new JsonMismatch(path, JsonMismatch.reason(e), e);
+        throw new JsonMismatchException(path, JsonMismatchException.reason(e), e);
       }
     }
   }

@@ -55,12 +55,12 @@ public final class Json {
   /**
    * Reads one event.
    *
-   * @throws MalformedEvent if the text is too long, not JSON, or not a {@code type}
+   * @throws MalformedMessageException if the text is too long, not JSON, or not a {@code type}
    */
-  public static <T> T read(String json, Class<T> type) throws MalformedEvent {
+  public static <T> T read(String json, Class<T> type) throws MalformedMessageException {
     String what = type.getSimpleName();
     if (json.length() > MAX_CHARS) {
-      throw new MalformedEvent(
+      throw new MalformedMessageException(
           "not a " + what + ": " + json.length() + " characters, at most " + MAX_CHARS);
     }
     T value;
@@ -68,10 +68,11 @@ public final class Json {
       value = GSON.fromJson(json, type);
     } catch (RuntimeException | StackOverflowError e) {
       // Gson reports bad input by several runtime exceptions, a record's own constructor by others.
-      throw new MalformedEvent("not a " + what + ": " + JsonMismatch.reason(e), e);
+      throw new MalformedMessageException(
+          "not a " + what + ": " + JsonMismatchException.reason(e), e);
     }
     if (value == null) {
-      throw new MalformedEvent("not a " + what + ": empty");
+      throw new MalformedMessageException("not a " + what + ": empty");
     }
     return value;
   }
@@ -94,14 +95,14 @@ public final class Json {
       @Override
       public T read(JsonReader in) throws IOException {
         if (in.peek() != JsonToken.STRING) {
-          throw new JsonMismatch(in.getPath(), "a string was expected");
+          throw new JsonMismatchException(in.getPath(), "a string was expected");
         }
         String path = in.getPath();
         String text = in.nextString();
         try {
           return parse.apply(text);
         } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-          throw new JsonMismatch(path, "'" + text + "' cannot be read", e);
+          throw new JsonMismatchException(path, "'" + text + "' cannot be read", e);
         }
       }
     }.nullSafe();

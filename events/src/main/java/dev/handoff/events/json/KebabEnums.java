@@ -42,7 +42,8 @@ final class KebabEnums implements TypeAdapterFactory {
         String name = in.nextString();
         T constant = constants.get(name);
         if (constant == null) {
-          throw new JsonMismatch(path, "'" + name + "' is not one of " + constants.keySet());
+          throw new JsonMismatchException(
+              path, "'" + name + "' is not one of " + constants.keySet());
         }
         return constant;
       }

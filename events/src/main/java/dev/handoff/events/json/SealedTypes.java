@@ -72,16 +72,16 @@ final class SealedTypes implements TypeAdapterFactory {
         String path = in.getPath();
         if (!(tree.read(in) instanceof JsonObject object)
             || !(object.get(TAG) instanceof JsonPrimitive tag)) {
-          throw new JsonMismatch(path, "an object with a \"" + TAG + "\" was expected");
+          throw new JsonMismatchException(path, "an object with a \"" + TAG + "\" was expected");
         }
         TypeAdapter<?> variant = byTag.get(tag.getAsString());
         if (variant == null) {
-          throw new JsonMismatch(path, tag + " is " + describeUnknown(raw, byTag));
+          throw new JsonMismatchException(path, tag + " is " + describeUnknown(raw, byTag));
         }
         try {
           return (T) variant.fromJsonTree(object);
         } catch (RuntimeException e) {
-          throw JsonMismatch.within(path, e);
+          throw JsonMismatchException.within(path, e);
         }
       }
     }.nullSafe();

@@ -69,19 +69,19 @@ final class StrictScalars implements TypeAdapterFactory {
     String path = in.getPath();
     JsonToken found = in.peek();
     if (found != scalarType.token) {
-      throw new JsonMismatch(path, scalarType.called + " was expected, not " + found);
+      throw new JsonMismatchException(path, scalarType.called + " was expected, not " + found);
     }
     String text = in.nextString();
     try {
       return scalarType.parse.apply(text);
     } catch (NumberFormatException e) {
-      throw new JsonMismatch(path, scalarType.called + " was expected, not " + text, e);
+      throw new JsonMismatchException(path, scalarType.called + " was expected, not " + text, e);
     }
   }
 
   private static Object readBoolean(JsonReader in) throws IOException {
     if (in.peek() != JsonToken.BOOLEAN) {
-      throw new JsonMismatch(in.getPath(), "true or false was expected, not " + in.peek());
+      throw new JsonMismatchException(in.getPath(), "true or false was expected, not " + in.peek());
     }
     return in.nextBoolean();
   }

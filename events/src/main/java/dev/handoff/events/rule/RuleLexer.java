@@ -41,10 +41,10 @@ final class RuleLexer {
   }
 
   /** The tokens of a text, the last of which is {@link Kind#END}. */
-  static List<Token> tokens(String text) throws RuleMistake {
+  static List<Token> tokens(String text) throws RuleSyntaxException {
     if (text.length() > MAX_LENGTH) {
       String wrong = "a rule of " + text.length() + " characters";
-      throw new RuleMistake(MAX_LENGTH, wrong, "at most " + MAX_LENGTH);
+      throw new RuleSyntaxException(MAX_LENGTH, wrong, "at most " + MAX_LENGTH);
     }
     RuleLexer lexer = new RuleLexer(text);
     while (lexer.skipBlanks()) {
@@ -61,7 +61,7 @@ final class RuleLexer {
     return at < text.length();
   }
 
-  private void token() throws RuleMistake {
+  private void token() throws RuleSyntaxException {
     char c = text.charAt(at);
     if (c == '(' || c == ')') {
       add(c == '(' ? Kind.OPEN : Kind.CLOSE, String.valueOf(c), at++);
@@ -82,7 +82,7 @@ final class RuleLexer {
     }
   }
 
-  private void quoted(char quote) throws RuleMistake {
+  private void quoted(char quote) throws RuleSyntaxException {
     int start = at++;
     StringBuilder content = new StringBuilder();
     while (at < text.length() && text.charAt(at) != quote) {
@@ -92,7 +92,8 @@ final class RuleLexer {
       content.append(text.charAt(at++));
     }
     if (at == text.length()) {
-      throw new RuleMistake(start, "a quote that is not closed", "the same quote at both ends");
+      throw new RuleSyntaxException(
+          start, "a quote that is not closed", "the same quote at both ends");
     }
     at++;
     add(Kind.QUOTED, content.toString(), start);

@@ -55,11 +55,12 @@ final class RuleParser {
     this.tokens = tokens;
   }
 
-  Rule rule() throws RuleMistake {
+  Rule rule() throws RuleSyntaxException {
     Rule rule = any();
     Token rest = peek();
     if (rest.kind() == Kind.CLOSE) {
-      throw new RuleMistake(rest.index(), "a ')' without its '('", "balance the parentheses");
+      throw new RuleSyntaxException(
+          rest.index(), "a ')' without its '('", "balance the parentheses");
     }
     if (rest.kind() != Kind.END) {
       throw expected("'and', 'or' or the end of the rule", rest);
@@ -67,7 +68,7 @@ final class RuleParser {
     return rule;
   }
 
-  private Rule any() throws RuleMistake {
+  private Rule any() throws RuleSyntaxException {
     List<Rule> rules = new ArrayList<>(List.of(all()));
     while (peek().is("or")) {
       next++;
@@ -76,7 +77,7 @@ final class RuleParser {
     return rules.size() == 1 ? rules.getFirst() : new Rule.Any(rules);
   }
 
-  private Rule all() throws RuleMistake {
+  private Rule all() throws RuleSyntaxException {
     List<Rule> rules = new ArrayList<>(List.of(test()));
     while (peek().is("and")) {
       next++;
@@ -85,7 +86,7 @@ final class RuleParser {
     return rules.size() == 1 ? rules.getFirst() : new Rule.All(rules);
   }
 
-  private Rule test() throws RuleMistake {
+  private Rule test() throws RuleSyntaxException {
     Token token = tokens.get(next++);
     if (token.kind() == Kind.OPEN) {
       return inner(token);
@@ -106,9 +107,9 @@ final class RuleParser {
     return token.is("date") ? date() : comparison(attribute(token));
   }
 
-  private Rule inner(Token open) throws RuleMistake {
+  private Rule inner(Token open) throws RuleSyntaxException {
     if (++depth > MAX_DEPTH) {
-      throw new RuleMistake(open.index(), "parentheses too deep", "at most " + MAX_DEPTH);
+      throw new RuleSyntaxException(open.index(), "parentheses too deep", "at most " + MAX_DEPTH);
     }
     Rule rule = any();
     Token close = tokens.get(next++);
@@ -119,7 +120,7 @@ final class RuleParser {
     return rule;
   }
 
-  private Rule comparison(String attribute) throws RuleMistake {
+  private Rule comparison(String attribute) throws RuleSyntaxException {
     Rule.Operator operator = operator();
     Token token = tokens.get(next++);
     Rule.Type type = token.kind() == Kind.WORD ? TYPES.get(token.text()) : null;
@@ -149,7 +150,7 @@ final class RuleParser {
     return version ? Rule.Type.VERSION : Rule.Type.STRING;
   }
 
-  private Rule.Operator operator() throws RuleMistake {
+  private Rule.Operator operator() throws RuleSyntaxException {
     Token token = tokens.get(next++);
     boolean bare = token.kind() == Kind.OPERATOR || token.kind() == Kind.WORD;
     Rule.Operator operator = bare ? OPERATORS.get(token.text()) : null;
@@ -159,7 +160,7 @@ final class RuleParser {
     return operator;
   }
 
-  private Rule date() throws RuleMistake {
+  private Rule date() throws RuleSyntaxException {
     if (peek().is("in_range")) {
       next++;
       Token begin = tokens.get(next++);
@@ -169,7 +170,8 @@ final class RuleParser {
       }
       Instant to = instant(tokens.get(next++));
       if (!from.isBefore(to)) {
-        throw new RuleMistake(begin.index(), "a range that is empty", "the earlier instant first");
+        throw new RuleSyntaxException(
+            begin.index(), "a range that is empty", "the earlier instant first");
       }
       return new Rule.Between(from, to);
     }
@@ -184,12 +186,12 @@ final class RuleParser {
   }
 
   /** The first instant that is later. */
-  private static Instant after(Token token) throws RuleMistake {
+  private static Instant after(Token token) throws RuleSyntaxException {
     Instant instant = instant(token);
     return instant.equals(Instant.MAX) ? instant : instant.plusNanos(1);
   }
 
-  private static Instant instant(Token token) throws RuleMistake {
+  private static Instant instant(Token token) throws RuleSyntaxException {
     try {
       return Instant.parse(token.text());
     } catch (DateTimeParseException e) {
@@ -197,7 +199,7 @@ final class RuleParser {
     }
   }
 
-  private static String attribute(Token token) throws RuleMistake {
+  private static String attribute(Token token) throws RuleSyntaxException {
     boolean bare = token.kind() == Kind.WORD && !isKeyword(token.text());
     boolean quoted = token.kind() == Kind.QUOTED;
     if (!(bare || quoted) || !ATTRIBUTE.matcher(token.text()).matches()) {
@@ -206,7 +208,7 @@ final class RuleParser {
     return token.text();
   }
 
-  private static String value(Token token) throws RuleMistake {
+  private static String value(Token token) throws RuleSyntaxException {
     if (!isValue(token)) {
       throw expected("a value", token);
     }
@@ -227,7 +229,7 @@ final class RuleParser {
     return tokens.get(next);
   }
 
-  private static RuleMistake expected(String what, Token found) {
-    return new RuleMistake(found.index(), found.misplaced(), "expected " + what);
+  private static RuleSyntaxException expected(String what, Token found) {
+    return new RuleSyntaxException(found.index(), found.misplaced(), "expected " + what);
   }
 }

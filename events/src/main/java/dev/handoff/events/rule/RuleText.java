@@ -52,7 +52,7 @@ public final class RuleText {
   public static Result read(String text) {
     try {
       return new Read(new RuleParser(RuleLexer.tokens(text)).rule());
-    } catch (RuleMistake e) {
+    } catch (RuleSyntaxException e) {
       return new Refused(e.index(), e.wrong(), e.allowed());
     }
   }

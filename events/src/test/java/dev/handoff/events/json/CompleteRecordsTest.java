@@ -11,7 +11,7 @@ class CompleteRecordsTest {
   private record Note(String text, @Nullable String author) {}
 
   @Test
-  void readsARecordThatIsPrivateToItsClass() throws MalformedEvent {
+  void readsARecordThatIsPrivateToItsClass() throws MalformedMessageException {
     Note note = new Note("hello", null);
 
     assertEquals(note, Json.read(Json.write(note), Note.class));
@@ -19,8 +19,9 @@ class CompleteRecordsTest {
 
   @Test
   void refusesARecordWithoutARequiredMember() {
-    MalformedEvent refused =
-        assertThrows(MalformedEvent.class, () -> Json.read("{\"author\":\"me\"}", Note.class));
+    MalformedMessageException refused =
+        assertThrows(
+            MalformedMessageException.class, () -> Json.read("{\"author\":\"me\"}", Note.class));
 
     assertEquals("not a Note: missing required value at $.text", refused.getMessage());
   }

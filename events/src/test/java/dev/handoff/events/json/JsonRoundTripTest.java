@@ -96,9 +96,9 @@ class JsonRoundTripTest {
           JsonElement tree =
               JsonParser.parseString(Json.write(new Arbitrary(seed).value(type), type));
           for (JsonElement broken : withOneLeafBroken(tree, new Random(seed))) {
-            MalformedEvent refused =
+            MalformedMessageException refused =
                 assertThrows(
-                    MalformedEvent.class,
+                    MalformedMessageException.class,
                     () -> Json.read(broken.toString(), type),
                     () -> "seed " + seed + ": " + broken);
             assertTrue(message(refused).contains("$"), () -> message(refused));
@@ -115,20 +115,20 @@ class JsonRoundTripTest {
           String damaged = damaged(text, new Random(seed));
           try {
             Json.read(damaged, type);
-          } catch (MalformedEvent expected) {
+          } catch (MalformedMessageException expected) {
             assertTrue(message(expected).startsWith("not a "), () -> "seed " + seed);
           }
         });
   }
 
-  private static String message(MalformedEvent e) {
+  private static String message(MalformedMessageException e) {
     return String.valueOf(e.getMessage());
   }
 
   private static <T> T read(String text, Class<T> type, long seed) {
     try {
       return Json.read(text, type);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new AssertionError("seed " + seed + ": " + text, e);
     }
   }

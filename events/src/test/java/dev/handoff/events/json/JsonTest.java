@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class JsonTest {
 
   private static <T> String refusal(String json, Class<T> type) {
-    MalformedEvent refused = assertThrows(MalformedEvent.class, () -> Json.read(json, type));
+    MalformedMessageException refused =
+        assertThrows(MalformedMessageException.class, () -> Json.read(json, type));
     return String.valueOf(refused.getMessage());
   }
 
@@ -45,7 +46,7 @@ class JsonTest {
   }
 
   @Test
-  void readsLifetimesOfEarlierVersionsAndForever() throws MalformedEvent {
+  void readsLifetimesOfEarlierVersionsAndForever() throws MalformedMessageException {
     String json = "{\"type\":\"ban\",\"group\":\"web\",\"lifetime\":\"PT30M\"}";
     OperatorCommand half =
         new OperatorCommand.Ban("web", null, Lifetime.of(Duration.ofMinutes(30)));
@@ -60,13 +61,13 @@ class JsonTest {
   }
 
   @Test
-  void readsADestroyOfEarlierVersions() throws MalformedEvent {
+  void readsADestroyOfEarlierVersions() throws MalformedMessageException {
     assertEquals(
         new OperatorCommand.Destroy(), Json.read("{\"type\":\"destroy\"}", OperatorCommand.class));
   }
 
   @Test
-  void leavesOutEmptyListsAndMapsAndReadsThemBack() throws MalformedEvent {
+  void leavesOutEmptyListsAndMapsAndReadsThemBack() throws MalformedMessageException {
     Order order = new Order("web", 3, Role.STANDBY, Map.of());
     String json = "{\"group\":\"web\",\"epoch\":3,\"role\":\"standby\"}";
     assertEquals(json, Json.write(order));
@@ -110,7 +111,7 @@ class JsonTest {
   }
 
   @Test
-  void nullCountsAsMissing() throws MalformedEvent {
+  void nullCountsAsMissing() throws MalformedMessageException {
     assertEquals(
         new OperatorCommand.Clear("g", null),
         Json.read("{\"type\":\"clear\",\"group\":\"g\",\"node\":null}", OperatorCommand.class));

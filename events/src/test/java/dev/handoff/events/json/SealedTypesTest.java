@@ -26,7 +26,7 @@ class SealedTypesTest {
               new Shape.Pile(List.of(new Shape.FlatCircle(3)), new Shape.FlatCircle(4))));
 
   @Test
-  void variantsRoundTripInFieldsListsAndOtherVariants() throws MalformedEvent {
+  void variantsRoundTripInFieldsListsAndOtherVariants() throws MalformedMessageException {
     assertEquals(DRAWING, Json.read(Json.write(DRAWING), Drawing.class));
   }
 
@@ -45,9 +45,9 @@ class SealedTypesTest {
 
   @Test
   void anUnknownVariantIsRefusedWithItsPlace() {
-    MalformedEvent refused =
+    MalformedMessageException refused =
         assertThrows(
-            MalformedEvent.class,
+            MalformedMessageException.class,
             () -> Json.read("{\"main\":{\"type\":\"square\"},\"others\":[]}", Drawing.class));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("$.main"), refused::getMessage);
@@ -56,7 +56,7 @@ class SealedTypesTest {
   @Test
   void anIncompleteVariantIsRefused() {
     assertThrows(
-        MalformedEvent.class,
+        MalformedMessageException.class,
         () -> Json.read("{\"main\":{\"type\":\"flat-circle\"},\"others\":[]}", Drawing.class));
   }
 }

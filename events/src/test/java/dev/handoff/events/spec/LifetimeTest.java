@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,15 +36,15 @@ class LifetimeTest {
   }
 
   @Test
-  void commandWithAnInvalidLifetimeIsRefused() throws MalformedEvent {
+  void commandWithAnInvalidLifetimeIsRefused() throws MalformedMessageException {
     OperatorCommand move =
         new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofHours(1)));
     String json = Json.write(move);
     assertEquals(move, Json.read(json, OperatorCommand.class));
 
-    MalformedEvent refused =
+    MalformedMessageException refused =
         assertThrows(
-            MalformedEvent.class,
+            MalformedMessageException.class,
             () -> Json.read(json.replace("PT1H", "PT9223372036854775807S"), OperatorCommand.class));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("lifetime"), refused.toString());

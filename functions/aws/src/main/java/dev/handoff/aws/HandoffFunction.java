@@ -3,7 +3,7 @@ package dev.handoff.aws;
 import com.amazonaws.services.lambda.runtime.Context;
 import com.amazonaws.services.lambda.runtime.RequestStreamHandler;
 import dev.handoff.dispatch.EventLog;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import io.micronaut.context.ApplicationContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +20,7 @@ public final class HandoffFunction implements RequestStreamHandler {
   /** Lambda's payload limit for synchronous invocations. */
   private static final int MAX_EVENT_BYTES = 6 << 20;
 
-  private final Responder responder;
+  private final LambdaResponder responder;
 
   /** The checkpoint context holds only a weak reference to this. */
   private final SnapStartWarmUp warmUp;
@@ -38,7 +38,7 @@ public final class HandoffFunction implements RequestStreamHandler {
             .deduceCloudEnvironment(false)
             .banner(false)
             .start();
-    responder = context.getBean(Responder.class);
+    responder = context.getBean(LambdaResponder.class);
     warmUp = context.getBean(SnapStartWarmUp.class);
     Core.getGlobalContext().register(warmUp);
   }
@@ -49,10 +49,10 @@ public final class HandoffFunction implements RequestStreamHandler {
     EventLog log =
         new EventLog(line -> context.getLogger().log(line + "\n"), context.getAwsRequestId());
     String json = new String(input.readNBytes(MAX_EVENT_BYTES), StandardCharsets.UTF_8);
-    Event event;
+    LambdaEvent event;
     try {
-      event = Event.parse(json);
-    } catch (MalformedEvent e) {
+      event = LambdaEvent.parse(json);
+    } catch (MalformedMessageException e) {
       throw new IllegalArgumentException(e);
     }
     output.write(responder.answer(event, log).getBytes(StandardCharsets.UTF_8));

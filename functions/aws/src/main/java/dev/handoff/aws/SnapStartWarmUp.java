@@ -5,13 +5,13 @@ import dev.handoff.controller.decision.Controller;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.io.IOException;
@@ -98,7 +98,7 @@ final class SnapStartWarmUp implements Resource {
   private void warmUp(String what, Runnable call) {
     try {
       call.run();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       log.info("not-rehearsed", Map.of("what", what, "detail", String.valueOf(e.getMessage())));
     }
   }
@@ -111,7 +111,7 @@ final class SnapStartWarmUp implements Resource {
       return Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), type);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IllegalStateException(file + " cannot be read", e);
     }
   }

@@ -19,14 +19,14 @@ import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Dispatcher;
-import dev.handoff.dispatch.EvaluationsFailed;
+import dev.handoff.dispatch.EvaluationsFailedException;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.OperatorEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.fuzz.Fuzz;
 import dev.handoff.events.fuzz.Nasty;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.Lifetime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +50,8 @@ class PoisonTest {
     final FaultyNodeChannel channel = new FaultyNodeChannel();
     final List<String> lines = Collections.synchronizedList(new ArrayList<>());
     final EventLog log = new EventLog(lines::add, "request-1");
-    final Responder responder =
-        new Responder(
+    final LambdaResponder responder =
+        new LambdaResponder(
             new Dispatcher(
                 new Ports(
                     store,
@@ -74,15 +74,16 @@ class PoisonTest {
       OperatorCommand apply = new OperatorCommand.Apply(Samples.spec(cluster, 2));
       assertTrue(
           responder
-              .answer(new Event.Operator(new OperatorEvent.Operation(cluster, "ann", apply)), log)
+              .answer(
+                  new LambdaEvent.Operator(new OperatorEvent.Operation(cluster, "ann", apply)), log)
               .contains("\"done\""));
       channel.beat(Samples.beat(cluster, "n1", 2));
       channel.beat(Samples.beat(cluster, "n2", 2));
     }
 
     /** Returns the function's reply to a raw event. */
-    String answer(String event) throws MalformedEvent {
-      return responder.answer(Event.parse(event), log);
+    String answer(String event) throws MalformedMessageException {
+      return responder.answer(LambdaEvent.parse(event), log);
     }
 
     long version(String cluster) {
@@ -94,8 +95,8 @@ class PoisonTest {
       long before = version("good");
       channel.beat(Samples.beat("good", "n1", before + 100));
       try {
-        responder.answer(new Event.Schedule(), log);
-      } catch (EvaluationsFailed e) {
+        responder.answer(new LambdaEvent.Schedule(), log);
+      } catch (EvaluationsFailedException e) {
         assertTrue(String.valueOf(e.getMessage()).startsWith("1 of 2 clusters"), e.getMessage());
         assertTrue(String.valueOf(e.getMessage()).contains("web: "), e.getMessage());
       }
@@ -168,8 +169,8 @@ class PoisonTest {
         3_000,
         json -> {
           try {
-            Event.parse(json);
-          } catch (MalformedEvent e) {
+            LambdaEvent.parse(json);
+          } catch (MalformedMessageException e) {
             assertTrue(Nasty.isPlainLine(String.valueOf(e.getMessage())), e.getMessage());
           }
         });
@@ -201,7 +202,7 @@ class PoisonTest {
   }
 
   @Test
-  void malformedRecordFailsBatchAfterOthersAreProcessed() throws MalformedEvent {
+  void malformedRecordFailsBatchAfterOthersAreProcessed() throws MalformedMessageException {
     for (String odd : List.of("null", "[]", "7", "\"x\"", "{}", "{\"dynamodb\":[]}")) {
       World world = new World();
       long before = world.version("good");
@@ -225,13 +226,13 @@ class PoisonTest {
         500,
         event -> {
           World world = new World();
-          Event parsed;
+          LambdaEvent parsed;
           try {
-            parsed = Event.parse(event);
-          } catch (MalformedEvent e) {
+            parsed = LambdaEvent.parse(event);
+          } catch (MalformedMessageException e) {
             return;
           }
-          if (parsed instanceof Event.Operator) {
+          if (parsed instanceof LambdaEvent.Operator) {
             String reply = world.responder.answer(parsed, world.log);
             assertTrue(reply.matches(REPLY), reply);
             world.assertOthersUnaffected();

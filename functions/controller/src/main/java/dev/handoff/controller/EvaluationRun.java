@@ -6,7 +6,7 @@ import dev.handoff.controller.decision.Decision.DeletionStep;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.StaleBeats;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -129,7 +129,7 @@ final class EvaluationRun {
     try {
       Losses losses = ports.fleet().noteLoss(cluster, ports.time().now(), Controller.LOSS_WINDOW);
       return Controller.decide(snapshot.with(losses));
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       problems.add("cannot check node losses in other clusters: " + e.getMessage());
       return decision;
     }

@@ -4,7 +4,7 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Admission;
 import dev.handoff.controller.operation.OperationResult;
 import dev.handoff.controller.operation.Operations;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -85,12 +85,12 @@ public final class Operator {
     List<JournalEntry> last;
     try {
       last = ports.journal().newest(cluster, 1);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Reply.Unavailable(String.valueOf(e.getMessage()));
     }
     if (command instanceof OperatorCommand.Destroy
         && !last.isEmpty()
-        && last.getLast().happening() instanceof ClusterEvent.ClusterDestroyed) {
+        && last.getLast().details() instanceof ClusterEvent.ClusterDestroyed) {
       return new Reply.Done("cluster " + cluster + " is already destroyed");
     }
     if (!(command instanceof OperatorCommand.Apply(ClusterSpec spec))) {

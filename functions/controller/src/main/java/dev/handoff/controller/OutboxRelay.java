@@ -2,7 +2,7 @@ package dev.handoff.controller;
 
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.decision.Snapshot;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
@@ -78,7 +78,7 @@ final class OutboxRelay {
     }
     try {
       ports.journal().append(pending);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       problems.add("journal: " + e.getMessage());
       return;
     }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class AdmissionTest {
         "\"resources\":[ | \"nothing\":[ | the resources of group 'web' must not be empty"
       })
   void specThatCannotBeEvaluatedIsNotStored(String good, String bad, String why)
-      throws MalformedEvent {
+      throws MalformedMessageException {
     String json = Json.write(GOOD);
     assertTrue(json.contains(good), json);
 

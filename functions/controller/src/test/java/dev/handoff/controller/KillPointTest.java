@@ -115,8 +115,8 @@ class KillPointTest {
     assertEquals(List.of(), cluster.record().outbox());
     List<JournalEntry> moved =
         cluster.journal.newest(cluster.spec.cluster(), 1000).stream()
-            .filter(entry -> entry.happening() instanceof ClusterEvent.OwnerChanged)
-            .filter(entry -> ((ClusterEvent.OwnerChanged) entry.happening()).to().equals("node-b"))
+            .filter(entry -> entry.details() instanceof ClusterEvent.OwnerChanged)
+            .filter(entry -> ((ClusterEvent.OwnerChanged) entry.details()).to().equals("node-b"))
             .toList();
     assertEquals(1, moved.size(), moved.toString());
     assertEquals(

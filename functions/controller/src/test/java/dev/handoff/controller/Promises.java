@@ -52,7 +52,7 @@ final class Promises {
         new ArrayList<>(cluster.journal.newest(cluster.spec.cluster(), 1000));
     history.addAll(cluster.record().outbox());
     return history.stream()
-        .map(JournalEntry::happening)
+        .map(JournalEntry::details)
         .filter(ClusterEvent.HandoverBegun.class::isInstance)
         .map(event -> String.valueOf(((ClusterEvent.HandoverBegun) event).to()))
         .toList();

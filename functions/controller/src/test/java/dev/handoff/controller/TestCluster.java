@@ -141,7 +141,7 @@ final class TestCluster {
   }
 
   List<ClusterEvent> events() {
-    return journal.newest(spec.cluster(), 1000).stream().map(JournalEntry::happening).toList();
+    return journal.newest(spec.cluster(), 1000).stream().map(JournalEntry::details).toList();
   }
 
   <T extends ClusterEvent> List<T> events(Class<T> type) {

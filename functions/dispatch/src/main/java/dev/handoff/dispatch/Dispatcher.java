@@ -8,7 +8,7 @@ import dev.handoff.controller.Outcome;
 import dev.handoff.controller.PlanCache;
 import dev.handoff.controller.Ports;
 import dev.handoff.controller.Trigger;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.dispatch.OperatorEvent.BadOperation;
 import dev.handoff.dispatch.OperatorEvent.Operation;
@@ -66,8 +66,8 @@ public final class Dispatcher {
    * Evaluates every cluster, for the schedule.
    *
    * @return JSON for the caller of the function
-   * @throws CloudUnavailable if the clusters cannot be listed
-   * @throws EvaluationsFailed if some clusters could not be evaluated; all others were
+   * @throws CloudUnavailableException if the clusters cannot be listed
+   * @throws EvaluationsFailedException if some clusters could not be evaluated; all others were
    */
   public String schedule(EventLog log) {
     List<String> clusters = ports.store().clusters();
@@ -80,7 +80,7 @@ public final class Dispatcher {
             "down", summary.groupsDown(),
             "held", summary.clustersHeld()));
     if (!summary.failures().isEmpty()) {
-      throw new EvaluationsFailed(summary.failures(), clusters.size());
+      throw new EvaluationsFailedException(summary.failures(), clusters.size());
     }
     JsonObject reply = new JsonObject();
     reply.addProperty("evaluated", clusters.size());
@@ -109,7 +109,7 @@ public final class Dispatcher {
       reply =
           new Operator(instrumented(log, collector))
               .run(operation.cluster(), operation.command(), operation.by());
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       reply = new Reply.Unavailable(String.valueOf(e.getMessage()));
     }
     String json = Json.write(reply, Reply.class);
@@ -128,7 +128,7 @@ public final class Dispatcher {
    * Reports this function's permissions, for {@code handoff doctor}.
    *
    * @return a {@link DoctorReport} as JSON
-   * @throws CloudUnavailable if the clusters cannot be listed
+   * @throws CloudUnavailableException if the clusters cannot be listed
    */
   public String selfTest(EventLog log) {
     Map<String, List<Permission>> permissions = new TreeMap<>();

@@ -4,7 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads external events without assuming their structure. */
@@ -15,13 +15,13 @@ public final class EventJson {
   /**
    * Parses a whole event.
    *
-   * @throws MalformedEvent if it is not a JSON object
+   * @throws MalformedMessageException if it is not a JSON object
    */
-  public static JsonObject parse(String json) throws MalformedEvent {
+  public static JsonObject parse(String json) throws MalformedMessageException {
     try {
       return JsonParser.parseString(json).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new MalformedEvent("the event is not a JSON object: " + e.getMessage(), e);
+      throw new MalformedMessageException("the event is not a JSON object: " + e.getMessage(), e);
     }
   }
 

@@ -19,9 +19,9 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
   public List<JournalEntry> append(List<JournalEntry> entries) {
     List<JournalEntry> added = journal.append(entries);
     for (JournalEntry entry : entries) {
-      JsonElement event = JsonParser.parseString(Json.write(entry.happening(), ClusterEvent.class));
+      JsonElement event = JsonParser.parseString(Json.write(entry.details(), ClusterEvent.class));
       log.info(
-          "journal", Map.of("cluster", entry.cluster(), "entry", entry.id(), "happening", event));
+          "journal", Map.of("cluster", entry.cluster(), "entry", entry.id(), "details", event));
     }
     return added;
   }

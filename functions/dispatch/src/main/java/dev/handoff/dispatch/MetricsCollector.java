@@ -94,7 +94,7 @@ final class MetricsCollector {
     public List<JournalEntry> append(List<JournalEntry> entries) {
       List<JournalEntry> added = journal.append(entries);
       for (JournalEntry entry : added) {
-        if (entry.happening() instanceof OwnerChanged changed) {
+        if (entry.details() instanceof OwnerChanged changed) {
           add(ClusterMetrics.moved(entry.cluster(), changed));
         }
       }

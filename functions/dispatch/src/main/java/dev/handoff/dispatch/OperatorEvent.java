@@ -6,7 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 
 /** An operator's request from the command line: the {@code operator} member of an event. */
 public sealed interface OperatorEvent {
@@ -34,7 +34,7 @@ public sealed interface OperatorEvent {
     try {
       OperatorCommand command = Json.read(body.get("command").toString(), OperatorCommand.class);
       return new Operation(cluster, by, command);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return new BadOperation("the command cannot be read: " + e.getMessage());
     }
   }

@@ -17,7 +17,7 @@ import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.Permission.Decision;
@@ -131,8 +131,8 @@ class DispatcherTest {
     store.poison("bad", "no record");
     long version = version("good");
 
-    EvaluationsFailed failed =
-        assertThrows(EvaluationsFailed.class, () -> dispatcher.schedule(log));
+    EvaluationsFailedException failed =
+        assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
 
     assertTrue(String.valueOf(failed.getMessage()).startsWith("1 of 2 clusters"));
     assertTrue(String.valueOf(failed.getMessage()).contains("bad"));
@@ -146,7 +146,7 @@ class DispatcherTest {
   void aStoreThatCannotListFailsTheSchedule() {
     store.outage("scripted");
 
-    assertThrows(CloudUnavailable.class, () -> dispatcher.schedule(log));
+    assertThrows(CloudUnavailableException.class, () -> dispatcher.schedule(log));
   }
 
   @Test
@@ -210,7 +210,7 @@ class DispatcherTest {
   void everyLineIsOneJsonObjectThatNamesTheRequest() {
     apply("web");
     store.poison("bad", "two\nlines");
-    assertThrows(EvaluationsFailed.class, () -> dispatcher.schedule(log));
+    assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
 
     for (String line : lines) {
       JsonObject object = JsonParser.parseString(line).getAsJsonObject();

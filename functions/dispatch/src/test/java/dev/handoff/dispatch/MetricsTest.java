@@ -14,7 +14,7 @@ import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryFleet;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -76,7 +76,7 @@ class MetricsTest {
   void clusterThatCouldNotBeEvaluatedIsNotReported() {
     store.poison("bad", "no record");
 
-    assertThrows(EvaluationsFailed.class, () -> dispatcher.schedule(log));
+    assertThrows(EvaluationsFailedException.class, () -> dispatcher.schedule(log));
 
     assertEquals(List.of(), reported);
   }
@@ -162,7 +162,7 @@ class MetricsTest {
     Journal watched = tally.instrument(ports).journal();
 
     assertThrows(
-        CloudUnavailable.class,
+        CloudUnavailableException.class,
         () -> watched.append(List.of(moved(1, new Cause.NodeSilent("n1")))));
     tally.publishTo(reported::add);
 

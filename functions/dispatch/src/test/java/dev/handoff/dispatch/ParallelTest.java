@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,16 +42,16 @@ class ParallelTest {
   void firstExceptionIsThrownAndTheOtherCallsComplete() {
     AtomicInteger done = new AtomicInteger();
 
-    CloudUnavailable thrown =
+    CloudUnavailableException thrown =
         assertThrows(
-            CloudUnavailable.class,
+            CloudUnavailableException.class,
             () ->
                 Parallel.map(
                     List.of(1, 2, 3, 4),
                     i -> {
                       done.incrementAndGet();
                       if (i % 2 == 0) {
-                        throw new CloudUnavailable("no " + i);
+                        throw new CloudUnavailableException("no " + i);
                       }
                       return i;
                     }));
@@ -81,12 +81,12 @@ class ParallelTest {
 
   @Test
   void eitherOfTwoCallsMayFail() {
-    assertThrows(CloudUnavailable.class, () -> Parallel.both(ParallelTest::fail, () -> 2));
-    assertThrows(CloudUnavailable.class, () -> Parallel.both(() -> 1, ParallelTest::fail));
+    assertThrows(CloudUnavailableException.class, () -> Parallel.both(ParallelTest::fail, () -> 2));
+    assertThrows(CloudUnavailableException.class, () -> Parallel.both(() -> 1, ParallelTest::fail));
   }
 
   private static Integer fail() {
-    throw new CloudUnavailable("no");
+    throw new CloudUnavailableException("no");
   }
 
   private static void awaitAll(CountDownLatch latch) {

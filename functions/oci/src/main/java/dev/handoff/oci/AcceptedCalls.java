@@ -43,10 +43,10 @@ enum AcceptedCalls {
   }
 
   /** Whether a call of this kind is accepted. */
-  boolean include(Event event) {
+  boolean include(FunctionEvent event) {
     return switch (event) {
-      case Event.Schedule _, Event.Look _ -> this == EVENTS;
-      case Event.Operator _, Event.Doctor _ -> this == COMMANDS;
+      case FunctionEvent.Schedule _, FunctionEvent.Look _ -> this == EVENTS;
+      case FunctionEvent.Operator _, FunctionEvent.Doctor _ -> this == COMMANDS;
     };
   }
 

@@ -4,7 +4,7 @@ import com.fnproject.fn.api.InputEvent;
 import com.fnproject.fn.api.OutputEvent;
 import com.fnproject.fn.api.OutputEvent.Status;
 import dev.handoff.dispatch.EventLog;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import io.micronaut.context.ApplicationContext;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,7 @@ public final class HandoffFunction {
 
   private static final String JSON = "application/json";
 
-  private final Responder responder;
+  private final FunctionResponder responder;
 
   /**
    * Called by the FDK once for each container.
@@ -37,10 +37,10 @@ public final class HandoffFunction {
             .deduceCloudEnvironment(false)
             .banner(false)
             .start()
-            .getBean(Responder.class));
+            .getBean(FunctionResponder.class));
   }
 
-  HandoffFunction(Responder responder) {
+  HandoffFunction(FunctionResponder responder) {
     this.responder = responder;
   }
 
@@ -53,10 +53,10 @@ public final class HandoffFunction {
     // The FDK redirects System.out to the function's log.
     EventLog log = new EventLog(System.out::println, input.getCallID());
     String json = input.consumeBody(HandoffFunction::read);
-    Event event;
+    FunctionEvent event;
     try {
-      event = Event.parse(json);
-    } catch (MalformedEvent e) {
+      event = FunctionEvent.parse(json);
+    } catch (MalformedMessageException e) {
       throw new IllegalArgumentException(e);
     }
     byte[] reply = responder.answer(event, log).getBytes(StandardCharsets.UTF_8);

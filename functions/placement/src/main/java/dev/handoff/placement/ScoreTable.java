@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 final class ScoreTable {
 
   final PlacementProblem problem;
-  final Names nodes;
-  final Names ends;
+  final NameIndex nodes;
+  final NameIndex ends;
   final int nodeCount;
   final int memberCount;
 
@@ -66,8 +66,8 @@ final class ScoreTable {
     memberCount = firstOf[units.size()];
     members = new Member[memberCount];
     unitOf = new int[memberCount];
-    ends = new Names(placeMembers(units));
-    nodes = new Names(nodeNames(problem.nodes()));
+    ends = new NameIndex(placeMembers(units));
+    nodes = new NameIndex(nodeNames(problem.nodes()));
     availability = new Availability[nodeCount];
     available = new boolean[nodeCount];
     current = new int[memberCount];

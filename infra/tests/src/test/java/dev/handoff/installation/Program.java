@@ -74,11 +74,11 @@ public final class Program {
 
   /** Returns the output of a successful run. */
   public String output(Path folder) {
-    Result flush = run(folder);
-    if (flush.code() != 0) {
+    Result result = run(folder);
+    if (result.code() != 0) {
       throw new IllegalStateException(
-          command + " ended with " + flush.code() + ":\n" + flush.output());
+          command + " ended with " + result.code() + ":\n" + result.output());
     }
-    return flush.output();
+    return result.output();
   }
 }

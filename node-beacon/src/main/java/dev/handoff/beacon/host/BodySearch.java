@@ -30,7 +30,7 @@ final class BodySearch {
       boolean found =
           Pattern.compile(pattern).matcher(new DeadlineText(text, deadline, task)).find();
       return found ? Result.FOUND : Result.NOT_FOUND;
-    } catch (SearchAborted e) {
+    } catch (SearchAbortedException e) {
       return Result.GIVEN_UP;
     } catch (PatternSyntaxException | StackOverflowError e) {
       return Result.UNUSABLE;
@@ -57,7 +57,7 @@ final class BodySearch {
     @Override
     public char charAt(int index) {
       if (++reads % CHECK_INTERVAL == 0 && (System.nanoTime() - deadline > 0 || task.isKilled())) {
-        throw new SearchAborted();
+        throw new SearchAbortedException();
       }
       return text.charAt(index);
     }
@@ -79,10 +79,10 @@ final class BodySearch {
   }
 
   /** Aborts the matcher. Internal to this class. */
-  private static final class SearchAborted extends RuntimeException {
+  private static final class SearchAbortedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    SearchAborted() {
+    SearchAbortedException() {
       super(null, null, false, false);
     }
   }

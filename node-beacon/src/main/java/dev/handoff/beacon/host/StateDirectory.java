@@ -3,7 +3,7 @@ package dev.handoff.beacon.host;
 import dev.handoff.beacon.loop.FailureRecord;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -109,7 +109,7 @@ public final class StateDirectory implements AutoCloseable {
     try {
       Failures kept = Json.read(json, Failures.class);
       return kept.boot().equals(boot) ? Map.copyOf(kept.services()) : Map.of();
-    } catch (MalformedEvent _) {
+    } catch (MalformedMessageException _) {
       return Map.of(); // The controller accepts a counter reset.
     }
   }
@@ -126,7 +126,7 @@ public final class StateDirectory implements AutoCloseable {
     String json = lockFile == null ? read(file) : readIfPossible(file);
     try {
       return json == null ? Optional.empty() : Optional.of(Json.read(json, Plan.class));
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       // Possibly written by another beacon version. Use the store's plan.
       return Optional.empty();
     }

@@ -30,7 +30,7 @@ public final class GuardedTransport implements Transport {
   public Reply publish(Beat beat) {
     try {
       return guarded(() -> transport.publish(beat));
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }
   }
@@ -39,37 +39,37 @@ public final class GuardedTransport implements Transport {
   public Optional<Reply> exchange(Beat beat, List<Plan.Peer> peers) {
     try {
       return guarded(() -> transport.exchange(beat, peers));
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       return Optional.of(new Reply.Failed(String.valueOf(e.getMessage())));
     }
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
+  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
     return guarded(() -> transport.peers(peers));
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailable {
+  public @Nullable Orders orders() throws StoreUnavailableException {
     return guarded(() -> Optional.ofNullable(transport.orders())).orElse(null);
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailable {
+  public Plan plan(String version) throws StoreUnavailableException {
     return guarded(() -> transport.plan(version));
   }
 
   /** A broken class or library throws a linkage error on first use. */
-  private <T> T guarded(Call<T> call) throws StoreUnavailable {
+  private <T> T guarded(Call<T> call) throws StoreUnavailableException {
     try {
       return call.run();
     } catch (RuntimeException | LinkageError e) {
       log.accept(e);
-      throw new StoreUnavailable("internal beacon error: " + e, e);
+      throw new StoreUnavailableException("internal beacon error: " + e, e);
     }
   }
 
   private interface Call<T> {
-    T run() throws StoreUnavailable;
+    T run() throws StoreUnavailableException;
   }
 }

@@ -25,10 +25,10 @@ public final class HttpCall {
   private HttpCall() {}
 
   /** The response exceeds the size limit. */
-  public static final class TooLarge extends IOException {
+  public static final class TooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    TooLarge() {
+    TooLargeException() {
       super("an answer of more than " + MAX_BYTES + " bytes");
     }
   }
@@ -121,7 +121,7 @@ public final class HttpCall {
       byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         connection.disconnect();
-        throw new TooLarge();
+        throw new TooLargeException();
       }
       return new Response(
           status, new String(bytes, StandardCharsets.UTF_8), connection::getHeaderField);

@@ -6,7 +6,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -59,39 +59,39 @@ public final class HttpTransport implements Transport {
       return answer.isOk()
           ? new Reply.Acknowledged(Json.read(answer.body(), Orders.class))
           : new Reply.Failed(refusal("/beats", answer));
-    } catch (IOException | MalformedEvent e) {
+    } catch (IOException | MalformedMessageException e) {
       return new Reply.Failed("POST " + base + "/beats: " + e);
     }
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
+  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
     String keys = Json.write(peers.stream().map(Plan.Peer::key).toList());
     return List.of(read("POST", "/peers", keys, PeerBeat[].class));
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailable {
+  public @Nullable Orders orders() throws StoreUnavailableException {
     Orders[] found = read("GET", "/orders", "", Orders[].class);
     return found.length == 0 ? null : found[0];
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailable {
+  public Plan plan(String version) throws StoreUnavailableException {
     String path = "/plans/" + URLEncoder.encode(key, StandardCharsets.UTF_8);
     return read("GET", path, "", Plan.class);
   }
 
   private <T> T read(String method, String path, String body, Class<T> type)
-      throws StoreUnavailable {
+      throws StoreUnavailableException {
     try {
       Response answer = call(method, path, body);
       if (!answer.isOk()) {
-        throw new StoreUnavailable(refusal(path, answer));
+        throw new StoreUnavailableException(refusal(path, answer));
       }
       return Json.read(answer.body(), type);
-    } catch (IOException | MalformedEvent e) {
-      throw new StoreUnavailable(method + " " + base + path + ": " + e, e);
+    } catch (IOException | MalformedMessageException e) {
+      throw new StoreUnavailableException(method + " " + base + path + ": " + e, e);
     }
   }
 

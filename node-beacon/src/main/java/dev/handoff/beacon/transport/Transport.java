@@ -28,25 +28,25 @@ public interface Transport {
    * Reads the peers' latest beats with strong consistency.
    *
    * @return the readable beats, in any order
-   * @throws StoreUnavailable if the latest beats cannot be determined
+   * @throws StoreUnavailableException if the latest beats cannot be determined
    */
-  List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable;
+  List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException;
 
   /**
    * Reads this node's orders with strong consistency, and writes nothing.
    *
    * @return null if there are none yet
-   * @throws StoreUnavailable if they cannot be read
+   * @throws StoreUnavailableException if they cannot be read
    */
-  @Nullable Orders orders() throws StoreUnavailable;
+  @Nullable Orders orders() throws StoreUnavailableException;
 
   /**
    * Reads this node's plan.
    *
    * @param version the one that is wanted; another one may come back, if the store holds that
-   * @throws StoreUnavailable if there is none, or none can be read
+   * @throws StoreUnavailableException if there is none, or none can be read
    */
-  Plan plan(String version) throws StoreUnavailable;
+  Plan plan(String version) throws StoreUnavailableException;
 
   /** Result of publishing a beat. */
   sealed interface Reply {

@@ -8,7 +8,7 @@ import dev.handoff.beacon.loop.Event;
 import dev.handoff.beacon.loop.Identity;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.link.LinkEndpoint;
 import dev.handoff.events.link.LinkMessage;
 import dev.handoff.events.link.LinkPeer;
@@ -43,7 +43,7 @@ final class QuietPeer implements AutoCloseable {
       if (link != null && link.endpoint() != null) {
         beacon = Map.of("a", link.endpoint());
       }
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IOException(e);
     }
   }

@@ -31,12 +31,12 @@ final class GuardedTransportTest {
 
   @Test
   void internalErrorMakesPeersUnavailable() {
-    assertThrows(StoreUnavailable.class, () -> guarded.peers(List.of()));
+    assertThrows(StoreUnavailableException.class, () -> guarded.peers(List.of()));
   }
 
   @Test
   void internalErrorMakesPlanUnavailable() {
-    assertThrows(StoreUnavailable.class, () -> guarded.plan("1"));
+    assertThrows(StoreUnavailableException.class, () -> guarded.plan("1"));
   }
 
   @Test
@@ -59,7 +59,7 @@ final class GuardedTransportTest {
     }
 
     @Override
-    public @Nullable Orders orders() throws StoreUnavailable {
+    public @Nullable Orders orders() throws StoreUnavailableException {
       throw fault;
     }
 

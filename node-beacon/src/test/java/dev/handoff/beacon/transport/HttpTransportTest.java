@@ -92,7 +92,8 @@ class HttpTransportTest {
 
   @Test
   void reportsMissingPlan() {
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
+    StoreUnavailableException thrown =
+        assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
 
     assertEquals(
         cloud.url() + "/plans/web%2Fa answered 404: nothing at /plans/web/a", thrown.getMessage());

@@ -9,7 +9,7 @@ import dev.handoff.controller.Trigger;
 import dev.handoff.events.Beat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Bounds;
 import dev.handoff.simulation.invariant.Fact;
@@ -164,7 +164,7 @@ public final class Functions implements Machine.Controller {
   private static OperatorCommand parsed(String text) {
     try {
       return Json.read(text, OperatorCommand.class);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IllegalStateException("a command that was written cannot be read: " + text, e);
     }
   }

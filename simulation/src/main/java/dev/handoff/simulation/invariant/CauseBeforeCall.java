@@ -28,7 +28,7 @@ final class CauseBeforeCall implements Invariant {
           committed
               .entries()
               .forEach(entry -> {
-                switch (entry.happening()) {
+                switch (entry.details()) {
                   case ClusterEvent.HandoverBegun begun when begun.to() != null ->
                       announced.add(new Announced(begun.group(), begun.epoch(), begun.to()));
                   case ClusterEvent.DriftFound drift -> drifted.add(drift.group());

@@ -117,7 +117,7 @@ public sealed interface Fact {
                           "%s on %s: %d failures".formatted(resource, name, failures.count()));
                     }
                   }));
-      entries().forEach(entry -> parts.add("#" + entry.number() + " " + entry.happening()));
+      entries().forEach(entry -> parts.add("#" + entry.number() + " " + entry.details()));
       return parts.isEmpty()
           ? null
           : "commit %d by function %d: %s".formatted(version, function, String.join("; ", parts));

@@ -100,8 +100,8 @@ final class NoAlertLost implements Invariant {
 
   private static boolean isBeginningOf(String incident, JournalEntry entry) {
     boolean begins =
-        entry.happening() instanceof ClusterEvent.HandoverBegun
-            || entry.happening() instanceof ClusterEvent.DriftFound;
+        entry.details() instanceof ClusterEvent.HandoverBegun
+            || entry.details() instanceof ClusterEvent.DriftFound;
     Incident of = entry.incident();
     return begins && of != null && of.id().equals(incident);
   }

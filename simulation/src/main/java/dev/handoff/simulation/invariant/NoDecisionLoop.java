@@ -30,10 +30,9 @@ final class NoDecisionLoop implements Invariant {
       function = committed.function();
     }
     for (JournalEntry entry : committed.entries()) {
-      if (counts.merge(entry.happening(), 1, Integer::sum) == REPEAT_LIMIT) {
+      if (counts.merge(entry.details(), 1, Integer::sum) == REPEAT_LIMIT) {
         violations.report(
-            "function %d decided %d times: %s"
-                .formatted(function, REPEAT_LIMIT, entry.happening()));
+            "function %d decided %d times: %s".formatted(function, REPEAT_LIMIT, entry.details()));
       }
     }
   }

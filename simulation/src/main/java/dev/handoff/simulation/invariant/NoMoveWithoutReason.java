@@ -39,16 +39,16 @@ final class NoMoveWithoutReason implements Invariant {
 
   private void check(
       JournalEntry entry, Fact.Committed committed, GroundTruth truth, Violations violations) {
-    if (entry.happening() instanceof ClusterEvent.HandoverBegun begun) {
+    if (entry.details() instanceof ClusterEvent.HandoverBegun begun) {
       ClusterRecord before = committed.before();
       ClusterRecord record = before == null ? committed.after() : before;
       Optional<String> wrong =
           record == null
               ? Optional.empty()
               : wrong(begun, committed, record, truth, violations.now());
-      wrong.ifPresent(why -> violations.report(entry.happening() + ", but " + why));
+      wrong.ifPresent(why -> violations.report(entry.details() + ", but " + why));
     }
-    if (entry.happening() instanceof ClusterEvent.NodeSilent silent
+    if (entry.details() instanceof ClusterEvent.NodeSilent silent
         && !wasSilent(silent.node(), committed.after(), truth, violations.now())) {
       violations.report(silent.node() + " was declared unreachable, but its beats came");
     }

@@ -25,7 +25,7 @@ public final class RunStatistics {
         commits++;
         failovers +=
             committed.entries().stream()
-                .filter(e -> e.happening() instanceof ClusterEvent.OwnerChanged)
+                .filter(e -> e.details() instanceof ClusterEvent.OwnerChanged)
                 .count();
       }
       case Fact.MoveRequested _ -> calls++;

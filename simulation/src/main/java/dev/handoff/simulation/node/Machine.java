@@ -46,10 +46,10 @@ public final class Machine {
   private final String name;
   private final NodeGroundTruth truth;
   private final SeededRandom random;
-  private final MachineClock clock = new MachineClock();
+  private final SimulatedClock clock = new SimulatedClock();
   private final Uplink uplink;
   private final StoreLink link;
-  private final Host host;
+  private final SimulatedHost host;
   private final PeerNetwork network;
   private final List<Runnable> frozenWork = new ArrayList<>();
 
@@ -90,7 +90,7 @@ public final class Machine {
     this.random = random;
     this.uplink = new Uplink(random);
     this.link = new StoreLink(this, cloud, controller, random);
-    this.host = new Host(this, random);
+    this.host = new SimulatedHost(this, random);
     this.network = new PeerNetwork(this, queue, peers, random.fork("link"));
   }
 
@@ -106,7 +106,7 @@ public final class Machine {
     return truth;
   }
 
-  MachineClock clock() {
+  SimulatedClock clock() {
     return clock;
   }
 
@@ -127,7 +127,7 @@ public final class Machine {
     return (keptPlan == null ? BeatSpec.DEFAULT : keptPlan.beat()).timeout().toNanos();
   }
 
-  Host host() {
+  SimulatedHost host() {
     return host;
   }
 

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -33,7 +33,7 @@ final class JsonSampler {
       if (!Json.read(text, value.getClass()).equals(value)) {
         throw new IllegalStateException("a value changes in a JSON round trip: " + text);
       }
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IllegalStateException("what was written cannot be read: " + text, e);
     }
   }

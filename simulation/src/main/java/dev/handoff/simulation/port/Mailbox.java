@@ -6,7 +6,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,7 @@ public final class Mailbox {
   private static NodeReading garbled(String text, @Nullable Orders orders) {
     try {
       return new NodeReading.Heard(Json.read(text, Beat.class), orders);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return new NodeReading.Malformed(text, String.valueOf(e.getMessage()), orders);
     }
   }

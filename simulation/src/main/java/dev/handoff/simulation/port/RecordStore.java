@@ -52,7 +52,7 @@ public final class RecordStore {
       return false;
     }
     json.sample(next);
-    next.outbox().forEach(entry -> json.sample(entry, entry.happening().getClass()));
+    next.outbox().forEach(entry -> json.sample(entry, entry.details().getClass()));
     Row row = new Row(version, next);
     rows.put(cluster, row);
     backUp(cluster, row);

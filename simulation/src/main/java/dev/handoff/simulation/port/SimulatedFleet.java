@@ -1,6 +1,6 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Fleet;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
@@ -20,7 +20,7 @@ final class SimulatedFleet implements Fleet {
   public Losses noteLoss(String cluster, Instant now, Duration window) {
     SimulatedStore.enter(function, "note-loss");
     if (function.strikes(FaultKind.FLEET_DOWN)) {
-      throw new CloudUnavailable(
+      throw new CloudUnavailableException(
           "simulated: the store does not answer", new IllegalStateException());
     }
     Map<String, Instant> losses = function.cloud().losses();

@@ -1,6 +1,6 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.simulation.fault.FaultKind;
@@ -49,8 +49,8 @@ final class SimulatedJournal implements Journal {
     return newest;
   }
 
-  private static CloudUnavailable unavailable() {
-    return new CloudUnavailable(
+  private static CloudUnavailableException unavailable() {
+    return new CloudUnavailableException(
         "simulated: the journal does not answer", new IllegalStateException());
   }
 }

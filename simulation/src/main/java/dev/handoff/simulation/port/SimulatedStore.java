@@ -1,6 +1,6 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.simulation.fault.FaultKind;
@@ -98,7 +98,7 @@ final class SimulatedStore implements ClusterStore {
   public List<String> clusters() {
     enter(function, "clusters");
     if (function.strikes(FaultKind.STORE_DOWN)) {
-      throw new CloudUnavailable(
+      throw new CloudUnavailableException(
           "simulated: the store does not answer", new IllegalStateException());
     }
     return records.clusters();

@@ -61,7 +61,7 @@ public record Comparison(
     }
 
     private Set<String> gist() {
-      return outcomes.stream().map(o -> Comparison.gist(o.happening())).collect(Collectors.toSet());
+      return outcomes.stream().map(o -> Comparison.gist(o.details())).collect(Collectors.toSet());
     }
   }
 
@@ -181,7 +181,7 @@ public record Comparison(
   private static Side taken(List<JournalEntry> from, JournalEntry like) {
     for (JournalEntry entry : from) {
       boolean near = Duration.between(entry.at(), like.at()).abs().compareTo(SAME_TIME) < 0;
-      if (near && gist(entry.happening()).equals(gist(like.happening()))) {
+      if (near && gist(entry.details()).equals(gist(like.details()))) {
         from.remove(entry);
         return new Side(List.of(entry), null);
       }

@@ -140,7 +140,7 @@ final class DowntimeCalculator {
 
   private void take(JournalEntry entry) {
     Instant at = entry.at();
-    switch (entry.happening()) {
+    switch (entry.details()) {
       case ClusterEvent.ResourceFailed h -> failed(h.resource(), h.node(), at);
       case ClusterEvent.ResourceRecovered h -> recovered(h, at);
       case ClusterEvent.HandoverBegun h -> begun(account(h.group()), h, at);

@@ -56,7 +56,7 @@ final class HistoryReader {
       throw new IllegalArgumentException("the journal has no entries to replay");
     }
     boolean created =
-        entries.getFirst().happening() instanceof ClusterEvent.SpecApplied applied
+        entries.getFirst().details() instanceof ClusterEvent.SpecApplied applied
             && Boolean.TRUE.equals(applied.created());
     gaps.numbers(entries);
     for (int i = 0; i < entries.size(); i++) {
@@ -74,7 +74,7 @@ final class HistoryReader {
     List<JournalEntry> current = new ArrayList<>();
     List<JournalEntry> earlier = new ArrayList<>();
     for (JournalEntry entry : sorted) {
-      if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
+      if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
         earlier = current.isEmpty() ? earlier : current;
         current = new ArrayList<>();
       } else {
@@ -89,7 +89,7 @@ final class HistoryReader {
 
   private void take(int index, JournalEntry entry, boolean created) {
     Instant at = entry.at();
-    switch (entry.happening()) {
+    switch (entry.details()) {
       case ClusterEvent.SpecApplied h -> {
         if (index > 0 || !created) {
           gaps.specChanged(at, h.changes());
@@ -162,7 +162,7 @@ final class HistoryReader {
   private @Nullable Instant returned(int index, String node) {
     return entries.stream()
         .skip(index + 1L)
-        .filter(e -> e.happening() instanceof ClusterEvent.NodeReturned h && h.node().equals(node))
+        .filter(e -> e.details() instanceof ClusterEvent.NodeReturned h && h.node().equals(node))
         .map(JournalEntry::at)
         .findFirst()
         .orElse(null);
@@ -209,7 +209,7 @@ final class HistoryReader {
     for (JournalEntry entry : entries.subList(0, index + 1).reversed()) {
       boolean recent = Duration.between(entry.at(), at).compareTo(ONE_START) < 0;
       boolean caused =
-          switch (entry.happening()) {
+          switch (entry.details()) {
             case ClusterEvent.HandoverBegun h -> node.equals(h.to());
             case ClusterEvent.ResourceFailed h ->
                 h.node().equals(node) && h.resource().equals(target) && entry.at().isBefore(at);
@@ -223,7 +223,7 @@ final class HistoryReader {
     Instant until =
         entries.stream()
             .skip(index + 1L)
-            .filter(entry -> canStart(entry.happening(), target, node))
+            .filter(entry -> canStart(entry.details(), target, node))
             .map(JournalEntry::at)
             .findFirst()
             .orElse(null);

@@ -47,7 +47,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
   private static List<JournalEntry> outcomes(List<JournalEntry> entries) {
     Set<String> finished = new HashSet<>();
     for (JournalEntry entry : entries) {
-      switch (entry.happening()) {
+      switch (entry.details()) {
         case ClusterEvent.OwnerChanged h -> finished.add(h.group() + h.epoch());
         case ClusterEvent.GroupPartiallyActive h -> finished.add(h.group() + h.epoch());
         default -> {}
@@ -57,7 +57,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
     for (int i = 0; i < entries.size(); i++) {
       JournalEntry entry = entries.get(i);
       boolean isOutcome =
-          switch (entry.happening()) {
+          switch (entry.details()) {
             case ClusterEvent.OwnerChanged _,
                 ClusterEvent.GroupStopped _,
                 ClusterEvent.GroupPartiallyActive _,
@@ -94,7 +94,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
   /** Whether the result of a failure has its own entry. */
   private static boolean isAnswered(ClusterEvent.ResourceFailed failed, List<JournalEntry> after) {
     for (JournalEntry entry : after) {
-      switch (entry.happening()) {
+      switch (entry.details()) {
         case ClusterEvent.ResourceFailed h when isOf(failed, h.resource(), h.node()) -> {
           return false;
         }
@@ -127,7 +127,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
 
   /** The newest occurrence that the entry names as its cause, or else that it came right after. */
   private static @Nullable Occurrence findCause(JournalEntry entry, List<Occurrence> occurrences) {
-    Cause cause = cause(entry.happening());
+    Cause cause = cause(entry.details());
     Occurrence newest = null;
     for (Occurrence occurrence : occurrences.reversed()) {
       if (occurrence.at().isAfter(entry.at())) {
@@ -136,7 +136,7 @@ record Outcomes(Map<Occurrence, List<JournalEntry>> answers, List<JournalEntry> 
       if (newest == null) {
         newest = occurrence;
       }
-      if (cause == null ? isAbout(entry.happening(), occurrence) : isNamed(cause, occurrence)) {
+      if (cause == null ? isAbout(entry.details(), occurrence) : isNamed(cause, occurrence)) {
         return occurrence;
       }
     }

@@ -32,10 +32,10 @@ record Pace(Map<String, Duration> handovers, Map<String, Duration> restarts) {
     Map<String, List<Duration>> handovers = new TreeMap<>();
     Map<String, List<Duration>> restarts = new TreeMap<>();
     for (JournalEntry entry : entries) {
-      if (entry.happening() instanceof ClusterEvent.OwnerChanged h
+      if (entry.details() instanceof ClusterEvent.OwnerChanged h
           && !(h.cause() instanceof Cause.FirstStart)) {
         handovers.computeIfAbsent(h.group(), group -> new ArrayList<>()).add(h.serve());
-      } else if (entry.happening() instanceof ClusterEvent.ResourceRecovered h) {
+      } else if (entry.details() instanceof ClusterEvent.ResourceRecovered h) {
         restarts.computeIfAbsent(h.resource(), resource -> new ArrayList<>()).add(h.lasted());
       }
     }

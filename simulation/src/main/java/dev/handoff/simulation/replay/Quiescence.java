@@ -16,7 +16,7 @@ final class Quiescence {
 
   static boolean isAtTheEndOf(List<JournalEntry> entries) {
     Quiescence order = new Quiescence();
-    entries.forEach(entry -> order.take(entry.happening()));
+    entries.forEach(entry -> order.take(entry.details()));
     return order.moving.isEmpty() && order.failed.isEmpty();
   }
 

@@ -80,7 +80,7 @@ public record RecordedHistory(
   }
 
   private static boolean isHandover(JournalEntry entry, String group) {
-    return switch (entry.happening()) {
+    return switch (entry.details()) {
       case ClusterEvent.HandoverBegun h -> h.group().equals(group);
       case ClusterEvent.OwnerChanged h -> h.group().equals(group);
       default -> false;

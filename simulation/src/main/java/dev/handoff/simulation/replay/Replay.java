@@ -328,12 +328,12 @@ public final class Replay {
     Instant at = calendar.recorded(entry.at());
     Duration shift = Duration.between(entry.at(), at);
     ClusterEvent event =
-        switch (entry.happening()) {
+        switch (entry.details()) {
           case ClusterEvent.Held(String group, Hold hold) ->
               new ClusterEvent.Held(group, later(hold, shift));
           case ClusterEvent.HoldEnded(String group, Hold hold) ->
               new ClusterEvent.HoldEnded(group, later(hold, shift));
-          default -> entry.happening();
+          default -> entry.details();
         };
     return new JournalEntry(entry.cluster(), entry.number(), at, event);
   }

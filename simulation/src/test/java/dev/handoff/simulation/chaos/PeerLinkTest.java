@@ -211,7 +211,7 @@ class PeerLinkTest extends ScriptedCluster {
 
     JournalEntry end =
         cloud.journal("c").stream()
-            .filter(entry -> entry.happening() instanceof ClusterEvent.WarningCleared)
+            .filter(entry -> entry.details() instanceof ClusterEvent.WarningCleared)
             .findFirst()
             .orElseThrow();
     assertEquals(
@@ -398,7 +398,7 @@ class PeerLinkTest extends ScriptedCluster {
 
   private <T> List<T> events(Class<T> type) {
     return cloud.journal("c").stream()
-        .map(JournalEntry::happening)
+        .map(JournalEntry::details)
         .filter(type::isInstance)
         .map(type::cast)
         .toList();

@@ -19,7 +19,7 @@ class QuickFailuresTest {
 
   /** As in the lab, where a killed process is noticed at once. */
   private static final ClusterSpec LAB =
-      Told.spec(
+      JournalBuilder.spec(
           Map.of(
               "type: systemd", "type: process",
               "unit: httpd", "command: [httpd]",
@@ -38,7 +38,7 @@ class QuickFailuresTest {
     for (long gap : List.of(1, 61, 121, 181, 700)) {
       Duration second = recovered.plusMillis(gap);
       RecordedHistory past =
-          new Told()
+          new JournalBuilder()
               .created()
               .fails(first, "node-a", 1)
               .recovers(recovered, "node-a", 1)

@@ -25,17 +25,21 @@ class RecordedHistoryTest {
   @Test
   void aNodeIsGoneFromTheBeginningOfItsSilence() {
     RecordedHistory past =
-        new Told().emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9))).past();
+        new JournalBuilder()
+            .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
+            .past();
 
     assertEquals(
-        List.of(new Occurrence.NodeGoes(Told.after(FIRST.minusSeconds(9)), "node-a", Absence.OFF)),
+        List.of(
+            new Occurrence.NodeGoes(
+                JournalBuilder.after(FIRST.minusSeconds(9)), "node-a", Absence.OFF)),
         past.occurrences());
   }
 
   @Test
   void shortSilenceIsANetworkCutByDefault() {
-    Told reported =
-        new Told()
+    JournalBuilder reported =
+        new JournalBuilder()
             .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
             .emit(FIRST.plusSeconds(20), new ClusterEvent.NodeReturned("node-a"));
 
@@ -45,8 +49,8 @@ class RecordedHistoryTest {
 
   @Test
   void longSilenceIsAPowerLossByDefault() {
-    Told reported =
-        new Told()
+    JournalBuilder reported =
+        new JournalBuilder()
             .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
             .emit(SECOND, new ClusterEvent.NodeReturned("node-a"));
 
@@ -66,16 +70,19 @@ class RecordedHistoryTest {
   @Test
   void aNodeThatReturnsWithoutHavingGoneHasRebooted() {
     RecordedHistory past =
-        new Told().created().emit(FIRST, new ClusterEvent.NodeReturned("node-a")).past();
+        new JournalBuilder().created().emit(FIRST, new ClusterEvent.NodeReturned("node-a")).past();
 
     assertEquals(
-        new Occurrence.NodeReboots(Told.after(FIRST), "node-a"), past.occurrences().getLast());
+        new Occurrence.NodeReboots(JournalBuilder.after(FIRST), "node-a"),
+        past.occurrences().getLast());
   }
 
   @Test
   void controllerActionsAreNotOccurrences() {
     RecordedHistory past =
-        new Told().changed(FIRST, "node-b", "node-a", new Cause.BetterNode("node-a")).past();
+        new JournalBuilder()
+            .changed(FIRST, "node-b", "node-a", new Cause.BetterNode("node-a"))
+            .past();
 
     assertEquals(List.of(), past.occurrences());
     assertEquals(Map.of("web", "node-b"), past.owners());
@@ -85,19 +92,21 @@ class RecordedHistoryTest {
   void commandsAreOccurrencesButASpecIsNot() {
     OperatorCommand standby = new OperatorCommand.Standby("node-a");
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .asked(FIRST, standby)
             .emit(SECOND, new ClusterEvent.SpecApplied(List.of("group web changed")))
             .past();
 
-    assertEquals(List.of(new Occurrence.Commanded(Told.after(FIRST), standby)), past.occurrences());
+    assertEquals(
+        List.of(new Occurrence.Commanded(JournalBuilder.after(FIRST), standby)),
+        past.occurrences());
     assertTrue(past.gaps().toString().contains("the spec was changed at"), past.gaps()::toString);
   }
 
   @Test
   void failedStartCountsOnceAndLastsUntilTheCleanup() {
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .emit(
                 FIRST,
                 new ClusterEvent.ResourceFailed(
@@ -109,7 +118,10 @@ class RecordedHistoryTest {
 
     assertEquals(
         new Occurrence.StartFails(
-            Told.after(FIRST).minusMillis(1), "httpd", "node-b", Told.after(SECOND)),
+            JournalBuilder.after(FIRST).minusMillis(1),
+            "httpd",
+            "node-b",
+            JournalBuilder.after(SECOND)),
         past.occurrences().getFirst());
     assertEquals(2, past.occurrences().size());
   }
@@ -117,7 +129,7 @@ class RecordedHistoryTest {
   @Test
   void onlyEntriesSinceTheLastCreationAreReplayed() {
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .emit(
                 FIRST, new ClusterEvent.ClusterDestroyed(new DeletionPolicy.Keep(), Map.of(), null))
@@ -131,7 +143,7 @@ class RecordedHistoryTest {
 
   @Test
   void aFilteredJournalIsNoticed() {
-    Told reported = new Told().created();
+    JournalBuilder reported = new JournalBuilder().created();
     reported.entries().remove(1);
 
     assertTrue(
@@ -144,7 +156,7 @@ class RecordedHistoryTest {
 
   @Test
   void failuresFromBeforeTheJournalAreNotMadeUp() {
-    RecordedHistory past = new Told().fails(FIRST, "node-a", 2).past();
+    RecordedHistory past = new JournalBuilder().fails(FIRST, "node-a", 2).past();
 
     assertEquals(1, past.occurrences().size());
     assertTrue(
@@ -154,7 +166,7 @@ class RecordedHistoryTest {
 
   @Test
   void nodesOfANewClusterAreOffUntilTheyReport() {
-    RecordedHistory past = new Told().created().past();
+    RecordedHistory past = new JournalBuilder().created().past();
 
     assertEquals(Set.of("node-a", "node-b"), past.absent());
   }

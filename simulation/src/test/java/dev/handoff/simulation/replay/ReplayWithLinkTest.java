@@ -14,16 +14,16 @@ class ReplayWithLinkTest {
 
   @Test
   void cutOfFiveSecondsMovesTheGroupOnlyWithTheLink() {
-    ClusterSpec linked = Told.spec().withLink(LinkSpec.DEFAULT);
+    ClusterSpec linked = JournalBuilder.spec().withLink(LinkSpec.DEFAULT);
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .emit(ofSeconds(302), new ClusterEvent.NodeSilent("node-a", ofSeconds(2)))
             .changed(ofSeconds(302), "node-a", "node-b", new Cause.NodeSilent("node-a"))
             .emit(ofSeconds(305), new ClusterEvent.NodeReturned("node-a"))
             .past();
 
-    Comparison comparison = Comparison.of(past, linked, Told.spec());
+    Comparison comparison = Comparison.of(past, linked, JournalBuilder.spec());
 
     comparison.rows().forEach(row -> assertTrue(row.isReproduced(), row::toString));
     assertEquals(0, comparison.changed().moves());

@@ -26,8 +26,8 @@ class ReplayedPastTest {
   private static final Duration LATER = Duration.ofMinutes(30);
 
   /** Two failures of which the second moves the group. */
-  private static Told twoFailures() {
-    return new Told()
+  private static JournalBuilder twoFailures() {
+    return new JournalBuilder()
         .created()
         .fails(FIRST, "node-a", 1)
         .recovers(FIRST.plusSeconds(1), "node-a", 1)
@@ -36,8 +36,8 @@ class ReplayedPastTest {
   }
 
   /** The owner is silent for two minutes, and comes back. */
-  private static Told silence() {
-    return new Told()
+  private static JournalBuilder silence() {
+    return new JournalBuilder()
         .created()
         .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
         .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
@@ -46,7 +46,7 @@ class ReplayedPastTest {
 
   private static List<String> moves(Replayed replayed) {
     return replayed.entries().stream()
-        .map(JournalEntry::happening)
+        .map(JournalEntry::details)
         .filter(ClusterEvent.OwnerChanged.class::isInstance)
         .map(ClusterEvent.OwnerChanged.class::cast)
         .map(h -> h.from() + " -> " + h.to())
@@ -56,7 +56,7 @@ class ReplayedPastTest {
   private static Instant decided(Replayed replayed) {
     return replayed.entries().stream()
         .filter(e ->
-            e.happening() instanceof ClusterEvent.HandoverBegun h
+            e.details() instanceof ClusterEvent.HandoverBegun h
                 && h.cause() instanceof Cause.NodeSilent)
         .map(JournalEntry::at)
         .findFirst()
@@ -67,7 +67,7 @@ class ReplayedPastTest {
   void recordedSpecReproducesTheJournal() {
     RecordedHistory past = twoFailures().past();
 
-    Comparison comparison = Comparison.of(past, Told.spec(), Told.spec());
+    Comparison comparison = Comparison.of(past, JournalBuilder.spec(), JournalBuilder.spec());
 
     comparison.rows().forEach(row -> assertTrue(row.isReproduced(), row::toString));
     comparison.rows().forEach(row -> assertTrue(!row.differs(), row::toString));
@@ -80,23 +80,24 @@ class ReplayedPastTest {
   void progressIsReportedInJournalOrder() {
     List<Instant> heard = new ArrayList<>();
 
-    Comparison.of(twoFailures().past(), null, Told.spec(), heard::add);
+    Comparison.of(twoFailures().past(), null, JournalBuilder.spec(), heard::add);
 
     assertEquals(heard.stream().sorted().toList(), heard);
-    assertTrue(heard.contains(Told.after(SECOND)), heard::toString);
+    assertTrue(heard.contains(JournalBuilder.after(SECOND)), heard::toString);
   }
 
   @Test
   void aLargerThresholdAvoidsAMove() {
     RecordedHistory past = twoFailures().past();
 
-    Comparison comparison = Comparison.of(past, null, Told.spec("threshold: 2", "threshold: 3"));
+    Comparison comparison =
+        Comparison.of(past, null, JournalBuilder.spec("threshold: 2", "threshold: 3"));
 
     assertEquals(1, comparison.recorded().moves());
     assertEquals(0, comparison.changed().moves());
     assertEquals(2, comparison.changed().restarts());
     assertEquals(
-        List.of(Told.after(SECOND)),
+        List.of(JournalBuilder.after(SECOND)),
         comparison.rows().stream()
             .filter(Comparison.Row::differs)
             .map(Comparison.Row::at)
@@ -107,13 +108,13 @@ class ReplayedPastTest {
   void aSmallerThresholdMovesAtTheFirstFailureAndSparesTheSecond() {
     RecordedHistory past = twoFailures().past();
 
-    Replayed replayed = Replay.run(past, Told.spec("threshold: 2", "threshold: 1"));
+    Replayed replayed = Replay.run(past, JournalBuilder.spec("threshold: 2", "threshold: 1"));
 
     assertEquals(List.of("null -> node-a", "node-a -> node-b"), moves(replayed));
     assertEquals(
         1,
         replayed.entries().stream()
-            .filter(e -> e.happening() instanceof ClusterEvent.ResourceFailed)
+            .filter(e -> e.details() instanceof ClusterEvent.ResourceFailed)
             .count());
   }
 
@@ -121,21 +122,21 @@ class ReplayedPastTest {
   void aShorterTimeoutMovesEarlier() {
     RecordedHistory past = silence().past();
 
-    Instant then = decided(Replay.run(past, Told.spec()));
-    Instant now = decided(Replay.run(past, Told.spec("timeout: 8s", "timeout: 4s")));
+    Instant then = decided(Replay.run(past, JournalBuilder.spec()));
+    Instant now = decided(Replay.run(past, JournalBuilder.spec("timeout: 8s", "timeout: 4s")));
 
     assertTrue(now.isBefore(then.minusSeconds(2)), then + " and " + now);
   }
 
   @Test
   void aLongerTimeoutWaitsForANodeThatComesBack() {
-    Told reported =
-        new Told()
+    JournalBuilder reported =
+        new JournalBuilder()
             .created()
             .emit(FIRST, new ClusterEvent.NodeSilent("node-a", Duration.ofSeconds(9)))
             .changed(FIRST, "node-a", "node-b", new Cause.NodeSilent("node-a"))
             .emit(FIRST.plusSeconds(11), new ClusterEvent.NodeReturned("node-a"));
-    ClusterSpec patient = Told.spec("timeout: 8s", "timeout: 60s");
+    ClusterSpec patient = JournalBuilder.spec("timeout: 8s", "timeout: 60s");
 
     Comparison comparison = Comparison.of(reported.past(), null, patient);
 
@@ -149,23 +150,24 @@ class ReplayedPastTest {
     RecordedHistory past = silence().past();
 
     assertEquals(
-        List.of("null -> node-a", "node-a -> node-b"), moves(Replay.run(past, Told.spec())));
+        List.of("null -> node-a", "node-a -> node-b"),
+        moves(Replay.run(past, JournalBuilder.spec())));
     assertEquals(
         List.of("null -> node-a", "node-a -> node-b", "node-b -> node-a"),
-        moves(Replay.run(past, Told.spec("stickiness: 200", "stickiness: 0"))));
+        moves(Replay.run(past, JournalBuilder.spec("stickiness: 200", "stickiness: 0"))));
   }
 
   @Test
   void aGroupBeginsWhereItWasWhenTheJournalBegins() {
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .fails(FIRST, "node-b", 1)
             .recovers(FIRST.plusSeconds(1), "node-b", 1)
             .fails(SECOND, "node-b", 2)
             .changed(SECOND, "node-b", "node-a", new Cause.ServiceFailed("httpd", "node-b", 2, 2))
             .past();
 
-    Replayed replayed = Replay.run(past, Told.spec());
+    Replayed replayed = Replay.run(past, JournalBuilder.spec());
 
     assertEquals(Map.of("web", "node-b"), replayed.owners());
     assertEquals(List.of("node-b -> node-a"), moves(replayed));
@@ -173,9 +175,9 @@ class ReplayedPastTest {
 
   @Test
   void differentInitialPlacementIsReported() {
-    RecordedHistory past = new Told().fails(FIRST, "node-b", 1).past();
+    RecordedHistory past = new JournalBuilder().fails(FIRST, "node-b", 1).past();
 
-    Replayed replayed = Replay.run(past, Told.spec("stickiness: 200", "stickiness: 0"));
+    Replayed replayed = Replay.run(past, JournalBuilder.spec("stickiness: 200", "stickiness: 0"));
 
     assertTrue(
         replayed
@@ -189,17 +191,17 @@ class ReplayedPastTest {
   void commandsAreGivenAgainAndMayBeRefused() {
     OperatorCommand move = new OperatorCommand.Move("web", "node-b", null);
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .asked(FIRST, move)
             .changed(FIRST, "node-a", "node-b", new Cause.Operator("move web node-b"))
             .past();
     ClusterSpec forbidden =
-        Told.spec(
+        JournalBuilder.spec(
             "constraints:",
             "constraints:\n  - {type: location, group: web, node: node-b, score: -INFINITY}");
 
-    Comparison comparison = Comparison.of(past, Told.spec(), forbidden);
+    Comparison comparison = Comparison.of(past, JournalBuilder.spec(), forbidden);
 
     Comparison.Row row =
         comparison.rows().stream()
@@ -214,7 +216,7 @@ class ReplayedPastTest {
   void aServiceThatDidNotStartDoesNotStartAgain() {
     Cause failed = new Cause.ServiceFailed("httpd", "node-a", 2, 2);
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .fails(FIRST, "node-a", 1)
             .recovers(FIRST.plusSeconds(1), "node-a", 1)
@@ -228,12 +230,12 @@ class ReplayedPastTest {
                 new ClusterEvent.StartFailed("web", "node-b", 20, "no start"))
             .past();
 
-    Replayed replayed = Replay.run(past, Told.spec());
+    Replayed replayed = Replay.run(past, JournalBuilder.spec());
 
     assertTrue(
         replayed.entries().stream()
             .anyMatch(e ->
-                e.happening() instanceof ClusterEvent.ResourceFailed h
+                e.details() instanceof ClusterEvent.ResourceFailed h
                     && h.node().equals("node-b")
                     && h.failCount() >= ResourceReport.FATAL),
         replayed.entries()::toString);
@@ -243,7 +245,7 @@ class ReplayedPastTest {
   void everyReplayIsTheSame() {
     RecordedHistory past = silence().past();
 
-    assertEquals(Replay.run(past, Told.spec()), Replay.run(past, Told.spec()));
+    assertEquals(Replay.run(past, JournalBuilder.spec()), Replay.run(past, JournalBuilder.spec()));
   }
 
   @Test
@@ -251,7 +253,7 @@ class ReplayedPastTest {
     RecordedHistory past =
         twoFailures().asked(Duration.ofDays(365), new OperatorCommand.Cleanup("web", null)).past();
 
-    Comparison comparison = Comparison.of(past, Told.spec(), Told.spec());
+    Comparison comparison = Comparison.of(past, JournalBuilder.spec(), JournalBuilder.spec());
 
     assertEquals(Set.of(), comparison.changed().down());
     comparison.rows().forEach(row -> assertTrue(row.isReproduced(), row::toString));
@@ -260,7 +262,7 @@ class ReplayedPastTest {
   @Test
   void aGroupThatNobodyMayRunIsDownUntilTheEnd() {
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .emit(FIRST, new ClusterEvent.NodeSilent("node-b", Duration.ofSeconds(9)))
             .fails(SECOND, "node-a", 1)
@@ -269,7 +271,8 @@ class ReplayedPastTest {
             .past();
 
     Comparison comparison =
-        Comparison.of(past, Told.spec(), Told.spec("threshold: 2", "threshold: 1"));
+        Comparison.of(
+            past, JournalBuilder.spec(), JournalBuilder.spec("threshold: 2", "threshold: 1"));
 
     assertEquals(Set.of("web"), comparison.changed().down());
     assertTrue(comparison.changed().allUnserved().toMinutes() >= 9, comparison::toString);
@@ -280,11 +283,11 @@ class ReplayedPastTest {
   void doesNotSkipTimeBeforeMaintenanceExpires() {
     Duration lifetime = Duration.ofDays(3);
     RecordedHistory past =
-        new Told()
+        new JournalBuilder()
             .created()
             .asked(FIRST, new OperatorCommand.Maintenance(true, Lifetime.of(lifetime)))
             .past();
 
-    assertEquals(lifetime, SettleTime.of(past, Told.spec()));
+    assertEquals(lifetime, SettleTime.of(past, JournalBuilder.spec()));
   }
 }

@@ -142,7 +142,7 @@ final class FailoverPlayer {
         poller.until(
             group.name() + " has left " + owner, TIMEOUT, () -> moved(group, owner, last, seen));
     poller.until("clients are served again", TIMEOUT, () -> served(group));
-    ClusterEvent.OwnerChanged changed = (ClusterEvent.OwnerChanged) end.happening();
+    ClusterEvent.OwnerChanged changed = (ClusterEvent.OwnerChanged) end.details();
     List<JournalEntry> entries =
         testbed.controller().history(ENTRIES).stream().filter(e -> e.number() > last).toList();
     return new Failover(
@@ -160,7 +160,7 @@ final class FailoverPlayer {
       List<JournalEntry> entries, ClusterEvent.OwnerChanged changed) {
     return entries.stream()
         .filter(entry ->
-            entry.happening() instanceof ClusterEvent.HandoverBegun begun
+            entry.details() instanceof ClusterEvent.HandoverBegun begun
                 && begun.epoch() == changed.epoch())
         .findFirst();
   }
@@ -186,7 +186,7 @@ final class FailoverPlayer {
     return testbed.controller().history(ENTRIES).stream()
         .filter(entry -> entry.number() > last)
         .filter(entry ->
-            entry.happening() instanceof ClusterEvent.OwnerChanged changed
+            entry.details() instanceof ClusterEvent.OwnerChanged changed
                 && changed.group().equals(group.name())
                 && !changed.to().equals(former))
         .findFirst()

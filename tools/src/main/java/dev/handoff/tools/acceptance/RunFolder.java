@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.status.client.ClusterClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,28 +35,28 @@ public final class RunFolder implements AutoCloseable {
   /**
    * Opens and locks the folder, creating it if needed.
    *
-   * @throws InvalidInput if it is unusable, contains unrelated files, or is locked by another
-   *     process
+   * @throws InvalidInputException if it is unusable, contains unrelated files, or is locked by
+   *     another process
    */
-  public static RunFolder open(Path folder) throws InvalidInput {
+  public static RunFolder open(Path folder) throws InvalidInputException {
     FileChannel channel = null;
     try {
       Files.createDirectories(folder);
       Path lock = folder.resolve("lock");
       if (!Files.exists(lock) && !Files.exists(folder.resolve("run.json")) && !isEmpty(folder)) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             folder + ": it holds other files than those of a run; choose a new --folder");
       }
       channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       @Nullable FileLock held = channel.tryLock();
       if (held == null) {
         channel.close();
-        throw new InvalidInput(
+        throw new InvalidInputException(
             folder + ": another acceptance run is using it; wait, or choose another --folder");
       }
       return new RunFolder(folder.toRealPath(), channel);
     } catch (IOException e) {
-      throw new InvalidInput(folder + ": it cannot be used: " + e);
+      throw new InvalidInputException(folder + ": it cannot be used: " + e);
     }
   }
 
@@ -69,17 +69,17 @@ public final class RunFolder implements AutoCloseable {
   /**
    * Returns the stored run, if any.
    *
-   * @throws InvalidInput if its file cannot be parsed
+   * @throws InvalidInputException if its file cannot be parsed
    */
-  public Optional<Run> read() throws InvalidInput {
+  public Optional<Run> read() throws InvalidInputException {
     Path file = runFile();
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
       return Optional.of(Json.read(Files.readString(file), Run.class));
-    } catch (IOException | MalformedEvent e) {
-      throw new InvalidInput(
+    } catch (IOException | MalformedMessageException e) {
+      throw new InvalidInputException(
           "%s cannot be read: %s. Terraform's state is in %s"
               .formatted(file, e.getMessage(), modules()));
     }

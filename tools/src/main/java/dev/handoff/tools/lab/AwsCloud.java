@@ -24,7 +24,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.lab.cloud.EmbeddedFence;
 import dev.handoff.lab.cloud.LabCloud;
 import dev.handoff.lab.net.Forwarder;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -227,8 +227,8 @@ public final class AwsCloud implements LabCloud {
   }
 
   @Override
-  public void connected(String node, Link from, boolean connected) {
-    if (from == Link.PEERS) {
+  public void connected(String node, LabLink from, boolean connected) {
+    if (from == LabLink.PEERS) {
       if (connected) {
         return; // Such a cut cannot exist here.
       }

@@ -2,7 +2,7 @@ package dev.handoff.tools.lab;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -103,7 +103,7 @@ final class UrgentStream implements AutoCloseable {
     AttributeValue beat = image.get("beat");
     try {
       urgent.accept(Json.read(beat == null ? "" : String.valueOf(beat.s()), Beat.class));
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       onError.accept("malformed urgent beat: " + e.getMessage());
     }
   }

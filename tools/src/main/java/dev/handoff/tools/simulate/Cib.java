@@ -5,9 +5,9 @@ import dev.handoff.importer.model.ClusterProperties;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import java.time.Instant;
 import java.util.Set;
@@ -57,14 +57,14 @@ record Cib(Element root, Configuration configuration, Instant now, Set<String> r
 
   /** Reads one part of the document. */
   interface Part {
-    void read() throws Malformed, UnsupportedFeature;
+    void read() throws MalformedConfigurationException, UnsupportedFeatureException;
   }
 
   /** Reads a part. If it is unsupported, records why, so that all reasons are reported at once. */
-  void attempt(Part part) throws Malformed {
+  void attempt(Part part) throws MalformedConfigurationException {
     try {
       part.read();
-    } catch (UnsupportedFeature e) {
+    } catch (UnsupportedFeatureException e) {
       refuse(e.reason());
     }
   }

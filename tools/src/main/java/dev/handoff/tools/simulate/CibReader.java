@@ -6,7 +6,7 @@ import dev.handoff.importer.cib.XmlTree;
 import dev.handoff.importer.model.ClusterProperties;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.PlacementConstraint;
@@ -40,7 +40,7 @@ public final class CibReader {
   public static Reading read(Path file, Instant now) {
     try {
       return read(XmlTree.read(file), now);
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       return new Reading.Invalid(e.describe());
     } catch (IOException e) {
       return new Reading.Invalid("cannot be read: " + e);
@@ -51,7 +51,7 @@ public final class CibReader {
   public static Reading read(byte[] document, Instant now) {
     try {
       return read(XmlTree.read(document), now);
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       return new Reading.Invalid(e.describe());
     }
   }
@@ -61,26 +61,28 @@ public final class CibReader {
     Reading reading;
     try {
       reading = parse(root, now, refusals);
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       reading = new Reading.Invalid(e.describe());
     }
     return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
   }
 
-  private static Reading parse(Element root, Instant now, Set<String> refusals) throws Malformed {
+  private static Reading parse(Element root, Instant now, Set<String> refusals)
+      throws MalformedConfigurationException {
     if (!root.is("cib")) {
-      throw new Malformed("the root element is <%s>, not <cib>".formatted(root.name()));
+      throw new MalformedConfigurationException(
+          "the root element is <%s>, not <cib>".formatted(root.name()));
     }
     Configuration configuration = ConfigurationReader.read(root, ZoneId.systemDefault());
     Instant date = root.time("execution-date");
     Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
     cib.refuseIgnored(Effect.PLACEMENT);
-    Nodes nodes = new Nodes(cib);
+    CibNodes nodes = new CibNodes(cib);
     Resources resources = new Resources(cib);
     List<Unit> units = new Observations(cib, nodes, resources).units();
     List<PlacementConstraint> constraints =
-        new ArrayList<>(new Health(cib, nodes, resources).constraints());
-    constraints.addAll(new Constraints(cib, nodes, resources).placementConstraints());
+        new ArrayList<>(new NodeHealthScores(cib, nodes, resources).constraints());
+    constraints.addAll(new CibConstraints(cib, nodes, resources).placementConstraints());
     constraints.addAll(resources.clones().all());
     constraints.addAll(resources.unmanagedGroups());
     return new Reading.Understood(
@@ -90,7 +92,7 @@ public final class CibReader {
             .toList());
   }
 
-  private static Policy policy(Cib cib) throws Malformed {
+  private static Policy policy(Cib cib) throws MalformedConfigurationException {
     Settings options = cib.options();
     if (!options.value("placement-strategy", "default").equals("default")) {
       cib.refuse("placement-strategy " + options.value("placement-strategy", ""));

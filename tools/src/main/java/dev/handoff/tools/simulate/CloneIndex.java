@@ -1,9 +1,9 @@
 package dev.handoff.tools.simulate;
 
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.PlacementConstraint;
 import java.util.HashMap;
@@ -27,10 +27,11 @@ final class CloneIndex {
   }
 
   /** Adds a clone with the meta-attributes in force for it. */
-  void add(Entry.Clone clone, Settings meta) throws Malformed, UnsupportedFeature {
+  void add(Entry.Clone clone, Settings meta)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String id = clone.id();
     if (clone.promotable() || meta.isTrue("promotable")) {
-      throw new UnsupportedFeature("promotable clone " + id);
+      throw new UnsupportedFeatureException("promotable clone " + id);
     }
     boolean unique = meta.isTrue("globally-unique");
     byId.put(
@@ -58,10 +59,10 @@ final class CloneIndex {
   }
 
   private static int count(Settings meta, String name, int otherwise)
-      throws Malformed, UnsupportedFeature {
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     long count = meta.integer(name, otherwise);
     if (count > MAX_INSTANCES) {
-      throw new UnsupportedFeature(name + " above " + MAX_INSTANCES);
+      throw new UnsupportedFeatureException(name + " above " + MAX_INSTANCES);
     }
     return (int) Math.max(0, count);
   }

@@ -3,8 +3,8 @@ package dev.handoff.tools.simulate;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.cib.Element;
-import dev.handoff.importer.model.Malformed;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.PlacementConstraint;
@@ -18,7 +18,8 @@ import java.util.List;
 /** Builds the units of a clone: one for the clone, then one per instance. */
 record CloneInstances(
     Observations observations, Resources.Root root, PlacementConstraint.Clone options) {
-  List<Unit> units(Nodes nodes) throws Malformed, UnsupportedFeature {
+  List<Unit> units(CibNodes nodes)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Meta meta = new Meta(root.priority(), Score.ZERO, Score.INFINITY, Duration.ZERO);
     List<Unit> units = new ArrayList<>();
     units.add(
@@ -33,9 +34,9 @@ record CloneInstances(
 
   /** An anonymous instance takes the history of the next nodes, up to one where the clone runs. */
   private Unit anonymous(String suffix, Deque<Candidate> unseen)
-      throws Malformed, UnsupportedFeature {
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Member> members = new ArrayList<>();
-    for (Resource resource : root.members()) {
+    for (CibResource resource : root.members()) {
       Member stopped = observations.member(resource, List.of());
       members.add(new Member(resource.id() + suffix, stopped.settings(), stopped.observed()));
     }
@@ -48,8 +49,8 @@ record CloneInstances(
     return new Unit(root.id() + suffix, root.priority(), members, root.group());
   }
 
-  private Member withHistory(Member member, Resource resource, Candidate node)
-      throws Malformed, UnsupportedFeature {
+  private Member withHistory(Member member, CibResource resource, Candidate node)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     List<String> activeOn = List.of();
     List<Member.Failure> failures = new ArrayList<>(member.observed().failures());
     for (Element entry : observations.entries(node.name())) {

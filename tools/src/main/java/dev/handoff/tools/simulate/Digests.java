@@ -2,10 +2,10 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -43,7 +43,8 @@ final class Digests {
     UNKNOWN
   }
 
-  Change since(Resource resource, Element entry) throws Malformed, UnsupportedFeature {
+  Change since(CibResource resource, Element entry)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Entry.Operation op = resource.operation(resource.key(entry));
     Settings extra = op == null ? Settings.NONE : op.parameters();
     Map<String, String> parameters = resource.primitive().parameters().orElse(extra).values();
@@ -80,7 +81,7 @@ final class Digests {
     return forced;
   }
 
-  private static String digest(Map<String, String> parameters) throws UnsupportedFeature {
+  private static String digest(Map<String, String> parameters) throws UnsupportedFeatureException {
     StringBuilder xml = new StringBuilder(" <parameters");
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {
       xml.append(' ').append(parameter.getKey()).append("=\"");
@@ -95,7 +96,7 @@ final class Digests {
     }
   }
 
-  private static void escape(String value, StringBuilder into) throws UnsupportedFeature {
+  private static void escape(String value, StringBuilder into) throws UnsupportedFeatureException {
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
       switch (c) {
@@ -109,7 +110,7 @@ final class Digests {
         case '\r' -> into.append("\\r");
         default -> {
           if (c > '~') {
-            throw new UnsupportedFeature("a non-ASCII resource parameter: " + value);
+            throw new UnsupportedFeatureException("a non-ASCII resource parameter: " + value);
           }
           into.append(c < ' ' ? "\\%03o".formatted((int) c) : String.valueOf(c));
         }

@@ -1,7 +1,7 @@
 package dev.handoff.tools.simulate;
 
 import dev.handoff.events.spec.Score;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.Candidate;
@@ -20,10 +20,10 @@ final class FailCounts {
 
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)(?:\\.(\\d+))?.*");
 
-  private final Nodes nodes;
+  private final CibNodes nodes;
   private final String suffix;
 
-  FailCounts(Cib cib, Nodes nodes) {
+  FailCounts(Cib cib, CibNodes nodes) {
     this.nodes = nodes;
     this.suffix = isPerResource(cib.root().get("crm_feature_set", "")) ? "" : "#.+_[0-9]+";
   }
@@ -42,7 +42,7 @@ final class FailCounts {
     return parts[0] < 3 || (parts[0] == 3 && parts[1] == 0 && parts[2] < 13);
   }
 
-  List<FailCount> of(String resource) throws Malformed {
+  List<FailCount> of(String resource) throws MalformedConfigurationException {
     Pattern count =
         Pattern.compile("fail-count-" + Pattern.quote(resource) + "(:[0-9]+)?" + suffix);
     Pattern lastFailure =

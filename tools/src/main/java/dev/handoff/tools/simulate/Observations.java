@@ -2,8 +2,8 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.events.spec.Meta;
 import dev.handoff.importer.cib.Element;
-import dev.handoff.importer.model.Malformed;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Candidate.Availability;
@@ -22,11 +22,12 @@ import java.util.List;
 final class Observations {
 
   private final Cib cib;
-  private final Nodes nodes;
+  private final CibNodes nodes;
   private final Resources resources;
   private final FailCounts failCounts;
 
-  Observations(Cib cib, Nodes nodes, Resources resources) throws Malformed {
+  Observations(Cib cib, CibNodes nodes, Resources resources)
+      throws MalformedConfigurationException {
     this.cib = cib;
     this.nodes = nodes;
     this.resources = resources;
@@ -34,7 +35,7 @@ final class Observations {
     cib.attempt(this::refuseOrphans);
   }
 
-  List<Unit> units() throws Malformed {
+  List<Unit> units() throws MalformedConfigurationException {
     List<Unit> units = new ArrayList<>();
     for (Resources.Root root : resources.roots()) {
       PlacementConstraint.Clone clone = resources.clones().get(root.id());
@@ -50,16 +51,18 @@ final class Observations {
   /**
    * Builds the unit of a root or, with a suffix such as {@code :0}, of a unique clone's instance.
    */
-  Unit unit(Resources.Root root, String suffix) throws Malformed, UnsupportedFeature {
+  Unit unit(Resources.Root root, String suffix)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Member> members = new ArrayList<>();
-    for (Resource resource : root.members()) {
+    for (CibResource resource : root.members()) {
       members.add(member(resource.named(resource.id() + suffix), nodes.candidates()));
     }
     return new Unit(root.id() + suffix, root.priority(), members, root.group());
   }
 
   /** Returns a resource with its history on the given nodes. */
-  Member member(Resource resource, List<Candidate> on) throws Malformed, UnsupportedFeature {
+  Member member(CibResource resource, List<Candidate> on)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Member.Settings settings = resource.settings();
     Duration timeout = settings.meta().failureTimeout();
     List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
@@ -71,12 +74,13 @@ final class Observations {
       if (operations.isEmpty() || isSafelyDown(node, managed)) {
         continue;
       }
-      History history =
-          new History(cib, resource, timeout, failCounts.on(counts, node.name()), managed);
+      OperationHistory history =
+          new OperationHistory(cib, resource, timeout, failCounts.on(counts, node.name()), managed);
       history.replay(operations);
       timeout = history.failureTimeout();
       if (history.isActive() && node.availability() == Availability.OFFLINE) {
-        throw new UnsupportedFeature("node %s would have to be fenced".formatted(node.name()));
+        throw new UnsupportedFeatureException(
+            "node %s would have to be fenced".formatted(node.name()));
       }
       if (history.isActive()) {
         activeOn.add(node.name());
@@ -87,7 +91,7 @@ final class Observations {
       failures.addAll(failures(resource, node, history, managed));
     }
     if (activeOn.size() > 1) {
-      throw new UnsupportedFeature(
+      throw new UnsupportedFeatureException(
           "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
     }
     if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
@@ -102,7 +106,8 @@ final class Observations {
   }
 
   /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
-  private boolean isBlockedByFailure(Resource resource, List<FailCount> counts) throws Malformed {
+  private boolean isBlockedByFailure(CibResource resource, List<FailCount> counts)
+      throws MalformedConfigurationException {
     if (!resource.settings().meta().failureTimeout().isPositive()) {
       return false;
     }
@@ -122,13 +127,14 @@ final class Observations {
    * A failed resource is recovered when maintenance ends, and resources ordered after it wait. They
    * do not wait for a permanently unmanaged one.
    */
-  private boolean isInMaintenance(Resource resource, Candidate node) throws Malformed {
+  private boolean isInMaintenance(CibResource resource, Candidate node)
+      throws MalformedConfigurationException {
     return resource.maintenance()
         || node.availability() == Availability.MAINTENANCE
         || cib.options().bool("maintenance-mode", false);
   }
 
-  private boolean isOtherAgent(Resource resource, Candidate node) {
+  private boolean isOtherAgent(CibResource resource, Candidate node) {
     return entries(node.name()).stream()
         .anyMatch(e -> resource.id().equals(e.get("id")) && !resource.hasAgentOf(e));
   }
@@ -153,7 +159,7 @@ final class Observations {
    * Orphans (running but no longer configured) are stopped without side effects. If left running,
    * they would count as load.
    */
-  private void refuseOrphans() throws Malformed, UnsupportedFeature {
+  private void refuseOrphans() throws MalformedConfigurationException, UnsupportedFeatureException {
     boolean stopped =
         cib.isOn("stop-removed-resources") && !cib.options().bool("maintenance-mode", false);
     for (Candidate node : nodes.candidates()) {
@@ -163,7 +169,7 @@ final class Observations {
         boolean orphan = cib.primitives().noneMatch(p -> p.id().equals(id) || p.id().equals(name));
         if (orphan && !entry.children("lrm_rsc_op").isEmpty()) {
           if (!stopped || (cib.fencing() && isFailed(entry))) {
-            throw new UnsupportedFeature(
+            throw new UnsupportedFeatureException(
                 "resource %s has a history but is not configured".formatted(id));
           }
         }
@@ -171,7 +177,7 @@ final class Observations {
     }
   }
 
-  private static boolean isFailed(Element entry) throws Malformed {
+  private static boolean isFailed(Element entry) throws MalformedConfigurationException {
     for (Element operation : entry.children("lrm_rsc_op")) {
       if (Operation.targetRc(operation) != Operation.rc(operation)) {
         return true;
@@ -181,8 +187,8 @@ final class Observations {
   }
 
   private List<Failure> failures(
-      Resource resource, Candidate node, History history, boolean managed)
-      throws Malformed, UnsupportedFeature {
+      CibResource resource, Candidate node, OperationHistory history, boolean managed)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Failure> failures = new ArrayList<>();
     if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
       failures.add(new Failure(node.name(), Reaction.RESTART));

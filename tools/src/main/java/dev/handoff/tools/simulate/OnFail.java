@@ -2,9 +2,9 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.util.Locale;
 
 /** The reaction to a failed operation, from mildest to most severe. */
@@ -22,13 +22,13 @@ enum OnFail {
   }
 
   /** Returns the operation's setting, else the op_defaults value, else the default for its kind. */
-  static OnFail of(Cib cib, Resource resource, Operation operation)
-      throws Malformed, UnsupportedFeature {
+  static OnFail of(Cib cib, CibResource resource, Operation operation)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Entry.Operation configured = resource.operation(operation.key());
     boolean own = configured != null && configured.settings().get("on-fail") != null;
     Settings meta = cib.settings(configured);
     if (meta.get("role_after_failure") != null) {
-      throw new UnsupportedFeature("role_after_failure");
+      throw new UnsupportedFeatureException("role_after_failure");
     }
     boolean stop = operation.task().equals("stop");
     String value = meta.value("on-fail", "").toLowerCase(Locale.ROOT);
@@ -45,33 +45,36 @@ enum OnFail {
       case "block" -> block(resource, own);
       case "fence" -> {
         if (cib.fencing()) {
-          throw new UnsupportedFeature("on-fail=fence of resource " + resource.id());
+          throw new UnsupportedFeatureException("on-fail=fence of resource " + resource.id());
         }
         yield STOP;
       }
       default ->
-          throw new UnsupportedFeature("on-fail=%s of resource %s".formatted(value, resource.id()));
+          throw new UnsupportedFeatureException(
+              "on-fail=%s of resource %s".formatted(value, resource.id()));
     };
   }
 
-  private static OnFail byDefault(Cib cib, Resource resource, boolean stop)
-      throws UnsupportedFeature {
+  private static OnFail byDefault(Cib cib, CibResource resource, boolean stop)
+      throws UnsupportedFeatureException {
     if (stop && cib.fencing()) {
-      throw new UnsupportedFeature("a failed stop of resource " + resource.id());
+      throw new UnsupportedFeatureException("a failed stop of resource " + resource.id());
     }
     return stop ? BLOCK : RECOVER;
   }
 
   /** Pacemaker disables the failure-timeout only if the operation itself sets block. */
-  private static OnFail block(Resource resource, boolean own) throws UnsupportedFeature {
+  private static OnFail block(CibResource resource, boolean own)
+      throws UnsupportedFeatureException {
     if (!own && resource.settings().meta().failureTimeout().isPositive()) {
-      throw new UnsupportedFeature("failure-timeout with on-fail=block as a default");
+      throw new UnsupportedFeatureException("failure-timeout with on-fail=block as a default");
     }
     return BLOCK;
   }
 
   /** Returns whether a history entry is a failure of an operation that itself sets block. */
-  static boolean blocks(Resource resource, Element operation) throws Malformed {
+  static boolean blocks(CibResource resource, Element operation)
+      throws MalformedConfigurationException {
     String key = resource.key(operation);
     String id = operation.get("id", "");
     boolean failed = Operation.targetRc(operation) != Operation.rc(operation);

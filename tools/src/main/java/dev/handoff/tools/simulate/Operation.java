@@ -2,8 +2,8 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.cib.Element;
-import dev.handoff.importer.model.Malformed;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +35,8 @@ record Operation(
     OTHER_ERROR
   }
 
-  static Operation read(Element element) throws Malformed, UnsupportedFeature {
+  static Operation read(Element element)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String id = element.required("id");
 
     return new Operation(
@@ -51,7 +52,7 @@ record Operation(
         element.time("last-rc-change"));
   }
 
-  static int rc(Element element) throws Malformed {
+  static int rc(Element element) throws MalformedConfigurationException {
     return (int) element.settings().integer("rc-code", 0);
   }
 
@@ -65,7 +66,8 @@ record Operation(
     return matcher.matches() ? Score.of(Long.parseLong(matcher.group(1))).value() : -1;
   }
 
-  private static Status status(Element element) throws Malformed, UnsupportedFeature {
+  private static Status status(Element element)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     long status = element.settings().integer("op-status", -2);
     return switch ((int) status) {
       case -1 -> Status.PENDING;
@@ -76,7 +78,7 @@ record Operation(
       case 7 -> Status.NOT_INSTALLED;
       case 2, 3, 8, 9 -> Status.OTHER_ERROR;
       default ->
-          throw new UnsupportedFeature(
+          throw new UnsupportedFeatureException(
               "op-status %s".formatted(element.get("op-status", "missing")));
     };
   }

@@ -6,9 +6,9 @@ import dev.handoff.events.spec.Score;
 import dev.handoff.importer.model.Agent;
 import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.PlacementConstraint;
@@ -22,14 +22,14 @@ import java.util.Map;
 final class Resources {
 
   /** A clone, a group, or a standalone primitive. A clone has the members of one instance. */
-  record Root(String id, int priority, List<Resource> members, boolean group) {}
+  record Root(String id, int priority, List<CibResource> members, boolean group) {}
 
   private final Settings defaults;
   private final List<Root> roots = new ArrayList<>();
   private final Map<String, EffectiveMeta> metas = new HashMap<>();
   private final CloneIndex clones;
 
-  Resources(Cib cib) throws Malformed {
+  Resources(Cib cib) throws MalformedConfigurationException {
     this.defaults = cib.configuration().defaults().meta();
     this.clones = new CloneIndex(cib);
     for (Entry entry : cib.configuration().resources()) {
@@ -37,7 +37,8 @@ final class Resources {
     }
   }
 
-  private Root root(Entry entry, Settings inherited) throws Malformed, UnsupportedFeature {
+  private Root root(Entry entry, Settings inherited)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Settings own = entry.meta().orElse(inherited);
     EffectiveMeta meta = declare(entry, inherited);
     int priority = meta.score("priority").value();
@@ -54,46 +55,49 @@ final class Resources {
     };
   }
 
-  private EffectiveMeta declare(Entry entry, Settings inherited) throws Malformed {
+  private EffectiveMeta declare(Entry entry, Settings inherited)
+      throws MalformedConfigurationException {
     EffectiveMeta meta = new EffectiveMeta("", inherited.orElse(defaults)).of(entry);
     if (metas.put(entry.id(), meta) != null) {
-      throw new Malformed(entry.line(), 0, "two resources are called " + entry.id());
+      throw new MalformedConfigurationException(
+          entry.line(), 0, "two resources are called " + entry.id());
     }
     return meta;
   }
 
-  private List<Resource> members(Entry.Group group, Settings meta)
-      throws Malformed, UnsupportedFeature {
+  private List<CibResource> members(Entry.Group group, Settings meta)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     for (String flag : List.of("ordered", "collocated")) {
       if (!meta.bool(flag, true)) {
-        throw new UnsupportedFeature("group %s with %s=false".formatted(group.id(), flag));
+        throw new UnsupportedFeatureException("group %s with %s=false".formatted(group.id(), flag));
       }
     }
     // Pacemaker pins an unmanaged group to its node, including the members that are managed.
     boolean pinned = !new EffectiveMeta(group.id(), meta).isManaged();
-    List<Resource> members = new ArrayList<>();
+    List<CibResource> members = new ArrayList<>();
     for (Entry.Primitive member : group.members()) {
       members.add(resource(member, declare(member, meta), pinned));
     }
     return members;
   }
 
-  private static Resource resource(Entry.Primitive primitive, EffectiveMeta meta, boolean pinned)
-      throws Malformed, UnsupportedFeature {
+  private static CibResource resource(Entry.Primitive primitive, EffectiveMeta meta, boolean pinned)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String id = primitive.id();
     if (primitive.agent().equals(Agent.named("remote"))) {
-      throw new UnsupportedFeature("remote node " + id);
+      throw new UnsupportedFeatureException("remote node " + id);
     }
     for (String name : List.of("remote-node", "container", "role_after_failure")) {
       if (meta.get(name) != null) {
-        throw new UnsupportedFeature("resource %s with %s".formatted(id, name));
+        throw new UnsupportedFeatureException("resource %s with %s".formatted(id, name));
       }
     }
     if (meta.settings().value("restart-type", "").equalsIgnoreCase("restart")) {
-      throw new UnsupportedFeature("resource %s with restart-type=restart".formatted(id));
+      throw new UnsupportedFeatureException("resource %s with restart-type=restart".formatted(id));
     }
     if (meta.hasCloneRole()) {
-      throw new UnsupportedFeature("resource %s with the target-role of a clone".formatted(id));
+      throw new UnsupportedFeatureException(
+          "resource %s with the target-role of a clone".formatted(id));
     }
     Duration timeout = Values.interval(id + ": failure-timeout", meta.get("failure-timeout"));
     Meta scores =
@@ -105,10 +109,10 @@ final class Resources {
     TargetRole role = meta.isStopped() ? TargetRole.STOPPED : TargetRole.STARTED;
     Member.Settings settings =
         new Member.Settings(scores, meta.isManaged(), role, meta.isCritical());
-    return new Resource(id, primitive, settings, meta.settings().isTrue("maintenance"));
+    return new CibResource(id, primitive, settings, meta.settings().isTrue("maintenance"));
   }
 
-  List<PlacementConstraint> unmanagedGroups() throws Malformed {
+  List<PlacementConstraint> unmanagedGroups() throws MalformedConfigurationException {
     List<PlacementConstraint> groups = new ArrayList<>();
     for (Root root : roots) {
       if (root.group()

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class RunFolderTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void runRoundTrips() throws InvalidInput {
+  void runRoundTrips() throws InvalidInputException {
     try (RunFolder first = RunFolder.open(folder)) {
       assertEquals(Optional.empty(), first.read());
       first.write(RUN);
@@ -42,10 +42,10 @@ final class RunFolderTest {
   }
 
   @Test
-  void invalidRunFileReportsStateLocation() throws InvalidInput, IOException {
+  void invalidRunFileReportsStateLocation() throws InvalidInputException, IOException {
     Files.writeString(folder.resolve("run.json"), "{}");
     try (RunFolder opened = RunFolder.open(folder)) {
-      InvalidInput refused = assertThrows(InvalidInput.class, opened::read);
+      InvalidInputException refused = assertThrows(InvalidInputException.class, opened::read);
 
       assertTrue(
           String.valueOf(refused.getMessage()).contains("Terraform's state"), refused::toString);
@@ -57,7 +57,7 @@ final class RunFolderTest {
   void aFolderWithOtherFilesIsRefusedAndNothingIsWrittenThere() throws IOException {
     Files.createDirectory(folder.resolve("modules"));
 
-    assertThrows(InvalidInput.class, () -> RunFolder.open(folder));
+    assertThrows(InvalidInputException.class, () -> RunFolder.open(folder));
 
     try (Stream<Path> files = Files.list(folder)) {
       assertEquals(List.of(folder.resolve("modules")), files.toList());

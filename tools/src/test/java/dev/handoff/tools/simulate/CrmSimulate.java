@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class CrmSimulate {
               .filter(e -> e.is("revised_cluster_status"))
               .findFirst()
               .orElse(null);
-    } catch (Malformed e) {
+    } catch (MalformedConfigurationException e) {
       throw new IOException("crm_simulate printed no XML for " + file, e);
     }
     if (revised == null) {

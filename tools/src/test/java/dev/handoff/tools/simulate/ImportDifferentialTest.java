@@ -10,7 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.importer.ImportCommand;
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.tools.simulate.CloneComparison.Instance;
 import java.io.IOException;
@@ -62,7 +62,8 @@ class ImportDifferentialTest {
   @TempDir Path folder = Path.of("");
 
   @Test
-  void theImportedSpecIsPlacedAsPacemakerPlacesTheCib() throws IOException, Malformed {
+  void theImportedSpecIsPlacedAsPacemakerPlacesTheCib()
+      throws IOException, MalformedConfigurationException {
     CrmSimulate.assumeInstalled();
     String[] range = System.getProperty("handoff.import-differential", "0:150").split(":", 2);
     int count = Integer.parseInt(range[1]);

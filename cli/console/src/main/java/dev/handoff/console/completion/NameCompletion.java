@@ -1,6 +1,6 @@
 package dev.handoff.console.completion;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.connection.TargetOptions;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -75,7 +75,9 @@ final class NameCompletion {
                       group.resources().stream().map(resource -> resource.name())))
               .distinct()
               .toList();
-    } catch (TargetOptions.NoController | InvalidInput | ClusterClientException _) {
+    } catch (TargetOptions.NoControllerException
+        | InvalidInputException
+        | ClusterClientException _) {
       return List.of();
     }
   }

@@ -1,7 +1,7 @@
 package dev.handoff.console.connection;
 
-import dev.handoff.cli.InvalidInput;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.cli.InvalidInputException;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.lab.client.LabFile;
 import java.io.IOException;
 import java.util.List;
@@ -13,11 +13,12 @@ public final class RunningLabs {
   private RunningLabs() {}
 
   /** Returns the running labs, newest first. */
-  static List<LabFile.Endpoint> all() throws NoController {
+  static List<LabFile.Endpoint> all() throws NoControllerException {
     try {
       return LabFile.running(LabFile.directory());
     } catch (IOException e) {
-      throw new NoController("cannot list the running labs in " + LabFile.directory() + ": " + e);
+      throw new NoControllerException(
+          "cannot list the running labs in " + LabFile.directory() + ": " + e);
     }
   }
 
@@ -26,20 +27,21 @@ public final class RunningLabs {
    *
    * @param cluster null: of any cluster
    * @param changes whether the command changes something
-   * @throws InvalidInput if no lab matches, or if several do and the command changes something
+   * @throws InvalidInputException if no lab matches, or if several do and the command changes
+   *     something
    */
   public static LabFile.Endpoint choose(
       List<LabFile.Endpoint> running, @Nullable String cluster, boolean changes)
-      throws InvalidInput {
+      throws InvalidInputException {
     List<LabFile.Endpoint> matching =
         running.stream().filter(lab -> cluster == null || lab.cluster().equals(cluster)).toList();
     if (matching.isEmpty()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "no lab of cluster '%s' is running; running labs: %s"
               .formatted(cluster, running.stream().map(LabFile.Endpoint::cluster).toList()));
     }
     if (changes && matching.size() > 1) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "nothing was changed: %d labs are running. Choose one with --cluster NAME, or with:%s"
               .formatted(
                   matching.size(),

@@ -2,7 +2,7 @@ package dev.handoff.console.connection;
 
 import dev.handoff.cli.CloudName;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.help.OptionSection;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
@@ -10,8 +10,8 @@ import dev.handoff.console.installation.Deployment;
 import dev.handoff.console.installation.Deployments;
 import dev.handoff.console.installation.Installation;
 import dev.handoff.console.installation.InstallationClient;
-import dev.handoff.console.installation.NoCredentials;
-import dev.handoff.console.installation.NoDeployment;
+import dev.handoff.console.installation.NoCredentialsException;
+import dev.handoff.console.installation.NoDeploymentException;
 import dev.handoff.console.installation.OciAccess;
 import dev.handoff.console.installation.OciDeployment;
 import dev.handoff.console.installation.OciInstallation;
@@ -92,8 +92,8 @@ public final class TargetOptions implements OptionSection {
   }
 
   /** No controller was found. The message suggests a fix. */
-  public static final class NoController extends Exception implements IExitCodeGenerator {
-    public NoController(String message) {
+  public static final class NoControllerException extends Exception implements IExitCodeGenerator {
+    public NoControllerException(String message) {
       super(message);
     }
 
@@ -106,19 +106,20 @@ public final class TargetOptions implements OptionSection {
   /**
    * Connects to the selected cluster.
    *
-   * @throws InvalidInput if several controllers are selected, or the selection is invalid
-   * @throws NoController if there is none, or the lookup fails
+   * @throws InvalidInputException if several controllers are selected, or the selection is invalid
+   * @throws NoControllerException if there is none, or the lookup fails
    */
-  public ClusterClient open() throws NoController, InvalidInput {
+  public ClusterClient open() throws NoControllerException, InvalidInputException {
     return connect(false);
   }
 
   /** Connects like {@link #open}, but for a change: never guesses among labs. */
-  public ClusterClient openToChange() throws NoController, InvalidInput {
+  public ClusterClient openToChange() throws NoControllerException, InvalidInputException {
     return connect(true);
   }
 
-  private ClusterClient connect(boolean changes) throws NoController, InvalidInput {
+  private ClusterClient connect(boolean changes)
+      throws NoControllerException, InvalidInputException {
     Site site = site();
     if (site == null) {
       return lab(changes);
@@ -160,14 +161,14 @@ public final class TargetOptions implements OptionSection {
     String region();
   }
 
-  private Installation installation(Site site) throws NoController {
+  private Installation installation(Site site) throws NoControllerException {
     return switch (site) {
       case Site.OnAws(Deployment deployed) -> new AwsInstallation(deployed, access());
       case Site.OnOci(OciDeployment deployed) -> {
         try {
           yield new OciInstallation(deployed, OciAccess.credentials(environment), environment);
-        } catch (NoCredentials e) {
-          throw new NoController(e.getMessage() + "; 'oci setup config' makes them");
+        } catch (NoCredentialsException e) {
+          throw new NoControllerException(e.getMessage() + "; 'oci setup config' makes them");
         }
       }
     };
@@ -181,19 +182,19 @@ public final class TargetOptions implements OptionSection {
     return access;
   }
 
-  private void check() throws NoController {
+  private void check() throws NoControllerException {
     try {
       access().check();
-    } catch (NoCredentials e) {
-      throw new NoController(e.getMessage() + "; " + NoCredentials.FIX);
+    } catch (NoCredentialsException e) {
+      throw new NoControllerException(e.getMessage() + "; " + NoCredentialsException.FIX);
     }
   }
 
   /** Returns the selected installation. Does not accept a lab. */
-  public Installation installation() throws NoController, InvalidInput {
+  public Installation installation() throws NoControllerException, InvalidInputException {
     Site site = site();
     if (site == null) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           ("this command needs an installation; use one of: --stack NAME, --deployment"
                   + " FILE, %s, %s")
               .formatted(STACK, DEPLOYMENT));
@@ -207,14 +208,15 @@ public final class TargetOptions implements OptionSection {
   }
 
   /** Returns the selected installation, or null for a lab. */
-  private @Nullable Site site() throws NoController, InvalidInput {
+  private @Nullable Site site() throws NoControllerException, InvalidInputException {
     if (Stream.of(stack, deployment, endpoint).filter(given -> given != null).count() > 1) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "--stack, --deployment and --endpoint each name a controller; give one of them");
     }
     if (endpoint != null) {
       if (cloud != null) {
-        throw new InvalidInput("--cloud applies to an installation; --endpoint names a lab");
+        throw new InvalidInputException(
+            "--cloud applies to an installation; --endpoint names a lab");
       }
       return null;
     }
@@ -223,7 +225,7 @@ public final class TargetOptions implements OptionSection {
     }
     if (stack != null) {
       if (cloud == CloudName.oci) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "a stack is on AWS, not on Oracle Cloud (--cloud); see --deployment");
       }
       return ofStack(stack);
@@ -231,7 +233,7 @@ public final class TargetOptions implements OptionSection {
     return ofVariables();
   }
 
-  private @Nullable Site ofVariables() throws NoController, InvalidInput {
+  private @Nullable Site ofVariables() throws NoControllerException, InvalidInputException {
     String stackVariable = environment.getOrDefault(STACK, "");
     String fileVariable = environment.getOrDefault(DEPLOYMENT, "");
     if (cloud == CloudName.oci) {
@@ -240,7 +242,7 @@ public final class TargetOptions implements OptionSection {
       fileVariable = "";
     }
     if (!stackVariable.isEmpty() && !fileVariable.isEmpty()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           ("both %s and %s are set; unset one, or choose with --stack, --deployment or"
                   + " --cloud")
               .formatted(STACK, DEPLOYMENT));
@@ -254,7 +256,7 @@ public final class TargetOptions implements OptionSection {
       return ofFile(Path.of(fileVariable));
     }
     if (cloud != null) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "no installation on %s is selected; use %s"
               .formatted(
                   cloud.describe(),
@@ -267,10 +269,10 @@ public final class TargetOptions implements OptionSection {
 
   /** Keeps a leftover variable from sending a lab command to production. */
   private static void refuseIfALabRuns(String variable, String value, String option)
-      throws NoController, InvalidInput {
+      throws NoControllerException, InvalidInputException {
     List<LabFile.Endpoint> running = RunningLabs.all();
     if (!running.isEmpty()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           ("%s=%s names an installation, and a lab of cluster %s is running; choose "
                   + "one: %s, or %s")
               .formatted(
@@ -282,21 +284,21 @@ public final class TargetOptions implements OptionSection {
     }
   }
 
-  private Site ofStack(String name) throws NoController, InvalidInput {
+  private Site ofStack(String name) throws NoControllerException, InvalidInputException {
     Region where = region == null ? access().region().orElse(null) : Region.of(region);
     if (where == null) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "the region of stack '%s' is unknown; use --region, or set AWS_REGION".formatted(name));
     }
     check();
     try {
       return new Site.OnAws(access().deployment(name, where));
-    } catch (NoDeployment e) {
-      throw new NoController(String.valueOf(e.getMessage()));
+    } catch (NoDeploymentException e) {
+      throw new NoControllerException(String.valueOf(e.getMessage()));
     }
   }
 
-  private Site ofFile(Path file) throws InvalidInput {
+  private Site ofFile(Path file) throws InvalidInputException {
     try {
       String json = Files.readString(file);
       Site site =
@@ -304,23 +306,23 @@ public final class TargetOptions implements OptionSection {
               ? new Site.OnOci(Deployments.onOci(json))
               : new Site.OnAws(Deployment.parse(json));
       if (cloud != null && cloud != site.cloud()) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "%s: it is on %s, not on %s (--cloud)"
                 .formatted(file, site.cloud().describe(), cloud.describe()));
       }
       if (region != null && !region.equals(site.region())) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "%s: it is in %s, not in %s (--region)".formatted(file, site.region(), region));
       }
       return site;
     } catch (IOException e) {
-      throw new InvalidInput(file + ": it cannot be read: " + e);
-    } catch (Deployment.Malformed e) {
-      throw new InvalidInput(file + ": " + e.getMessage());
+      throw new InvalidInputException(file + ": it cannot be read: " + e);
+    } catch (Deployment.MalformedDeploymentException e) {
+      throw new InvalidInputException(file + ": " + e.getMessage());
     }
   }
 
-  private ClusterClient lab(boolean changes) throws NoController, InvalidInput {
+  private ClusterClient lab(boolean changes) throws NoControllerException, InvalidInputException {
     String token = environment.get(TOKEN);
     if (endpoint != null && token != null) {
       return new LabClient(new LabFile.Endpoint("", 0, endpoint, token));
@@ -332,10 +334,11 @@ public final class TargetOptions implements OptionSection {
           .findFirst()
           .map(LabClient::new)
           .orElseThrow(() ->
-              new NoController("no lab runs at " + endpoint + "; check the URL, or set " + TOKEN));
+              new NoControllerException(
+                  "no lab runs at " + endpoint + "; check the URL, or set " + TOKEN));
     }
     if (running.isEmpty()) {
-      throw new NoController(
+      throw new NoControllerException(
           "no installation is named (--stack NAME, --deployment FILE, %s, %s) and no lab is running"
                   .formatted(STACK, DEPLOYMENT)
               + "; 'handoff lab' in another terminal starts one");

@@ -2,9 +2,9 @@ package dev.handoff.console.connection;
 
 import com.oracle.bmc.auth.RegionProvider;
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.installation.AwsAccess;
-import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.NoCredentialsException;
 import dev.handoff.console.installation.OciAccess;
 import dev.handoff.init.account.CloudAccount;
 import dev.handoff.init.account.Ec2Inventory;
@@ -19,16 +19,17 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
 
   @Override
   public CloudAccount open(CloudName cloud, @Nullable String region, String compartment)
-      throws InvalidInput, IOException {
+      throws InvalidInputException, IOException {
     try {
       return cloud == CloudName.aws ? aws(region) : oci(region, compartment);
-    } catch (NoCredentials | IllegalArgumentException e) {
+    } catch (NoCredentialsException | IllegalArgumentException e) {
       // The SDKs report a missing key file or a malformed endpoint as an illegal argument.
       throw new IOException(e.getMessage(), e);
     }
   }
 
-  private CloudAccount aws(@Nullable String given) throws InvalidInput, NoCredentials {
+  private CloudAccount aws(@Nullable String given)
+      throws InvalidInputException, NoCredentialsException {
     AwsAccess access = AwsAccess.of(environment);
     access.check();
     Region region =
@@ -37,7 +38,7 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
   }
 
   private CloudAccount oci(@Nullable String given, String compartment)
-      throws InvalidInput, NoCredentials {
+      throws InvalidInputException, NoCredentialsException {
     var credentials = OciAccess.credentials(environment);
     String region = given;
     if (region == null
@@ -52,7 +53,7 @@ public record UserAccounts(Map<String, String> environment) implements CloudAcco
         region, environment.getOrDefault("HANDOFF_OCI_ENDPOINT", ""), compartment, credentials);
   }
 
-  private static InvalidInput noRegion() {
-    return new InvalidInput("your profile names no region; add --region");
+  private static InvalidInputException noRegion() {
+    return new InvalidInputException("your profile names no region; add --region");
   }
 }

@@ -1,7 +1,7 @@
 package dev.handoff.console.doctor;
 
 import dev.handoff.console.installation.Installation;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -92,7 +92,7 @@ final class ClusterChecks {
           cluster == null
               ? installation.store().clusters().stream().sorted().toList()
               : List.of(cluster);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       results.accept(
           Check.fail(
               "clusters",

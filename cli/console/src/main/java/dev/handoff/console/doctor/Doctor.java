@@ -3,7 +3,7 @@ package dev.handoff.console.doctor;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.Deployment;
-import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.NoCredentialsException;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.List;
 import java.util.function.Consumer;
@@ -44,7 +44,7 @@ public final class Doctor {
       return;
     }
     Deployment deployment = installation.deployment();
-    ServerClock clock = ServerClock.measure(installation.dynamoDb(), installation.tables());
+    ClockSkew clock = ClockSkew.measure(installation.dynamoDb(), installation.tables());
     results.accept(clock.check());
     new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
     ClusterChecks clusters = new ClusterChecks(installation, version, results);
@@ -69,8 +69,9 @@ public final class Doctor {
     AwsAccess access = installation.access();
     try {
       access.check();
-    } catch (NoCredentials e) {
-      results.accept(Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentials.FIX));
+    } catch (NoCredentialsException e) {
+      results.accept(
+          Check.fail("credentials", String.valueOf(e.getMessage()), NoCredentialsException.FIX));
       return false;
     }
     try {
@@ -86,7 +87,9 @@ public final class Doctor {
     } catch (SdkException e) {
       results.accept(
           Check.fail(
-              "credentials", "cannot get your AWS identity: " + e.getMessage(), NoCredentials.FIX));
+              "credentials",
+              "cannot get your AWS identity: " + e.getMessage(),
+              NoCredentialsException.FIX));
     }
     return true;
   }

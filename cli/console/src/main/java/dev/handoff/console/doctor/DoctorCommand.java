@@ -2,10 +2,10 @@ package dev.handoff.console.doctor;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.Installation;
 import dev.handoff.console.installation.OciInstallation;
@@ -41,7 +41,7 @@ public final class DoctorCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, InvalidInput {
+  public Integer call() throws NoControllerException, InvalidInputException {
     try (Installation installation = connection.installation()) {
       String version = DoctorCommand.class.getPackage().getImplementationVersion();
       switch (installation) {

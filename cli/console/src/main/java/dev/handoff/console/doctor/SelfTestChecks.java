@@ -6,7 +6,7 @@ import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +50,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
   private List<Check> answered(String payload) {
     try {
       return checkReport(Json.read(payload, DoctorReport.class));
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return List.of(
           refusal(payload)
               .map(why -> Check.fail(PERMISSIONS, why, "regenerate the deployment file"))
@@ -68,7 +68,7 @@ record SelfTestChecks(String cloud, @Nullable String version, String log, String
       return Json.read(payload, Reply.class) instanceof Reply.Refused(String why)
           ? Optional.of(why)
           : Optional.empty();
-    } catch (MalformedEvent _) {
+    } catch (MalformedMessageException _) {
       return Optional.empty();
     }
   }

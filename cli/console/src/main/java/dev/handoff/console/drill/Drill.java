@@ -251,13 +251,13 @@ public final class Drill {
   private Optional<ClusterEvent.OwnerChanged> arrived(String group, String to, long previousEpoch)
       throws ClusterClientException {
     for (JournalEntry entry : client.history(ENTRIES).reversed()) {
-      if (entry.happening() instanceof ClusterEvent.OwnerChanged changed
+      if (entry.details() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
           && to.equals(changed.to())
           && changed.epoch() > previousEpoch) {
         return Optional.of(changed);
       }
-      if (entry.happening() instanceof ClusterEvent.StartFailed failed
+      if (entry.details() instanceof ClusterEvent.StartFailed failed
           && failed.group().equals(group)
           && to.equals(failed.node())
           && failed.epoch() > previousEpoch) {

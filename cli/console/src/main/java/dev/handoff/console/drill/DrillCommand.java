@@ -2,11 +2,11 @@ package dev.handoff.console.drill;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.operator.OperatorVerbs;
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.console.drill.Drill.Exercise;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.SystemTime;
@@ -95,15 +95,18 @@ public final class DrillCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, InvalidInput, ClusterClientException {
+  public Integer call()
+      throws NoControllerException, InvalidInputException, ClusterClientException {
     if (url != null && !String.valueOf(url.getScheme()).matches("https?")) {
-      throw new InvalidInput("--url " + url + ": it must begin with http:// or https://");
+      throw new InvalidInputException("--url " + url + ": it must begin with http:// or https://");
     }
     if (timeout.compareTo(Drill.MOVE_DURATION) > 0) {
-      throw new InvalidInput("--timeout: at most 10m, because the drill's move expires then");
+      throw new InvalidInputException(
+          "--timeout: at most 10m, because the drill's move expires then");
     }
     if (output != null && !isWritable(output.toAbsolutePath())) {
-      throw new InvalidInput(output + ": it cannot be written; no drill, and nothing was changed");
+      throw new InvalidInputException(
+          output + ": it cannot be written; no drill, and nothing was changed");
     }
     try (ClusterClient client = connection.openToChange()) {
       Drill drill = new Drill(client, time);
@@ -153,7 +156,7 @@ public final class DrillCommand extends BaseCommand {
 
   private void runDrill(
       ClusterClient client, Drill drill, Exercise exercise, @Nullable OutageLog outages)
-      throws ClusterClientException, InvalidInput {
+      throws ClusterClientException, InvalidInputException {
     OutageLog seen = outages == null ? new OutageLog(time.nanos()) : outages;
     seen.mark(time.nanos());
     ClusterEvent.OwnerChanged firstMove = drill.move(exercise, timeout);
@@ -195,12 +198,12 @@ public final class DrillCommand extends BaseCommand {
     return served;
   }
 
-  private void write(HandoverReport report, Path file) throws InvalidInput {
+  private void write(HandoverReport report, Path file) throws InvalidInputException {
     try {
       Files.writeString(file, ReportPage.html(report));
       print("report   %s".formatted(file));
     } catch (IOException e) {
-      throw new InvalidInput(file + ": it cannot be written: " + e);
+      throw new InvalidInputException(file + ": it cannot be written: " + e);
     }
   }
 

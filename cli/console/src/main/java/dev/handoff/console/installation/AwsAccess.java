@@ -64,13 +64,13 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   /**
    * Checks early that credentials exist.
    *
-   * @throws NoCredentials if there are none
+   * @throws NoCredentialsException if there are none
    */
-  public void check() throws NoCredentials {
+  public void check() throws NoCredentialsException {
     try {
       credentials.resolveCredentials();
     } catch (SdkException e) {
-      throw new NoCredentials(
+      throw new NoCredentialsException(
           "there are no AWS credentials: neither in the environment, nor by a profile (%s)"
               .formatted(profileError()));
     }
@@ -126,9 +126,9 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
   /**
    * Finds the deployment of a CloudFormation stack.
    *
-   * @throws NoDeployment if there is none, or the call fails
+   * @throws NoDeploymentException if there is none, or the call fails
    */
-  public Deployment deployment(String stack, Region region) throws NoDeployment {
+  public Deployment deployment(String stack, Region region) throws NoDeploymentException {
     Map<String, String> outputs = new TreeMap<>();
     try (CloudFormationClient client =
         configure(CloudFormationClient.builder(), "cloudformation", region, STACK_TIMEOUT)
@@ -138,18 +138,18 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
           .forEach(output -> outputs.put(output.outputKey(), output.outputValue()));
       String json = outputs.get("Deployment");
       if (json == null) {
-        throw new NoDeployment(
+        throw new NoDeploymentException(
             ("the stack '%s' has no output Deployment, so it is not an installation of this "
                     + "version; it has %s")
                 .formatted(stack, outputs.isEmpty() ? "none" : outputs.keySet()));
       }
       return Deployment.parse(json);
     } catch (SdkException e) {
-      throw new NoDeployment(
+      throw new NoDeploymentException(
           "asking CloudFormation in %s for the stack '%s': %s"
               .formatted(region, stack, e.getMessage()));
-    } catch (Deployment.Malformed e) {
-      throw new NoDeployment(
+    } catch (Deployment.MalformedDeploymentException e) {
+      throw new NoDeploymentException(
           "the output Deployment of the stack '" + stack + "': " + e.getMessage());
     }
   }

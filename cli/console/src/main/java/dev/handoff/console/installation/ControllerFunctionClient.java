@@ -1,7 +1,7 @@
 package dev.handoff.console.installation;
 
 import dev.handoff.dispatch.EventJson;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
@@ -98,7 +98,7 @@ record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
     try {
       String message = EventJson.text(EventJson.parse(body), "errorMessage");
       return message.isEmpty() ? body.strip() : message;
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return body.strip();
     }
   }

@@ -27,8 +27,8 @@ public record Deployment(
           + " installation's output has it; or what 'terraform output -json' prints";
 
   /** The deployment is invalid. The message gives the reason. */
-  public static final class Malformed extends Exception {
-    Malformed(String message) {
+  public static final class MalformedDeploymentException extends Exception {
+    MalformedDeploymentException(String message) {
       super(message);
     }
   }
@@ -36,18 +36,18 @@ public record Deployment(
   /**
    * Parses a deployment object or the output of {@code terraform output -json}.
    *
-   * @throws Malformed if it is neither, or a member is missing or invalid
+   * @throws MalformedDeploymentException if it is neither, or a member is missing or invalid
    */
-  public static Deployment parse(String json) throws Malformed {
+  public static Deployment parse(String json) throws MalformedDeploymentException {
     return of(outputOf(json));
   }
 
   /**
    * Returns the object, given directly or in {@code terraform output -json}.
    *
-   * @throws Malformed if it is neither
+   * @throws MalformedDeploymentException if it is neither
    */
-  static JsonObject outputOf(String json) throws Malformed {
+  static JsonObject outputOf(String json) throws MalformedDeploymentException {
     JsonObject object = object(json);
     if (object.get("deployment") instanceof JsonObject output && output.has("value")) {
       JsonElement value = output.get("value");
@@ -56,7 +56,7 @@ public record Deployment(
     return object;
   }
 
-  static Deployment of(JsonObject object) throws Malformed {
+  static Deployment of(JsonObject object) throws MalformedDeploymentException {
     Deployment deployment =
         new Deployment(
             text(object, "region", EXPECTED_FORMAT),
@@ -68,48 +68,54 @@ public record Deployment(
     return deployment;
   }
 
-  private static JsonObject object(String json) throws Malformed {
+  private static JsonObject object(String json) throws MalformedDeploymentException {
     try {
       if (JsonParser.parseString(json) instanceof JsonObject object) {
         return object;
       }
     } catch (JsonParseException e) {
-      throw new Malformed("not JSON: " + e.getMessage() + "; " + EXPECTED_FORMAT);
+      throw new MalformedDeploymentException(
+          "not JSON: " + e.getMessage() + "; " + EXPECTED_FORMAT);
     }
-    throw new Malformed("not a JSON object; " + EXPECTED_FORMAT);
+    throw new MalformedDeploymentException("not a JSON object; " + EXPECTED_FORMAT);
   }
 
   /**
    * Returns a required member.
    *
    * @param expectedFormat the expected format, for the message
-   * @throws Malformed if it is missing or not a string
+   * @throws MalformedDeploymentException if it is missing or not a string
    */
-  static String text(JsonObject object, String name, String expectedFormat) throws Malformed {
+  static String text(JsonObject object, String name, String expectedFormat)
+      throws MalformedDeploymentException {
     JsonElement value = object.get(name);
     if (value == null || !value.isJsonPrimitive() || value.getAsString().isBlank()) {
-      throw new Malformed("'" + name + "' is missing or not a string; " + expectedFormat);
+      throw new MalformedDeploymentException(
+          "'" + name + "' is missing or not a string; " + expectedFormat);
     }
     return value.getAsString();
   }
 
-  private void check() throws Malformed {
+  private void check() throws MalformedDeploymentException {
     if (!account.matches("[0-9]{12}")) {
-      throw new Malformed("'account' is '" + account + "'; it must be the account's 12 digits");
+      throw new MalformedDeploymentException(
+          "'account' is '" + account + "'; it must be the account's 12 digits");
     }
     if (!region.matches("[a-z0-9-]+")) {
-      throw new Malformed("'region' is '" + region + "'; it must be a region such as eu-central-1");
+      throw new MalformedDeploymentException(
+          "'region' is '" + region + "'; it must be a region such as eu-central-1");
     }
     if (!tables.matches("[A-Za-z0-9_.-]+")) {
-      throw new Malformed("'tables' is '" + tables + "'; it must be the prefix of two tables");
+      throw new MalformedDeploymentException(
+          "'tables' is '" + tables + "'; it must be the prefix of two tables");
     }
     Matcher arn = FUNCTION.matcher(function);
     if (!arn.matches()) {
-      throw new Malformed(
+      throw new MalformedDeploymentException(
           "'function' is '" + function + "'; it must be the ARN of the function's alias");
     }
     if (!arn.group(1).equals(region) || !arn.group(2).equals(account)) {
-      throw new Malformed(
+      throw new MalformedDeploymentException(
           "'function' is in %s of account %s, and the deployment in %s of account %s"
               .formatted(arn.group(1), arn.group(2), region, account));
     }

@@ -1,7 +1,7 @@
 package dev.handoff.console.installation;
 
 import com.google.gson.JsonElement;
-import dev.handoff.console.installation.Deployment.Malformed;
+import dev.handoff.console.installation.Deployment.MalformedDeploymentException;
 
 /** Detects a deployment's cloud. Oracle Cloud deployments contain {@code "cloud": "oci"}. */
 public final class Deployments {
@@ -11,9 +11,9 @@ public final class Deployments {
   /**
    * Returns whether the deployment is on Oracle Cloud.
    *
-   * @throws Malformed if it is not a JSON object
+   * @throws MalformedDeploymentException if it is not a JSON object
    */
-  public static boolean isOnOci(String json) throws Malformed {
+  public static boolean isOnOci(String json) throws MalformedDeploymentException {
     JsonElement cloud = Deployment.outputOf(json).get("cloud");
     return cloud != null && cloud.isJsonPrimitive() && cloud.getAsString().equals("oci");
   }
@@ -21,9 +21,9 @@ public final class Deployments {
   /**
    * Parses an Oracle Cloud deployment.
    *
-   * @throws Malformed if a member is missing or invalid
+   * @throws MalformedDeploymentException if a member is missing or invalid
    */
-  public static OciDeployment onOci(String json) throws Malformed {
+  public static OciDeployment onOci(String json) throws MalformedDeploymentException {
     return OciDeployment.of(Deployment.outputOf(json));
   }
 }

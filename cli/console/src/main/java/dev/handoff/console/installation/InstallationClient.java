@@ -6,7 +6,7 @@ import dev.handoff.controller.explain.Answer;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.Parallel;
@@ -14,7 +14,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonBuilder;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.client.ClusterClient;
@@ -85,7 +85,7 @@ public final class InstallationClient implements ClusterClient {
     List<String> all;
     try {
       all = installation.store().clusters();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return "; it was not checked whether another cluster's name differs in case only: "
           + e.getMessage();
     }
@@ -118,7 +118,7 @@ public final class InstallationClient implements ClusterClient {
         case Reply.Unavailable unavailable ->
             throw new ClusterClientException(unavailable.why(), false);
       };
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new ClusterClientException(
           "this version cannot parse the function's response: " + e.getMessage(), false);
     }
@@ -157,7 +157,7 @@ public final class InstallationClient implements ClusterClient {
       return Parallel.map(named == null ? clusters() : List.of(named), this::summary).stream()
           .flatMap(Optional::stream)
           .toList();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
@@ -167,7 +167,7 @@ public final class InstallationClient implements ClusterClient {
     return switch (installation.store().read(cluster)) {
       case Reading.Absent _ -> Optional.empty();
       case Reading.Unreadable unreadable ->
-          throw new CloudUnavailable(cluster + ": " + unreadable.detail());
+          throw new CloudUnavailableException(cluster + ": " + unreadable.detail());
       case Reading.Found found -> Optional.of(view(found.record(), List.of()));
     };
   }
@@ -177,7 +177,7 @@ public final class InstallationClient implements ClusterClient {
     String cluster = cluster();
     try {
       return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_ENTRIES));
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }
@@ -241,7 +241,7 @@ public final class InstallationClient implements ClusterClient {
   private List<String> clusters() throws ClusterClientException {
     try {
       return installation.store().clusters().stream().sorted().toList();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }

@@ -18,18 +18,18 @@ public final class OciAccess {
    * Returns the credentials of {@code OCI_CLI_PROFILE} (default {@code DEFAULT}) in {@code
    * OCI_CLI_CONFIG_FILE} (default {@code ~/.oci/config}).
    *
-   * @throws NoCredentials if there are none, or if they cannot be used
+   * @throws NoCredentialsException if there are none, or if they cannot be used
    * @see <a href="https://docs.oracle.com/en-us/iaas/Content/API/Concepts/sdkconfig.htm">the
    *     file</a>
    */
   public static AuthenticationDetailsProvider credentials(Map<String, String> environment)
-      throws NoCredentials {
+      throws NoCredentialsException {
     String file = environment.getOrDefault(FILE, "~/.oci/config");
     String profile = environment.getOrDefault(PROFILE, "DEFAULT");
     try {
       return new ConfigFileAuthenticationDetailsProvider(ConfigFileReader.parse(file, profile));
     } catch (IOException | IllegalArgumentException | NullPointerException e) {
-      throw new NoCredentials(
+      throw new NoCredentialsException(
           "there are no credentials for Oracle Cloud: profile %s of %s: %s"
               .formatted(profile, file, e.getMessage()));
     }

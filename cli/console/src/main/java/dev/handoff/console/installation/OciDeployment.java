@@ -1,7 +1,7 @@
 package dev.handoff.console.installation;
 
 import com.google.gson.JsonObject;
-import dev.handoff.console.installation.Deployment.Malformed;
+import dev.handoff.console.installation.Deployment.MalformedDeploymentException;
 import dev.handoff.oci.client.OciSettings;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -31,7 +31,7 @@ public record OciDeployment(
           + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
           + " what 'terraform output -json' prints";
 
-  static OciDeployment of(JsonObject object) throws Malformed {
+  static OciDeployment of(JsonObject object) throws MalformedDeploymentException {
     OciDeployment deployment =
         new OciDeployment(
             Deployment.text(object, "region", EXPECTED_FORMAT),
@@ -42,11 +42,11 @@ public record OciDeployment(
             Deployment.text(object, "functionEndpoint", EXPECTED_FORMAT),
             object.has("topic") ? Deployment.text(object, "topic", EXPECTED_FORMAT) : "");
     if (!deployment.function.startsWith("ocid1.fnfunc.")) {
-      throw new Malformed(
+      throw new MalformedDeploymentException(
           "'function' is '" + deployment.function + "'; it must be the function's OCID");
     }
     if (!isUrl(deployment.functionEndpoint)) {
-      throw new Malformed(
+      throw new MalformedDeploymentException(
           "'functionEndpoint' is '%s'; it must be an https:// URL"
               .formatted(deployment.functionEndpoint));
     }

@@ -55,7 +55,7 @@ public final class ComparisonLines {
 
   private static JsonBuilder side(Side side) {
     List<JsonBuilder> outcomes =
-        side.outcomes().stream().map(e -> JsonLine.of(e).withMembersOf(e.happening())).toList();
+        side.outcomes().stream().map(e -> JsonLine.of(e).withMembersOf(e.details())).toList();
     return JsonBuilder.of("outcomes", outcomes).withOptional("refused", side.refusal());
   }
 

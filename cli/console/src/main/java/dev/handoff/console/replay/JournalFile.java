@@ -5,13 +5,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.Problems;
 import dev.handoff.config.Suggestion;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.status.JournalFilter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -57,10 +57,10 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
   /**
    * Reads a file.
    *
-   * @throws InvalidInput if it is unreadable, has an invalid line, mixes clusters, or records no
-   *     cluster activity
+   * @throws InvalidInputException if it is unreadable, has an invalid line, mixes clusters, or
+   *     records no cluster activity
    */
-  public static JournalFile read(Path file) throws InvalidInput {
+  public static JournalFile read(Path file) throws InvalidInputException {
     Reading reading = new Reading(file);
     try (BufferedReader in = Files.newBufferedReader(file)) {
       int number = 0;
@@ -71,11 +71,11 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
         }
       }
     } catch (NoSuchFileException e) {
-      throw new InvalidInput(file + ": there is no such file");
+      throw new InvalidInputException(file + ": there is no such file");
     } catch (CharacterCodingException e) {
-      throw new InvalidInput(file + ": this is not UTF-8 text" + EXPORT_HINT);
+      throw new InvalidInputException(file + ": this is not UTF-8 text" + EXPORT_HINT);
     } catch (IOException e) {
-      throw new InvalidInput(file + ": it cannot be read: " + e);
+      throw new InvalidInputException(file + ": it cannot be read: " + e);
     }
     return reading.end();
   }
@@ -90,7 +90,7 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       this.file = file;
     }
 
-    void addLine(int number, String text) throws InvalidInput {
+    void addLine(int number, String text) throws InvalidInputException {
       if (lines.size() >= MAX_LINES) {
         throw invalid(number, "more than " + MAX_LINES + " entries");
       }
@@ -103,18 +103,19 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       lines.add(new Line(number, entry(number, object, of == null ? "" : of)));
     }
 
-    JournalFile end() throws InvalidInput {
+    JournalFile end() throws InvalidInputException {
       if (lines.isEmpty()) {
-        throw new InvalidInput(file + ": it has no entries" + EXPORT_HINT);
+        throw new InvalidInputException(file + ": it has no entries" + EXPORT_HINT);
       }
       if (lines.stream()
-          .allMatch(line -> line.entry().happening() instanceof ClusterEvent.ClusterDestroyed)) {
-        throw new InvalidInput(file + ": it records only the cluster's deletion" + EXPORT_HINT);
+          .allMatch(line -> line.entry().details() instanceof ClusterEvent.ClusterDestroyed)) {
+        throw new InvalidInputException(
+            file + ": it records only the cluster's deletion" + EXPORT_HINT);
       }
       return new JournalFile(file, cluster, lines);
     }
 
-    private JsonObject object(int number, String text) throws InvalidInput {
+    private JsonObject object(int number, String text) throws InvalidInputException {
       if (text.length() > Json.MAX_CHARS) {
         throw invalid(number, "a line of " + text.length() + " characters");
       }
@@ -128,7 +129,8 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       throw invalid(number, "not a JSON object" + EXPORT_HINT);
     }
 
-    private JournalEntry entry(int number, JsonObject object, String of) throws InvalidInput {
+    private JournalEntry entry(int number, JsonObject object, String of)
+        throws InvalidInputException {
       Instant at = timestamp(number, object);
       JsonElement counted = object.get("number");
       String kind = text(object, "event");
@@ -146,12 +148,12 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
       try {
         return new JournalEntry(
             of, count.getAsLong(), at, Json.read(object.toString(), ClusterEvent.class));
-      } catch (MalformedEvent | NumberFormatException e) {
+      } catch (MalformedMessageException | NumberFormatException e) {
         throw invalid(number, "not a journal entry: " + e.getMessage());
       }
     }
 
-    private Instant timestamp(int number, JsonObject object) throws InvalidInput {
+    private Instant timestamp(int number, JsonObject object) throws InvalidInputException {
       String at = text(object, "at");
       if (at == null) {
         throw invalid(number, "\"at\" is missing" + EXPORT_HINT);
@@ -171,8 +173,8 @@ public record JournalFile(Path file, @Nullable String cluster, List<Line> lines)
           : null;
     }
 
-    private InvalidInput invalid(int number, String what) {
-      return new InvalidInput(file + ":" + number + ": " + what);
+    private InvalidInputException invalid(int number, String what) {
+      return new InvalidInputException(file + ":" + number + ": " + what);
     }
   }
 }

@@ -102,20 +102,20 @@ final class OutcomeText {
 
   private static @Nullable Instant decided(Side side) {
     return side.outcomes().stream()
-        .filter(entry -> entry.happening() instanceof ClusterEvent.OwnerChanged)
+        .filter(entry -> entry.details() instanceof ClusterEvent.OwnerChanged)
         .map(OutcomeText::decided)
         .findFirst()
         .orElse(null);
   }
 
   private static Instant decided(JournalEntry entry) {
-    return entry.happening() instanceof ClusterEvent.OwnerChanged h
+    return entry.details() instanceof ClusterEvent.OwnerChanged h
         ? entry.at().minus(h.serve())
         : entry.at();
   }
 
   private static String outcome(Row row, JournalEntry entry) {
-    return switch (entry.happening()) {
+    return switch (entry.details()) {
       case ClusterEvent.OwnerChanged h -> changed(row, entry, h);
       case ClusterEvent.HandoverBegun h ->
           "%s leaves for %s%s; it does not arrive".formatted(h.group(), h.to(), why(h.cause()));

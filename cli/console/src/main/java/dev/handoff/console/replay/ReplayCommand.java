@@ -2,7 +2,7 @@ package dev.handoff.console.replay;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.ProgressReporter;
 import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.Variables;
@@ -85,8 +85,8 @@ public final class ReplayCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws InvalidInput {
-    Specs specs = new Specs(JournalFile.read(journal), new Variables(variables));
+  public Integer call() throws InvalidInputException {
+    ReplaySpecs specs = new ReplaySpecs(JournalFile.read(journal), new Variables(variables));
     ClusterSpec changed = specs.read(spec);
     ClusterSpec recorded = recordedSpec == null ? null : specs.read(recordedSpec);
     RecordedHistory past = RecordedHistory.of(specs.journal().entries(), silence);

@@ -1,6 +1,6 @@
 package dev.handoff.console.replay;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -25,7 +25,7 @@ final class SpecCompatibility {
   private SpecCompatibility(JournalFile journal) {
     this.journal = journal;
     for (JournalFile.Line line : journal.lines()) {
-      collectNames(line.entry().happening(), line.number());
+      collectNames(line.entry().details(), line.number());
     }
   }
 
@@ -33,13 +33,13 @@ final class SpecCompatibility {
    * Rejects a spec that cannot replay a journal.
    *
    * @param file the spec's path, for messages
-   * @throws InvalidInput if the spec is for another cluster, or lacks nodes or groups of the
-   *     journal
+   * @throws InvalidInputException if the spec is for another cluster, or lacks nodes or groups of
+   *     the journal
    */
-  static void check(JournalFile journal, ClusterSpec spec, Path file) throws InvalidInput {
+  static void check(JournalFile journal, ClusterSpec spec, Path file) throws InvalidInputException {
     String cluster = journal.cluster();
     if (cluster != null && !cluster.equals(spec.cluster())) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "%s: the spec is for cluster %s, but %s is from cluster %s"
               .formatted(file, spec.cluster(), journal.file(), cluster));
     }
@@ -50,7 +50,7 @@ final class SpecCompatibility {
     required.missing(
         "group", required.groups, names(spec.groups().stream().map(GroupSpec::name)), missing);
     if (!missing.isEmpty()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           ("%s: it lacks %s; a replay needs every node and group in %s, so give them "
                   + "their old names, or take out the lines from before they were removed")
               .formatted(file, String.join(", ", missing), journal.file()));

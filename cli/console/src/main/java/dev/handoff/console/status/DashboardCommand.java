@@ -2,9 +2,9 @@ package dev.handoff.console.status;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.dashboard.DashboardServer;
@@ -40,7 +40,7 @@ public final class DashboardCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, InvalidInput {
+  public Integer call() throws NoControllerException, InvalidInputException {
     try (DashboardServer page = open(connection.open(), port)) {
       out().println(page.address());
       out().flush();
@@ -56,16 +56,17 @@ public final class DashboardCommand extends BaseCommand {
    *
    * @param client closed with the dashboard, or if the start fails
    */
-  static DashboardServer open(ClusterClient client, int port) throws NoController, InvalidInput {
+  static DashboardServer open(ClusterClient client, int port)
+      throws NoControllerException, InvalidInputException {
     if (port < 0 || port > 65_535) {
       client.close();
-      throw new InvalidInput("a port is a number from 0 to 65535, not " + port);
+      throw new InvalidInputException("a port is a number from 0 to 65535, not " + port);
     }
     try {
       return DashboardServer.open(client, port, new SystemTime());
     } catch (IOException e) {
       client.close();
-      throw new NoController(
+      throw new NoControllerException(
           "cannot listen on port %d of 127.0.0.1 (%s); use 0 for any free port"
               .formatted(port, e.getMessage()));
     }

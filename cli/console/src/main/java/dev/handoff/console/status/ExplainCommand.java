@@ -2,11 +2,11 @@ package dev.handoff.console.status;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.explain.Answer;
 import dev.handoff.status.ExplanationText;
 import dev.handoff.status.client.ClusterClient;
@@ -43,7 +43,8 @@ public final class ExplainCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, ClusterClientException, InvalidInput {
+  public Integer call()
+      throws NoControllerException, ClusterClientException, InvalidInputException {
     Answer answer;
     try (ClusterClient controller = connection.open()) {
       answer = controller.explain(group);

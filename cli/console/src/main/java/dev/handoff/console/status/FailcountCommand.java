@@ -2,11 +2,11 @@ package dev.handoff.console.status;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.config.Suggestion;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.NodeView;
@@ -56,7 +56,8 @@ public final class FailcountCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, ClusterClientException, InvalidInput {
+  public Integer call()
+      throws NoControllerException, ClusterClientException, InvalidInputException {
     ClusterView view;
     try (ClusterClient controller = connection.open()) {
       view = controller.status();
@@ -74,7 +75,7 @@ public final class FailcountCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
-  private void check(ClusterView view) throws InvalidInput {
+  private void check(ClusterView view) throws InvalidInputException {
     List<String> targets =
         view.groups().stream()
             .flatMap(group ->
@@ -84,11 +85,12 @@ public final class FailcountCommand extends BaseCommand {
             .toList();
     List<String> nodes = view.nodes().stream().map(NodeView::name).toList();
     if (target != null && !targets.contains(target)) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "there is no group or service '" + target + "': " + Suggestion.instead(target, targets));
     }
     if (node != null && !nodes.contains(node)) {
-      throw new InvalidInput("there is no node '" + node + "': " + Suggestion.instead(node, nodes));
+      throw new InvalidInputException(
+          "there is no node '" + node + "': " + Suggestion.instead(node, nodes));
     }
   }
 

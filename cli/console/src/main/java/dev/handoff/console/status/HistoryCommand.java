@@ -2,12 +2,12 @@ package dev.handoff.console.status;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.config.Suggestion;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.text.Durations;
@@ -93,7 +93,8 @@ public final class HistoryCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, ClusterClientException, InvalidInput {
+  public Integer call()
+      throws NoControllerException, ClusterClientException, InvalidInputException {
     Instant now = Instant.now();
     List<JournalEntry> wanted;
     try (ClusterClient controller = connection.open()) {
@@ -115,13 +116,13 @@ public final class HistoryCommand extends BaseCommand {
   }
 
   private JournalFilter filter(ClusterClient controller, Instant now)
-      throws ClusterClientException, InvalidInput {
+      throws ClusterClientException, InvalidInputException {
     if (limit < 1) {
-      throw new InvalidInput("--limit " + limit + ": at least 1");
+      throw new InvalidInputException("--limit " + limit + ": at least 1");
     }
     for (String kind : kinds) {
       if (!JournalFilter.allKinds().contains(kind)) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "unknown kind '%s': %s"
                 .formatted(kind, Suggestion.instead(kind, JournalFilter.allKinds())));
       }
@@ -144,7 +145,7 @@ public final class HistoryCommand extends BaseCommand {
     return names;
   }
 
-  private static Instant parseSince(String text, Instant now) throws InvalidInput {
+  private static Instant parseSince(String text, Instant now) throws InvalidInputException {
     Duration ago = Durations.parse(text);
     if (ago != null) {
       return now.minus(ago);
@@ -152,7 +153,7 @@ public final class HistoryCommand extends BaseCommand {
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "--since %s: %s; or a UTC timestamp such as 2026-01-31T12:00:00Z"
               .formatted(text, Durations.ALLOWED));
     }
@@ -162,6 +163,6 @@ public final class HistoryCommand extends BaseCommand {
     return JsonLine.of(entry)
         .with("number", entry.number())
         .with("cluster", entry.cluster())
-        .withMembersOf(entry.happening());
+        .withMembersOf(entry.details());
   }
 }

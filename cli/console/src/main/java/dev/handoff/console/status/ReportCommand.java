@@ -2,9 +2,9 @@ package dev.handoff.console.status;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.report.HandoverReport;
@@ -58,7 +58,8 @@ public final class ReportCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws NoController, InvalidInput, ClusterClientException {
+  public Integer call()
+      throws NoControllerException, InvalidInputException, ClusterClientException {
     HandoverReport report;
     try (ClusterClient client = connection.open()) {
       report = HandoverReport.of(client, group, epoch);
@@ -73,7 +74,7 @@ public final class ReportCommand extends BaseCommand {
     try {
       Files.writeString(file, html);
     } catch (IOException e) {
-      throw new InvalidInput(file + ": it cannot be written: " + e);
+      throw new InvalidInputException(file + ": it cannot be written: " + e);
     }
     out().println(file + ": " + report.handover().describe());
     return ExitCode.DONE;

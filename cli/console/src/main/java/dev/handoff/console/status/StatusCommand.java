@@ -3,16 +3,16 @@ package dev.handoff.console.status;
 import com.google.gson.JsonObject;
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.TerminalOptions;
 import dev.handoff.cli.text.AnsiColors;
 import dev.handoff.cli.text.JsonLine;
 import dev.handoff.cli.text.RelativeTime;
 import dev.handoff.console.connection.TargetOptions;
-import dev.handoff.console.connection.TargetOptions.NoController;
+import dev.handoff.console.connection.TargetOptions.NoControllerException;
+import dev.handoff.status.ClusterHealth;
 import dev.handoff.status.ClusterListText;
 import dev.handoff.status.ClusterView;
-import dev.handoff.status.Health;
 import dev.handoff.status.StatusText;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
@@ -59,7 +59,11 @@ public final class StatusCommand extends BaseCommand {
 
   @Override
   public Integer call()
-      throws NoController, ClusterClientException, InvalidInput, InterruptedException, IOException {
+      throws NoControllerException,
+          ClusterClientException,
+          InvalidInputException,
+          InterruptedException,
+          IOException {
     try (ClusterClient controller = connection.open()) {
       if (watch && !json && AnsiColors.isTerminal()) {
         watchInPlace(controller);
@@ -91,7 +95,8 @@ public final class StatusCommand extends BaseCommand {
 
   public static int exitCode(List<ClusterView> views) {
     return views.stream()
-            .anyMatch(view -> Health.of(view).level().compareTo(Health.Level.UNKNOWN) >= 0)
+            .anyMatch(
+                view -> ClusterHealth.of(view).level().compareTo(ClusterHealth.Level.UNKNOWN) >= 0)
         ? ExitCode.FAILED
         : ExitCode.DONE;
   }
@@ -138,7 +143,7 @@ public final class StatusCommand extends BaseCommand {
 
   /** Returns the view as JSON, health first. See docs/reference/status.md. */
   public static JsonObject line(ClusterView view) {
-    Health health = Health.of(view);
+    ClusterHealth health = ClusterHealth.of(view);
     return JsonLine.of("status", view.at())
         .with("level", health.level())
         .with("troubles", health.troubles())

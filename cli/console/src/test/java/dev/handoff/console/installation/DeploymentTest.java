@@ -80,15 +80,15 @@ final class DeploymentTest {
   void saysWhatIsWrong(String good, String bad, String why) {
     String json = JSON.replace(good, bad);
 
-    Deployment.Malformed refused =
-        assertThrows(Deployment.Malformed.class, () -> Deployment.parse(json));
+    Deployment.MalformedDeploymentException refused =
+        assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
 
   @Test
   void rejectsNonObject() {
-    assertThrows(Deployment.Malformed.class, () -> Deployment.parse("[1]"));
-    assertThrows(Deployment.Malformed.class, () -> Deployment.parse(""));
+    assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse("[1]"));
+    assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse(""));
   }
 }

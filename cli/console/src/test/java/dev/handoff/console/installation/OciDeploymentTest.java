@@ -73,17 +73,18 @@ final class OciDeploymentTest {
   void saysWhatIsWrong(String good, String bad, String why) {
     String json = JSON.replace(good, bad);
 
-    Deployment.Malformed refused =
-        assertThrows(Deployment.Malformed.class, () -> Deployments.onOci(json));
+    Deployment.MalformedDeploymentException refused =
+        assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployments.onOci(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
 
   @Test
   void missingMemberReportsExpectedFormat() {
-    Deployment.Malformed refused =
+    Deployment.MalformedDeploymentException refused =
         assertThrows(
-            Deployment.Malformed.class, () -> Deployments.onOci(JSON.replace("namespace", "ns")));
+            Deployment.MalformedDeploymentException.class,
+            () -> Deployments.onOci(JSON.replace("namespace", "ns")));
 
     assertEquals(
         "'namespace' is missing or not a string; a deployment on Oracle Cloud is a JSON object with"
@@ -94,9 +95,10 @@ final class OciDeploymentTest {
 
   @Test
   void invalidJsonReportsLineAndColumn() {
-    Deployment.Malformed refused =
+    Deployment.MalformedDeploymentException refused =
         assertThrows(
-            Deployment.Malformed.class, () -> Deployments.isOnOci("{\"cloud\": \"oci\",\n x}"));
+            Deployment.MalformedDeploymentException.class,
+            () -> Deployments.isOnOci("{\"cloud\": \"oci\",\n x}"));
 
     assertTrue(
         String.valueOf(refused.getMessage()).contains("line 2 column 4"), refused::getMessage);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.io.IOException;
@@ -35,7 +35,8 @@ final class JournalFileTest {
   private String refused(String text) throws IOException {
     Path file = file(text);
     String message =
-        String.valueOf(assertThrows(InvalidInput.class, () -> JournalFile.read(file)).getMessage());
+        String.valueOf(
+            assertThrows(InvalidInputException.class, () -> JournalFile.read(file)).getMessage());
     return message.replace(file.toString(), "F");
   }
 
@@ -107,6 +108,6 @@ final class JournalFileTest {
 
     assertEquals(
         missing + ": there is no such file",
-        assertThrows(InvalidInput.class, () -> JournalFile.read(missing)).getMessage());
+        assertThrows(InvalidInputException.class, () -> JournalFile.read(missing)).getMessage());
   }
 }

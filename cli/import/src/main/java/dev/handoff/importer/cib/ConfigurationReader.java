@@ -5,7 +5,7 @@ import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfigurationBuilder.Section;
 import dev.handoff.importer.model.Entry.Node;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
@@ -45,9 +45,10 @@ public final class ConfigurationReader {
    * Reads a document: a whole CIB, or its configuration.
    *
    * @param zone the time zone of dates that have none; null to leave out the rules with such dates
-   * @throws Malformed if it is neither, or if an element is incomplete
+   * @throws MalformedConfigurationException if it is neither, or if an element is incomplete
    */
-  public static Configuration read(Element root, @Nullable ZoneId zone) throws Malformed {
+  public static Configuration read(Element root, @Nullable ZoneId zone)
+      throws MalformedConfigurationException {
     ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CIB);
     return new ConfigurationReader(root, builder, zone).configuration(root);
   }
@@ -56,10 +57,10 @@ public final class ConfigurationReader {
    * Reads the element of a crm {@code xml} statement into a builder.
    *
    * @param line where the element begins, counted from one
-   * @throws Malformed if it is not well-formed
+   * @throws MalformedConfigurationException if it is not well-formed
    */
   public static void readElement(String xml, int line, ConfigurationBuilder builder)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Element element = XmlTree.read(("\n".repeat(line - 1) + xml).getBytes(StandardCharsets.UTF_8));
 
     String parent =
@@ -82,10 +83,10 @@ public final class ConfigurationReader {
         .section(element.name().endsWith("_defaults") ? element : section);
   }
 
-  private Configuration configuration(Element root) throws Malformed {
+  private Configuration configuration(Element root) throws MalformedConfigurationException {
     Element configuration = root.is("configuration") ? root : root.child("configuration");
     if (configuration == null || !(root.is("cib") || root.is("configuration"))) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           root.line(), 0, "<%s> is not a CIB with a <configuration>".formatted(root.name()));
     }
     for (Element section : configuration.children()) {
@@ -101,7 +102,7 @@ public final class ConfigurationReader {
     return builder.configuration();
   }
 
-  private void section(Element section) throws Malformed {
+  private void section(Element section) throws MalformedConfigurationException {
     builder.about("");
     switch (section.name()) {
       case "crm_config" ->
@@ -125,7 +126,7 @@ public final class ConfigurationReader {
     }
   }
 
-  private void reportUnsupported(Element section) throws Malformed {
+  private void reportUnsupported(Element section) throws MalformedConfigurationException {
     String why = UNSUPPORTED.getOrDefault(section.name(), "unknown CIB section");
     for (Element child : section.children()) {
       String id = child.get("id", "");
@@ -134,11 +135,11 @@ public final class ConfigurationReader {
     }
   }
 
-  private void node(Element node) throws Malformed {
+  private void node(Element node) throws MalformedConfigurationException {
     String name = node.required("uname");
     String type = node.get("type", "member");
     if (!nodeNames.add(name)) {
-      throw new Malformed(node.line(), 0, "two nodes are called " + name);
+      throw new MalformedConfigurationException(node.line(), 0, "two nodes are called " + name);
     }
     if (!type.equalsIgnoreCase("member") && !type.equalsIgnoreCase("normal")) {
       builder.unread(

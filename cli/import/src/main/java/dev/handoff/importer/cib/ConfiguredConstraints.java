@@ -9,10 +9,10 @@ import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
 import dev.handoff.importer.model.ConfiguredConstraint.Where;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.RuleTerms;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ConfiguredConstraints {
     this.builder = builder;
   }
 
-  void read(Element constraint) throws Malformed {
+  void read(Element constraint) throws MalformedConfigurationException {
     String id = constraint.required("id");
     builder.about(constraint.get("rsc", ""));
     if (constraint.child("lifetime") != null) {
@@ -67,7 +67,8 @@ final class ConfiguredConstraints {
     }
   }
 
-  private boolean ofSets(Element constraint, String id, Kind kind) throws Malformed {
+  private boolean ofSets(Element constraint, String id, Kind kind)
+      throws MalformedConfigurationException {
     List<ResourceSet> sets = sets(constraint);
     if (sets.isEmpty()) {
       return false;
@@ -77,7 +78,7 @@ final class ConfiguredConstraints {
     return true;
   }
 
-  private List<ResourceSet> sets(Element constraint) throws Malformed {
+  private List<ResourceSet> sets(Element constraint) throws MalformedConfigurationException {
     List<ResourceSet> sets = new ArrayList<>();
     for (Element child : constraint.children("resource_set")) {
       Element set = references.resolve(child);
@@ -90,7 +91,7 @@ final class ConfiguredConstraints {
     return sets;
   }
 
-  private void location(Element constraint, String id) throws Malformed {
+  private void location(Element constraint, String id) throws MalformedConfigurationException {
 
     List<ResourceSet> sets = sets(constraint);
     if (sets.isEmpty()) {
@@ -112,21 +113,23 @@ final class ConfiguredConstraints {
   }
 
   private void byRule(Element constraint, String resource, Settings rest, Element rule)
-      throws Malformed {
+      throws MalformedConfigurationException {
     String id = constraint.required("id");
     nestedRules = 0;
     Settings own = rule.settings().without("id", "id-ref", "boolean-op");
     try {
       Where where = new Where.By(rule(rule));
       builder.constraint(new Location(id, constraint.line(), resource, where, own.orElse(rest)));
-    } catch (UnsupportedFeature e) {
+    } catch (UnsupportedFeatureException e) {
       builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
     }
   }
 
-  private Rule rule(Element rule) throws Malformed, UnsupportedFeature {
+  private Rule rule(Element rule)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     if (++nestedRules > MAX_NESTED_RULES) {
-      throw new Malformed(rule.line(), 0, "a rule contains itself, or too many other rules");
+      throw new MalformedConfigurationException(
+          rule.line(), 0, "a rule contains itself, or too many other rules");
     }
     List<Rule> tests = new ArrayList<>();
     for (Element part : rule.children()) {
@@ -135,13 +138,14 @@ final class ConfiguredConstraints {
         case "rule" -> tests.add(rule(test));
         case "expression" -> tests.add(expression(test));
         case "date_expression" -> tests.add(date(test));
-        default -> throw new UnsupportedFeature("<" + test.name() + ">");
+        default -> throw new UnsupportedFeatureException("<" + test.name() + ">");
       }
     }
     return new RuleTerms(rule.line()).joined(tests, rule.get("boolean-op", "and"));
   }
 
-  private static Rule expression(Element test) throws Malformed, UnsupportedFeature {
+  private static Rule expression(Element test)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     RuleTerms terms = new RuleTerms(test.line());
     String attribute = test.required("attribute");
     String operation = test.required("operation");
@@ -150,14 +154,15 @@ final class ConfiguredConstraints {
       return presence;
     }
     if (!test.get("value-source", "literal").equals("literal")) {
-      throw new UnsupportedFeature("values from " + test.get("value-source"));
+      throw new UnsupportedFeatureException("values from " + test.get("value-source"));
     }
     return terms.comparison(attribute, operation, test.get("type"), test.get("value", ""));
   }
 
-  private Rule date(Element test) throws Malformed, UnsupportedFeature {
+  private Rule date(Element test)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     if (test.child("date_spec") != null || test.child("duration") != null) {
-      throw new UnsupportedFeature("a recurring date or a duration");
+      throw new UnsupportedFeatureException("a recurring date or a duration");
     }
     return new RuleTerms(test.line(), zone)
         .date(test.get("operation", "in_range"), test.get("start"), test.get("end"));

@@ -7,7 +7,7 @@ import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class ConfiguredResources {
     this.builder = builder;
   }
 
-  void read(Element section) throws Malformed {
+  void read(Element section) throws MalformedConfigurationException {
     for (Element template : section.children("template")) {
       templates.put(template.required("id"), template);
     }
@@ -43,7 +43,7 @@ final class ConfiguredResources {
     }
   }
 
-  private @Nullable Entry entry(Element element) throws Malformed {
+  private @Nullable Entry entry(Element element) throws MalformedConfigurationException {
     return switch (element.name()) {
       case "primitive" -> primitive(element, Settings.NONE);
       case "group" -> group(element, Settings.NONE);
@@ -60,12 +60,14 @@ final class ConfiguredResources {
   }
 
   /** Reads a primitive. It inherits the parameters of its group and its clone. */
-  private Primitive primitive(Element element, Settings inherited) throws Malformed {
+  private Primitive primitive(Element element, Settings inherited)
+      throws MalformedConfigurationException {
     String id = element.required("id");
     String name = element.is("template") ? null : element.get("template");
     Element shape = name == null ? element : templates.get(name);
     if (shape == null) {
-      throw new Malformed(element.line(), 0, "resource %s: no template %s".formatted(id, name));
+      throw new MalformedConfigurationException(
+          element.line(), 0, "resource %s: no template %s".formatted(id, name));
     }
     builder.about(id);
     sets.reportOthers(element, id, "instance_attributes", "meta_attributes", "operations");
@@ -83,7 +85,7 @@ final class ConfiguredResources {
     return name == null ? own : own.with(primitive(shape, Settings.NONE));
   }
 
-  private List<Operation> operations(Element element) throws Malformed {
+  private List<Operation> operations(Element element) throws MalformedConfigurationException {
     List<Operation> operations = new ArrayList<>();
     for (Element child : element.children("operations")) {
       for (Element op : references.resolve(child).children("op")) {
@@ -99,7 +101,7 @@ final class ConfiguredResources {
     return operations;
   }
 
-  private Group group(Element element, Settings inherited) throws Malformed {
+  private Group group(Element element, Settings inherited) throws MalformedConfigurationException {
     String id = element.required("id");
     Settings parameters = sets.settings(element, "instance_attributes").orElse(inherited);
     List<Primitive> members = new ArrayList<>();
@@ -107,18 +109,20 @@ final class ConfiguredResources {
       members.add(primitive(child, parameters));
     }
     if (members.isEmpty()) {
-      throw new Malformed(element.line(), 0, "group %s has no members".formatted(id));
+      throw new MalformedConfigurationException(
+          element.line(), 0, "group %s has no members".formatted(id));
     }
     builder.about(id);
     sets.reportOthers(element, id, "primitive", "meta_attributes", "instance_attributes");
     return new Group(id, element.line(), sets.settings(element, "meta_attributes"), members);
   }
 
-  private Clone clone(Element element) throws Malformed {
+  private Clone clone(Element element) throws MalformedConfigurationException {
     String id = element.required("id");
     Element child = element.child(element.child("group") == null ? "primitive" : "group");
     if (child == null) {
-      throw new Malformed(element.line(), 0, "clone %s has no primitive or group".formatted(id));
+      throw new MalformedConfigurationException(
+          element.line(), 0, "clone %s has no primitive or group".formatted(id));
     }
     Settings parameters = sets.settings(element, "instance_attributes");
     Entry of = child.is("group") ? group(child, parameters) : primitive(child, parameters);

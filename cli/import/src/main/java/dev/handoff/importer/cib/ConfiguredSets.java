@@ -2,7 +2,7 @@ package dev.handoff.importer.cib;
 
 import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -26,7 +26,7 @@ final class ConfiguredSets {
   }
 
   /** Merges all sets with this name. The higher score wins, then the later set. */
-  Settings settings(Element parent, String setName) throws Malformed {
+  Settings settings(Element parent, String setName) throws MalformedConfigurationException {
     List<Element> sets = new ArrayList<>();
     Map<Element, Integer> ranks = new LinkedHashMap<>();
     for (Element child : parent.children(setName)) {
@@ -50,7 +50,7 @@ final class ConfiguredSets {
     return new Settings(settings);
   }
 
-  private static int rank(Element set) throws Malformed {
+  private static int rank(Element set) throws MalformedConfigurationException {
     // This set overrides all other sets of cluster properties.
     if ("cib-bootstrap-options".equals(set.get("id"))) {
       return Integer.MAX_VALUE;
@@ -58,14 +58,15 @@ final class ConfiguredSets {
     return Values.score(set.name(), set.settings().get("score")).value();
   }
 
-  private void collect(Element set, Map<String, Setting> into) throws Malformed {
+  private void collect(Element set, Map<String, Setting> into)
+      throws MalformedConfigurationException {
     Element nested = set.child("attributes");
     for (Element pair : (nested == null ? set : nested).children("nvpair")) {
       Element target = references.resolve(pair);
       String name = pair.get("name", target.get("name", ""));
       @Nullable String value = target.get("value");
       if (name.isEmpty()) {
-        throw new Malformed(pair.line(), 0, "<nvpair> without a name");
+        throw new MalformedConfigurationException(pair.line(), 0, "<nvpair> without a name");
       }
       if (value != null) {
         into.putIfAbsent(name, new Setting(value, pair.line()));
@@ -74,7 +75,8 @@ final class ConfiguredSets {
   }
 
   /** Reports the children that are not read. */
-  void reportOthers(Element element, String what, String... read) throws Malformed {
+  void reportOthers(Element element, String what, String... read)
+      throws MalformedConfigurationException {
     Set<String> known = Set.of(read);
     for (Element child : element.children()) {
       if (child.is("utilization")) {

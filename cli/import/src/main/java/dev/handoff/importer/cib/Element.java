@@ -1,6 +1,6 @@
 package dev.handoff.importer.cib;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,16 +60,17 @@ public final class Element {
   }
 
   /** Returns an attribute that must not be absent or empty. */
-  public String required(String attribute) throws Malformed {
+  public String required(String attribute) throws MalformedConfigurationException {
     String value = get(attribute, "");
     if (value.isEmpty()) {
-      throw new Malformed(line, 0, "<%s> has no %s".formatted(name, attribute));
+      throw new MalformedConfigurationException(
+          line, 0, "<%s> has no %s".formatted(name, attribute));
     }
     return value;
   }
 
   /** Parses an attribute in seconds since the epoch; null if it is absent. */
-  public @Nullable Instant time(String attribute) throws Malformed {
+  public @Nullable Instant time(String attribute) throws MalformedConfigurationException {
     return get(attribute) == null ? null : Instant.ofEpochSecond(settings().integer(attribute, 0));
   }
 

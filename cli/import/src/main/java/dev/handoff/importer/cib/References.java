@@ -1,6 +1,6 @@
 package dev.handoff.importer.cib;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -20,14 +20,14 @@ final class References {
   }
 
   /** Returns the referenced element of the same name, or the element itself. */
-  Element resolve(Element element) throws Malformed {
+  Element resolve(Element element) throws MalformedConfigurationException {
     String reference = element.get("id-ref");
     if (reference == null) {
       return element;
     }
     Element target = byId.get(element.name() + " " + reference);
     if (target == null) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           element.line(),
           0,
           "<%s id-ref=\"%s\"> refers to nothing".formatted(element.name(), reference));

@@ -1,6 +1,6 @@
 package dev.handoff.importer.cib;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,18 +31,19 @@ public final class XmlTree {
 
   private XmlTree() {}
 
-  public static Element read(Path file) throws IOException, Malformed {
+  public static Element read(Path file) throws IOException, MalformedConfigurationException {
     try (InputStream in = Files.newInputStream(file)) {
       return read(in.readNBytes(MAX_BYTES + 1));
     }
   }
 
-  public static Element read(byte[] document) throws Malformed {
+  public static Element read(byte[] document) throws MalformedConfigurationException {
     if (document.length == 0) {
-      throw new Malformed("the file is empty");
+      throw new MalformedConfigurationException("the file is empty");
     }
     if (document.length > MAX_BYTES) {
-      throw new Malformed("the file is larger than %d MB".formatted(MAX_BYTES >> 20));
+      throw new MalformedConfigurationException(
+          "the file is larger than %d MB".formatted(MAX_BYTES >> 20));
     }
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -56,12 +57,12 @@ public final class XmlTree {
     }
   }
 
-  private static Malformed notWellFormed(XMLStreamException e) {
+  private static MalformedConfigurationException notWellFormed(XMLStreamException e) {
     Location place = e.getLocation();
-    Malformed invalid =
+    MalformedConfigurationException invalid =
         place == null
-            ? new Malformed("not well-formed XML")
-            : new Malformed(
+            ? new MalformedConfigurationException("not well-formed XML")
+            : new MalformedConfigurationException(
                 Math.max(0, place.getLineNumber()),
                 Math.max(0, place.getColumnNumber()),
                 "not well-formed XML");
@@ -69,7 +70,8 @@ public final class XmlTree {
     return invalid;
   }
 
-  private static Element tree(XMLStreamReader reader) throws XMLStreamException, Malformed {
+  private static Element tree(XMLStreamReader reader)
+      throws XMLStreamException, MalformedConfigurationException {
     Deque<Element> open = new ArrayDeque<>();
     Element root = null;
     int elements = 0;
@@ -94,7 +96,7 @@ public final class XmlTree {
       }
     }
     if (root == null) {
-      throw new Malformed("the file has no element");
+      throw new MalformedConfigurationException("the file has no element");
     }
     return root;
   }
@@ -113,7 +115,7 @@ public final class XmlTree {
     return attributes;
   }
 
-  private static Malformed invalid(XMLStreamReader reader, String message) {
-    return new Malformed(reader.getLocation().getLineNumber(), 0, message);
+  private static MalformedConfigurationException invalid(XMLStreamReader reader, String message) {
+    return new MalformedConfigurationException(reader.getLocation().getLineNumber(), 0, message);
   }
 }

@@ -9,10 +9,10 @@ import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
 import dev.handoff.importer.model.ConfiguredConstraint.Where;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,17 +32,18 @@ final class CrmConstraints {
   private final Map<String, Setting> settings = new LinkedHashMap<>();
   private int next = 2;
 
-  CrmConstraints(List<Word> words, ConfigurationBuilder builder) throws Malformed {
+  CrmConstraints(List<Word> words, ConfigurationBuilder builder)
+      throws MalformedConfigurationException {
     this.words = words;
     this.builder = builder;
     if (words.size() < 3) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           words.getLast().line(), words.getLast().column(), "the constraint is not complete");
     }
     this.id = words.get(1);
   }
 
-  void read() throws Malformed {
+  void read() throws MalformedConfigurationException {
     if (words.getFirst().is("location")) {
       location();
     } else if (words.getFirst().is("order")) {
@@ -52,7 +53,7 @@ final class CrmConstraints {
     }
   }
 
-  private void location() throws Malformed {
+  private void location() throws MalformedConfigurationException {
     List<Word> resources = resources();
     Word first = resources.getFirst();
     builder.about(first.text());
@@ -79,7 +80,7 @@ final class CrmConstraints {
     add(resources, new Where.On(node.text()), own);
   }
 
-  private List<Word> resources() throws Malformed {
+  private List<Word> resources() throws MalformedConfigurationException {
     Word word = take("the name of a resource");
     if (!word.is("{")) {
       return List.of(word);
@@ -94,7 +95,7 @@ final class CrmConstraints {
     return resources;
   }
 
-  private void rules(List<Word> resources) throws Malformed {
+  private void rules(List<Word> resources) throws MalformedConfigurationException {
     settings.remove("role");
     while (next < words.size()) {
       Word rule = take("'rule'");
@@ -128,20 +129,21 @@ final class CrmConstraints {
       next = end;
       try {
         add(resources, new Where.By(new CrmRule(rule, expression).read()), own);
-      } catch (UnsupportedFeature e) {
+      } catch (UnsupportedFeatureException e) {
         builder.unread(rule.line(), "location " + id.text(), "its rule has " + e.getMessage());
       }
     }
   }
 
-  private void add(List<Word> resources, Where where, Map<String, Setting> own) throws Malformed {
+  private void add(List<Word> resources, Where where, Map<String, Setting> own)
+      throws MalformedConfigurationException {
     for (Word resource : resources) {
       builder.constraint(
           new Location(id.text(), id.line(), resource.text(), where, new Settings(own)));
     }
   }
 
-  private Setting score() throws Malformed {
+  private Setting score() throws MalformedConfigurationException {
     Word word = take("a score and a colon");
     if (!word.text().endsWith(":")) {
       throw word.unexpected("a score and a colon");
@@ -154,7 +156,7 @@ final class CrmConstraints {
     return score.toLowerCase(Locale.ROOT).replaceFirst("^([+-]?)inf(inity)?$", "$1INFINITY");
   }
 
-  private void orderOrColocation(Kind kind) throws Malformed {
+  private void orderOrColocation(Kind kind) throws MalformedConfigurationException {
     if (words.get(next).text().endsWith(":")) {
       Setting score = score();
       boolean named = KINDS.contains(score.value().toLowerCase(Locale.ROOT));
@@ -193,7 +195,7 @@ final class CrmConstraints {
     }
   }
 
-  private ResourceSet bracketed(Word open, Kind kind) throws Malformed {
+  private ResourceSet bracketed(Word open, Kind kind) throws MalformedConfigurationException {
     Map<String, Setting> own = new LinkedHashMap<>();
     own.put("sequential", new Setting("false", open.line()));
     if (open.is("[")) {
@@ -225,7 +227,7 @@ final class CrmConstraints {
     return new ResourceSet(names, new Settings(own));
   }
 
-  private void pair(Kind kind, Word first, Word second) throws Malformed {
+  private void pair(Kind kind, Word first, Word second) throws MalformedConfigurationException {
     String one = part(first, kind == Kind.ORDER ? "first-action" : "rsc-role");
     String other = part(second, kind == Kind.ORDER ? "then-action" : "with-rsc-role");
     Settings own = new Settings(settings);
@@ -243,7 +245,8 @@ final class CrmConstraints {
     return parts[0];
   }
 
-  private static void setting(Word word, Map<String, Setting> into) throws Malformed {
+  private static void setting(Word word, Map<String, Setting> into)
+      throws MalformedConfigurationException {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
       throw word.unexpected("name=value");
@@ -253,11 +256,11 @@ final class CrmConstraints {
     into.put(name, new Setting(name.equals("score") ? plain(value) : value, word.line()));
   }
 
-  private Word take(String expected) throws Malformed {
+  private Word take(String expected) throws MalformedConfigurationException {
     @Nullable Word word = next < words.size() ? words.get(next) : null;
     if (word == null) {
       Word last = words.getLast();
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           last.line(), last.column(), "the constraint ends where " + expected + " is expected");
     }
     next++;

@@ -1,6 +1,6 @@
 package dev.handoff.importer.crm;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,8 @@ final class CrmLexer {
       return !quoted && text.equalsIgnoreCase(other);
     }
 
-    Malformed unexpected(String expected) {
-      return new Malformed(
+    MalformedConfigurationException unexpected(String expected) {
+      return new MalformedConfigurationException(
           line, column, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
     }
   }
@@ -33,7 +33,7 @@ final class CrmLexer {
   }
 
   /** Returns the non-empty statements of a text. */
-  static List<List<Word>> statements(String text) throws Malformed {
+  static List<List<Word>> statements(String text) throws MalformedConfigurationException {
     CrmLexer lexer = new CrmLexer(text);
     while (lexer.at < text.length()) {
       lexer.next();
@@ -42,7 +42,7 @@ final class CrmLexer {
     return lexer.statements;
   }
 
-  private void next() throws Malformed {
+  private void next() throws MalformedConfigurationException {
     char c = text.charAt(at);
     if (c == '\n') {
       newLine();
@@ -52,7 +52,8 @@ final class CrmLexer {
         at++;
       }
       if (at == text.length()) {
-        throw new Malformed(line, column(at), "the text ends after a line continuation");
+        throw new MalformedConfigurationException(
+            line, column(at), "the text ends after a line continuation");
       }
       newLine();
     } else if (Character.isWhitespace(c)) {
@@ -93,7 +94,7 @@ final class CrmLexer {
     return index - lineStart + 1;
   }
 
-  private void word() throws Malformed {
+  private void word() throws MalformedConfigurationException {
     int startColumn = column(at);
     int startLine = line;
     boolean quoted = isQuote(text.charAt(at));
@@ -116,7 +117,7 @@ final class CrmLexer {
     return c == '"' || c == '\'';
   }
 
-  private void quotation(char quote, StringBuilder content) throws Malformed {
+  private void quotation(char quote, StringBuilder content) throws MalformedConfigurationException {
     int openLine = line;
     int openColumn = column(at);
     at++;
@@ -135,7 +136,7 @@ final class CrmLexer {
       }
     }
     if (at >= text.length()) {
-      throw new Malformed(openLine, openColumn, "unclosed quote");
+      throw new MalformedConfigurationException(openLine, openColumn, "unclosed quote");
     }
     at++;
   }

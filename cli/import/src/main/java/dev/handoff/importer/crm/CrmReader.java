@@ -10,7 +10,7 @@ import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Node;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Texts;
 import java.util.ArrayList;
@@ -72,7 +72,8 @@ public final class CrmReader {
   @FunctionalInterface
   public interface XmlReader {
     /** Adds the element that begins at {@code line} to the builder. */
-    void read(String xml, int line, ConfigurationBuilder builder) throws Malformed;
+    void read(String xml, int line, ConfigurationBuilder builder)
+        throws MalformedConfigurationException;
   }
 
   private CrmReader() {}
@@ -84,7 +85,8 @@ public final class CrmReader {
   }
 
   /** Reads the text. */
-  public static Configuration read(String text, XmlReader xml) throws Malformed {
+  public static Configuration read(String text, XmlReader xml)
+      throws MalformedConfigurationException {
     CrmReader reader = new CrmReader();
     List<List<Word>> statements =
         CrmLexer.statements(text).stream()
@@ -119,14 +121,14 @@ public final class CrmReader {
     return words.subList(at, words.size());
   }
 
-  private void templates(List<Word> words) throws Malformed {
+  private void templates(List<Word> words) throws MalformedConfigurationException {
     if (words.getFirst().is("rsc_template")) {
       Primitive shape = primitive(words);
       templates.put(shape.id(), shape);
     }
   }
 
-  private void statement(List<Word> words) throws Malformed {
+  private void statement(List<Word> words) throws MalformedConfigurationException {
     Word keyword = words.getFirst();
     String name = keyword.text().toLowerCase(Locale.ROOT);
     switch (name) {
@@ -150,12 +152,12 @@ public final class CrmReader {
     }
   }
 
-  private void settings(Section section, List<Word> words) throws Malformed {
+  private void settings(Section section, List<Word> words) throws MalformedConfigurationException {
     builder.settings(
         section, new Settings(CrmStatement.pairs(words.subList(1, words.size()), builder)));
   }
 
-  private CrmStatement statementOf(List<Word> words) throws Malformed {
+  private CrmStatement statementOf(List<Word> words) throws MalformedConfigurationException {
     List<Word> rest = new ArrayList<>(words.subList(1, words.size()));
     rest.removeIf(word -> word.text().startsWith("$id="));
     builder.about(rest.isEmpty() || words.getFirst().is("node") ? "" : rest.getFirst().text());
@@ -166,7 +168,7 @@ public final class CrmReader {
   }
 
   private void reportUnsupported(Word keyword, CrmStatement statement, String section, String why)
-      throws Malformed {
+      throws MalformedConfigurationException {
     for (var entry : statement.settings(section).byName().entrySet()) {
       String what = "%s: %s %s".formatted(keyword.text(), section, entry.getKey());
       builder.unread(entry.getValue().line(), what, why);
@@ -174,13 +176,13 @@ public final class CrmReader {
   }
 
   private static void refuseRest(CrmStatement statement, int used, String expected)
-      throws Malformed {
+      throws MalformedConfigurationException {
     if (statement.head().size() > used) {
       throw statement.head().get(used).unexpected(expected);
     }
   }
 
-  private void node(List<Word> words) throws Malformed {
+  private void node(List<Word> words) throws MalformedConfigurationException {
     CrmStatement statement = statementOf(words);
     List<Word> head = statement.head();
     // The Corosync node id, followed by a colon.
@@ -197,19 +199,21 @@ public final class CrmReader {
     builder.node(new Node(parts[0], name.line(), attributes));
   }
 
-  private static Word first(List<Word> words, List<Word> head, String expected) throws Malformed {
+  private static Word first(List<Word> words, List<Word> head, String expected)
+      throws MalformedConfigurationException {
     if (head.isEmpty()) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           words.getLast().line(), words.getLast().column(), "the statement lacks " + expected);
     }
     return head.getFirst();
   }
 
-  private Primitive primitive(List<Word> words) throws Malformed {
+  private Primitive primitive(List<Word> words) throws MalformedConfigurationException {
     CrmStatement statement = statementOf(words);
     Word id = first(words, statement.head(), "the name of a resource");
     if (statement.head().size() < 2) {
-      throw new Malformed(id.line(), id.column(), "resource '" + id.text() + "' has no agent");
+      throw new MalformedConfigurationException(
+          id.line(), id.column(), "resource '" + id.text() + "' has no agent");
     }
     Word agent = statement.head().get(1);
     refuseRest(statement, 2, "'params', 'meta' or 'op'");
@@ -232,18 +236,19 @@ public final class CrmReader {
     return own.with(template);
   }
 
-  private void holder(List<Word> words, String keyword) throws Malformed {
+  private void holder(List<Word> words, String keyword) throws MalformedConfigurationException {
     CrmStatement statement = statementOf(words);
     Word id = first(words, statement.head(), "a name");
     List<Word> members = statement.head().subList(1, statement.head().size());
     if (members.isEmpty()) {
-      throw new Malformed(id.line(), id.column(), keyword + " '" + id.text() + "' has no members");
+      throw new MalformedConfigurationException(
+          id.line(), id.column(), keyword + " '" + id.text() + "' has no members");
     }
     reportUnsupported(id, statement, "params", "parameters belong to a resource");
     holders.add(new Holder(keyword, id, members, statement.settings("meta")));
   }
 
-  private void resolve(Holder holder) throws Malformed {
+  private void resolve(Holder holder) throws MalformedConfigurationException {
     String id = holder.id().text();
     int line = holder.id().line();
     List<Entry> held = new ArrayList<>();
@@ -270,7 +275,8 @@ public final class CrmReader {
     List<Primitive> members = new ArrayList<>();
     for (Entry entry : held) {
       if (!(entry instanceof Primitive primitive)) {
-        throw new Malformed(line, 0, "group '" + id + "' may contain only primitives");
+        throw new MalformedConfigurationException(
+            line, 0, "group '" + id + "' may contain only primitives");
       }
       members.add(primitive);
     }

@@ -2,9 +2,9 @@ package dev.handoff.importer.crm;
 
 import dev.handoff.events.spec.Rule;
 import dev.handoff.importer.crm.CrmLexer.Word;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.RuleTerms;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class CrmRule {
     this.words = words;
   }
 
-  Rule read() throws Malformed, UnsupportedFeature {
+  Rule read() throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Rule> tests = new ArrayList<>(List.of(test()));
     String booleanOp = "";
     while (next < words.size()) {
@@ -45,7 +45,7 @@ final class CrmRule {
     return new RuleTerms(start.line()).joined(tests, booleanOp);
   }
 
-  private Rule test() throws Malformed, UnsupportedFeature {
+  private Rule test() throws MalformedConfigurationException, UnsupportedFeatureException {
     Word first = take("a test");
     RuleTerms terms = new RuleTerms(first.line());
     if (first.is("date")) {
@@ -63,7 +63,8 @@ final class CrmRule {
     return terms.comparison(first.text(), operation[operation.length - 1], type, value);
   }
 
-  private Rule date(RuleTerms terms) throws Malformed, UnsupportedFeature {
+  private Rule date(RuleTerms terms)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Word operation = take("lt, gt, in or spec");
     if (operation.is("lt")) {
       return terms.date("lt", null, take("a date").text());
@@ -77,15 +78,15 @@ final class CrmRule {
     }
     boolean range = operation.is("in") || operation.is("in_range");
     if (!range || !options.keySet().stream().allMatch(o -> o.equals("start") || o.equals("end"))) {
-      throw new UnsupportedFeature("a recurring date or a duration");
+      throw new UnsupportedFeatureException("a recurring date or a duration");
     }
     return terms.date("in_range", options.get("start"), options.get("end"));
   }
 
-  private Word take(String expected) throws Malformed {
+  private Word take(String expected) throws MalformedConfigurationException {
     if (next == words.size()) {
       Word last = words.isEmpty() ? start : words.getLast();
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           last.line(), last.column(), "the rule ends where " + expected + " is expected");
     }
     return words.get(next++);

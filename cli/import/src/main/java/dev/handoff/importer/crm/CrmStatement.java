@@ -4,7 +4,7 @@ import dev.handoff.importer.crm.CrmLexer.Word;
 import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
@@ -33,7 +33,8 @@ final class CrmStatement {
   /** One set of pairs. The higher score wins, then the later set. */
   private record PairSet(String section, long score, Map<String, Setting> pairs) {}
 
-  CrmStatement(List<Word> words, ConfigurationBuilder builder) throws Malformed {
+  CrmStatement(List<Word> words, ConfigurationBuilder builder)
+      throws MalformedConfigurationException {
     this.words = words;
     this.builder = builder;
     Map<String, Setting> parameters = new LinkedHashMap<>();
@@ -60,7 +61,7 @@ final class CrmStatement {
     return !word.quoted() && SECTIONS.contains(word.text().toLowerCase(Locale.ROOT));
   }
 
-  private int section(int start) throws Malformed {
+  private int section(int start) throws MalformedConfigurationException {
     String name = words.get(start).text().toLowerCase(Locale.ROOT);
     if (name.equals("op")) {
       return operation(start + 1);
@@ -86,7 +87,7 @@ final class CrmStatement {
    * reported and gives no pairs.
    */
   static Map<String, Setting> pairs(List<Word> body, ConfigurationBuilder builder)
-      throws Malformed {
+      throws MalformedConfigurationException {
     Map<String, Setting> pairs = new LinkedHashMap<>();
     boolean conditional = body.stream().anyMatch(word -> word.is("rule"));
     for (Word word : body) {
@@ -110,7 +111,7 @@ final class CrmStatement {
     return pairs;
   }
 
-  private int operation(int start) throws Malformed {
+  private int operation(int start) throws MalformedConfigurationException {
     if (start == words.size()) {
       throw words.getLast().unexpected("an operation");
     }
@@ -132,7 +133,8 @@ final class CrmStatement {
     return word.text().startsWith("$id=");
   }
 
-  private static void addTo(Map<String, Setting> settings, Word word) throws Malformed {
+  private static void addTo(Map<String, Setting> settings, Word word)
+      throws MalformedConfigurationException {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
       throw word.unexpected("name=value");

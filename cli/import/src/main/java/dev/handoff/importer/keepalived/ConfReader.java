@@ -1,6 +1,6 @@
 package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -53,15 +53,17 @@ public final class ConfReader {
   /**
    * Reads a file as one block. An {@code include} whose files are not found stays in it as a line.
    *
-   * @throws Malformed if braces or quotes do not match, or if it is too large
+   * @throws MalformedConfigurationException if braces or quotes do not match, or if it is too large
    */
-  public static Directive read(Source source, Source.Finder finder) throws Malformed {
+  public static Directive read(Source source, Source.Finder finder)
+      throws MalformedConfigurationException {
     ConfReader reader = new ConfReader(finder, host(source.text()));
     reader.open.push(new Directive(source.name(), 0, List.of()));
     reader.file(source);
     Directive block = reader.open.pop();
     if (!reader.open.isEmpty()) {
-      throw new Malformed(block.file(), block.line(), 0, "this block is not closed: add '}'");
+      throw new MalformedConfigurationException(
+          block.file(), block.line(), 0, "this block is not closed: add '}'");
     }
     return block;
   }
@@ -94,7 +96,7 @@ public final class ConfReader {
     return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
   }
 
-  private void file(Source source) throws Malformed {
+  private void file(Source source) throws MalformedConfigurationException {
     int number = 0;
     for (String written : source.text().lines().toList()) {
       number++;
@@ -110,7 +112,7 @@ public final class ConfReader {
       if (++lines > MAX_LINES
           || line.length() > MAX_LENGTH
           || open.size() + includeDepth > MAX_DEPTH) {
-        throw new Malformed(
+        throw new MalformedConfigurationException(
             source.name(), number, 0, "too long or nested too deeply; does a file include itself?");
       }
       Matcher definition = DEFINITION.matcher(raw.strip());
@@ -122,13 +124,13 @@ public final class ConfReader {
     }
   }
 
-  private void line(String file, int number, String text) throws Malformed {
+  private void line(String file, int number, String text) throws MalformedConfigurationException {
     List<String> words = new ArrayList<>();
     Matcher word = WORD.matcher(text);
     while (word.find() && !word.group().matches("[#!].*")) {
       String token = word.group();
       if (token.contains("\uFFFD")) {
-        throw new Malformed(file, number, word.start() + 1, "not UTF-8 text");
+        throw new MalformedConfigurationException(file, number, word.start() + 1, "not UTF-8 text");
       }
       if (!token.matches("[{}\"]")) {
         words.add(word.group(1) == null ? token : ESCAPE.matcher(word.group(2)).replaceAll("$1"));
@@ -140,7 +142,7 @@ public final class ConfReader {
       } else if (token.equals("}") && open.size() > 1) {
         open.pop();
       } else {
-        throw new Malformed(
+        throw new MalformedConfigurationException(
             file,
             number,
             word.start() + 1,
@@ -151,7 +153,8 @@ public final class ConfReader {
     directive(file, number, words);
   }
 
-  private void directive(String file, int number, List<String> words) throws Malformed {
+  private void directive(String file, int number, List<String> words)
+      throws MalformedConfigurationException {
     if (words.isEmpty()) {
       return;
     }

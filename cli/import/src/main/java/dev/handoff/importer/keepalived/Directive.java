@@ -1,6 +1,6 @@
 package dev.handoff.importer.keepalived;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -78,9 +78,9 @@ public final class Directive {
   /**
    * Takes a numeric setting.
    *
-   * @throws Malformed if its value is not a number
+   * @throws MalformedConfigurationException if its value is not a number
    */
-  public double number(String keyword, double otherwise) throws Malformed {
+  public double number(String keyword, double otherwise) throws MalformedConfigurationException {
     List<Directive> found = take(keyword);
     return found.isEmpty() ? otherwise : found.getLast().numberAt(1);
   }
@@ -88,11 +88,11 @@ public final class Directive {
   /**
    * Parses a word as a number.
    *
-   * @throws Malformed if it is not a number of at most six digits
+   * @throws MalformedConfigurationException if it is not a number of at most six digits
    */
-  public double numberAt(int index) throws Malformed {
+  public double numberAt(int index) throws MalformedConfigurationException {
     if (!word(index).matches("[+-]?[0-9]{1,6}(\\.[0-9]+)?")) {
-      throw new Malformed(file, line, 0, word(index - 1) + " needs a number");
+      throw new MalformedConfigurationException(file, line, 0, word(index - 1) + " needs a number");
     }
     return Double.parseDouble(word(index));
   }

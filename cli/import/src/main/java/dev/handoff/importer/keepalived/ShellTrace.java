@@ -18,7 +18,7 @@ import dev.handoff.importer.keepalived.ShellNode.Substitution;
 import dev.handoff.importer.keepalived.ShellNode.Unreadable;
 import dev.handoff.importer.keepalived.ShellNode.While;
 import dev.handoff.importer.keepalived.ShellNode.Word;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.List;
 
 /**
@@ -43,15 +43,15 @@ public final class ShellTrace {
   /**
    * Traces the command line of a notify directive.
    *
-   * @throws Malformed if scripts call each other without end, or are too long
+   * @throws MalformedConfigurationException if scripts call each other without end, or are too long
    */
   public static List<ShellCommand> of(Directive origin, String commandLine, Source.Finder finder)
-      throws Malformed {
+      throws MalformedConfigurationException {
     ShellTrace trace = new ShellTrace(origin, finder);
     try {
       trace.calls.follow(new Place(origin.file(), origin.line()), commandLine);
     } catch (ShellFlow.TooLong _) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           origin.file(),
           origin.line(),
           0,

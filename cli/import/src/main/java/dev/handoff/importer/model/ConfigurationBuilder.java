@@ -42,7 +42,7 @@ public final class ConfigurationBuilder {
   }
 
   /** Adds a node. An existing node keeps its position and gets the attributes. */
-  public void node(Node node) throws Malformed {
+  public void node(Node node) throws MalformedConfigurationException {
     Node known = nodes.get(node.name());
     nodes.put(
         node.name(),
@@ -53,9 +53,10 @@ public final class ConfigurationBuilder {
   }
 
   /** Adds a resource. */
-  public void resource(Entry entry) throws Malformed {
+  public void resource(Entry entry) throws MalformedConfigurationException {
     if (resources.putIfAbsent(entry.id(), entry) != null) {
-      throw new Malformed(entry.line(), 0, "two resources are called '" + entry.id() + "'");
+      throw new MalformedConfigurationException(
+          entry.line(), 0, "two resources are called '" + entry.id() + "'");
     }
     refuseTooMany(resources.size(), "resources", entry.line());
   }
@@ -65,7 +66,7 @@ public final class ConfigurationBuilder {
     return resources.remove(id);
   }
 
-  public void constraint(ConfiguredConstraint constraint) throws Malformed {
+  public void constraint(ConfiguredConstraint constraint) throws MalformedConfigurationException {
     constraints.add(constraint);
     refuseTooMany(constraints.size(), "constraints", constraint.line());
   }
@@ -76,19 +77,20 @@ public final class ConfigurationBuilder {
   }
 
   /** Records a lost part that may affect placement. */
-  public void unread(int line, String what, String why) throws Malformed {
+  public void unread(int line, String what, String why) throws MalformedConfigurationException {
     ignored(Effect.PLACEMENT, line, what, why);
   }
 
   /** Records a part that has no effect on the imported cluster. */
-  public void notNeeded(int line, String what, String why) throws Malformed {
+  public void notNeeded(int line, String what, String why) throws MalformedConfigurationException {
     ignored(Effect.NONE, line, what, why);
   }
 
   /**
    * Records settings that apply only where a rule holds. Values may be secret and are not named.
    */
-  public void conditional(Effect effect, int line, Collection<String> names) throws Malformed {
+  public void conditional(Effect effect, int line, Collection<String> names)
+      throws MalformedConfigurationException {
     ignored(
         effect,
         line,
@@ -97,7 +99,8 @@ public final class ConfigurationBuilder {
   }
 
   /** Records a part that the model does not hold. */
-  public void ignored(Effect effect, int line, String what, String why) throws Malformed {
+  public void ignored(Effect effect, int line, String what, String why)
+      throws MalformedConfigurationException {
     unread.add(new IgnoredSetting(line, what, why, subject, effect));
     refuseTooMany(unread.size(), "unsupported settings", line);
   }
@@ -108,9 +111,10 @@ public final class ConfigurationBuilder {
     more.byName().forEach(all::putIfAbsent);
   }
 
-  private static void refuseTooMany(int size, String what, int line) throws Malformed {
+  private static void refuseTooMany(int size, String what, int line)
+      throws MalformedConfigurationException {
     if (size > MAX_ITEMS) {
-      throw new Malformed(line, 0, "more than " + MAX_ITEMS + " " + what);
+      throw new MalformedConfigurationException(line, 0, "more than " + MAX_ITEMS + " " + what);
     }
   }
 

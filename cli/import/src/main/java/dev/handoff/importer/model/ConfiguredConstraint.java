@@ -42,16 +42,16 @@ public sealed interface ConfiguredConstraint {
   }
 
   /** Parses the score; 0 if there is none. */
-  default Score score() throws Malformed {
+  default Score score() throws MalformedConfigurationException {
     return Values.score(describe(), settings().get("score"));
   }
 
   /**
    * Checks that placement can express this constraint.
    *
-   * @throws UnsupportedFeature with the reason, if it cannot
+   * @throws UnsupportedFeatureException with the reason, if it cannot
    */
-  default void requireSupported() throws UnsupportedFeature {
+  default void requireSupported() throws UnsupportedFeatureException {
     for (Map.Entry<String, String> setting : settings().values().entrySet()) {
       String value = setting.getValue();
       String why =
@@ -74,7 +74,7 @@ public sealed interface ConfiguredConstraint {
             default -> null;
           };
       if (why != null) {
-        throw new UnsupportedFeature(why);
+        throw new UnsupportedFeatureException(why);
       }
     }
   }
@@ -91,7 +91,8 @@ public sealed interface ConfiguredConstraint {
   }
 
   /** Returns the pairs that a constraint of sets stands for; otherwise this constraint. */
-  default List<ConfiguredConstraint> expanded() throws Malformed, UnsupportedFeature {
+  default List<ConfiguredConstraint> expanded()
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     return this instanceof OfSets sets ? new Sets(sets).pairs() : List.of(this);
   }
 
@@ -127,7 +128,7 @@ public sealed interface ConfiguredConstraint {
   record Order(String id, int line, String first, String then, Settings settings)
       implements ConfiguredConstraint {
     /** Returns whether the order is optional, by its kind or else by a score of 0. */
-    public boolean isOptional() throws Malformed {
+    public boolean isOptional() throws MalformedConfigurationException {
       if (settings.get("kind") == null) {
         return settings.get("score") != null && score().equals(Score.ZERO);
       }

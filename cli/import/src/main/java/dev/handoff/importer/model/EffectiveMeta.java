@@ -23,25 +23,25 @@ public record EffectiveMeta(String id, Settings settings) {
   }
 
   /** Parses {@code priority} or {@code resource-stickiness}; 0 if it is not set. */
-  public Score score(String name) throws Malformed {
+  public Score score(String name) throws MalformedConfigurationException {
     return Values.score(id + ": " + name, get(name));
   }
 
   /** Parses {@code migration-threshold}. A negative one counts as 1. */
-  public Score threshold() throws Malformed {
+  public Score threshold() throws MalformedConfigurationException {
     Score set = get("migration-threshold") == null ? Score.INFINITY : score("migration-threshold");
     return set.value() < 0 ? Score.of(1) : set;
   }
 
-  public boolean isManaged() throws Malformed {
+  public boolean isManaged() throws MalformedConfigurationException {
     return flag("is-managed", true) && !flag("maintenance", false);
   }
 
-  public boolean isCritical() throws Malformed {
+  public boolean isCritical() throws MalformedConfigurationException {
     return flag("critical", true);
   }
 
-  private boolean flag(String name, boolean otherwise) throws Malformed {
+  private boolean flag(String name, boolean otherwise) throws MalformedConfigurationException {
     Setting set = get(name);
     return set != null ? Values.bool(id + ": " + name, set) : otherwise;
   }
@@ -52,10 +52,10 @@ public record EffectiveMeta(String id, Settings settings) {
   }
 
   /** Returns whether the {@code target-role} is Stopped. */
-  public boolean isStopped() throws Malformed {
+  public boolean isStopped() throws MalformedConfigurationException {
     Setting role = get("target-role");
     if (role != null && !hasCloneRole() && !role.value().matches("(?i)started|stopped")) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           role.line(), 0, id + ": unknown target-role " + Texts.shortened(role.value()));
     }
     return role != null && role.value().equalsIgnoreCase("stopped");

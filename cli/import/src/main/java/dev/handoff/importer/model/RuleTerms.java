@@ -50,7 +50,7 @@ public final class RuleTerms {
    * @param type null means string for equality tests, otherwise number
    */
   public Rule comparison(String attribute, String operation, @Nullable String type, String value)
-      throws Malformed, UnsupportedFeature {
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Rule.Operator operator = operator(operation);
     boolean equality = operator == Rule.Operator.EQ || operator == Rule.Operator.NE;
     String named = type == null ? (equality ? "string" : "number") : type.toLowerCase(Locale.ROOT);
@@ -61,10 +61,13 @@ public final class RuleTerms {
               // Pacemaker compares a value as text unless it begins with a number.
               value.matches("\\s*[+-]?\\.?[0-9].*") ? Rule.Type.NUMBER : Rule.Type.STRING;
           case "version" -> Rule.Type.VERSION;
-          default -> throw new Malformed(line, 0, "'" + type + "' is not a type of a rule");
+          default ->
+              throw new MalformedConfigurationException(
+                  line, 0, "'" + type + "' is not a type of a rule");
         };
     if (value.isEmpty()) {
-      throw new UnsupportedFeature("a comparison of " + attribute + " with an empty value");
+      throw new UnsupportedFeatureException(
+          "a comparison of " + attribute + " with an empty value");
     }
     Matcher whole = Values.INTEGER.matcher(value);
     return named.equals("integer") && whole.matches()
@@ -93,18 +96,19 @@ public final class RuleTerms {
     return new Rule.Compare(attribute, operator, Long.toString(value), Rule.Type.NUMBER);
   }
 
-  private Rule.Operator operator(String operation) throws Malformed {
+  private Rule.Operator operator(String operation) throws MalformedConfigurationException {
     for (Rule.Operator operator : Rule.Operator.values()) {
       if (operator.name().equalsIgnoreCase(operation)) {
         return operator;
       }
     }
-    throw new Malformed(line, 0, "'" + operation + "' is not an operation of a rule");
+    throw new MalformedConfigurationException(
+        line, 0, "'" + operation + "' is not an operation of a rule");
   }
 
   /** Parses a date test. Pacemaker counts whole seconds, and ranges are inclusive. */
   public Rule date(String operation, @Nullable String start, @Nullable String end)
-      throws Malformed, UnsupportedFeature {
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String lower = operation.toLowerCase(Locale.ROOT);
     Instant from = start == null || lower.equals("lt") ? Instant.MIN : instant(start);
     Instant to = end == null || lower.equals("gt") ? Instant.MAX : instant(end);
@@ -115,10 +119,11 @@ public final class RuleTerms {
     } else if (lower.equals("in_range") && !(start == null && end == null)) {
       return new Rule.Between(from, end == null ? to : to.plusSeconds(1));
     }
-    throw new UnsupportedFeature("the date operation '" + operation + "'");
+    throw new UnsupportedFeatureException("the date operation '" + operation + "'");
   }
 
-  private Instant instant(String text) throws Malformed, UnsupportedFeature {
+  private Instant instant(String text)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String iso = text.strip().replaceFirst("^([^T ]+) +", "$1T").replace(" ", "");
     try {
       if (iso.matches("[^T]*T.*[Z+-].*")) {
@@ -126,11 +131,11 @@ public final class RuleTerms {
       }
       LocalDateTime local = LocalDateTime.parse(iso.contains("T") ? iso : iso + "T00:00");
       if (zone == null) {
-        throw new UnsupportedFeature("a date without a time zone: " + text);
+        throw new UnsupportedFeatureException("a date without a time zone: " + text);
       }
       return local.atZone(zone).toInstant();
     } catch (DateTimeException e) {
-      throw new Malformed(line, 0, "'" + text + "' is not a date");
+      throw new MalformedConfigurationException(line, 0, "'" + text + "' is not a date");
     }
   }
 
@@ -141,9 +146,9 @@ public final class RuleTerms {
   }
 
   /** Combines the tests by {@code boolean-op}. */
-  public Rule joined(List<Rule> tests, String booleanOp) throws Malformed {
+  public Rule joined(List<Rule> tests, String booleanOp) throws MalformedConfigurationException {
     if (tests.isEmpty()) {
-      throw new Malformed(line, 0, "a rule without a test");
+      throw new MalformedConfigurationException(line, 0, "a rule without a test");
     }
     if (tests.size() == 1) {
       return tests.getFirst();

@@ -25,13 +25,14 @@ final class Sets {
     this.constraint = constraint;
   }
 
-  List<ConfiguredConstraint> pairs() throws Malformed, UnsupportedFeature {
+  List<ConfiguredConstraint> pairs()
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     ResourceSet last = null;
     for (ResourceSet set : constraint.sets()) {
       if (constraint.kind() == Kind.ORDER
           && !set.settings().bool("require-all", true)
           && set.members().size() > 1) {
-        throw new UnsupportedFeature(
+        throw new UnsupportedFeatureException(
             "waiting for one of several is not supported (require-all=false)");
       }
       if (set.settings().bool("sequential", true)) {
@@ -48,7 +49,8 @@ final class Sets {
   }
 
   /** With a negative score, a member avoids all earlier members, not only the last. */
-  private void within(ResourceSet set, List<String> before, String member) throws Malformed {
+  private void within(ResourceSet set, List<String> before, String member)
+      throws MalformedConfigurationException {
     if (constraint.kind() == Kind.COLOCATION
         && set.settings().orElse(constraint.settings()).value("score", "").startsWith("-")) {
       for (String other : before) {
@@ -63,7 +65,8 @@ final class Sets {
   }
 
   /** One member represents a sequential set. */
-  private void between(ResourceSet earlier, ResourceSet later) throws Malformed {
+  private void between(ResourceSet earlier, ResourceSet later)
+      throws MalformedConfigurationException {
     if (earlier.members().isEmpty() || later.members().isEmpty()) {
       return;
     }
@@ -85,9 +88,9 @@ final class Sets {
   }
 
   private void add(String one, String other, ResourceSet ofOne, ResourceSet ofOther)
-      throws Malformed {
+      throws MalformedConfigurationException {
     if (pairs.size() == MAX_PAIRS) {
-      throw new Malformed(
+      throw new MalformedConfigurationException(
           constraint.line(), 0, "a constraint of more than " + MAX_PAIRS + " pairs");
     }
     Map<String, Setting> settings = new LinkedHashMap<>(constraint.settings().byName());

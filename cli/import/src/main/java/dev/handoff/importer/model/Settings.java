@@ -52,13 +52,13 @@ public record Settings(Map<String, Setting> byName) {
   }
 
   /** Parses a boolean setting. */
-  public boolean bool(String name, boolean otherwise) throws Malformed {
+  public boolean bool(String name, boolean otherwise) throws MalformedConfigurationException {
     Setting setting = get(name);
     return setting != null ? Values.bool(name, setting) : otherwise;
   }
 
   /** Parses a whole number. */
-  public long integer(String name, long otherwise) throws Malformed {
+  public long integer(String name, long otherwise) throws MalformedConfigurationException {
     Setting s = get(name);
     return s != null ? Values.integer(name, s, "not a number") : otherwise;
   }

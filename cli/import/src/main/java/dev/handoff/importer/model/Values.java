@@ -32,7 +32,7 @@ public final class Values {
   }
 
   /** Parses a boolean. {@code what} names the setting in an error, here and below. */
-  public static boolean bool(String what, Setting setting) throws Malformed {
+  public static boolean bool(String what, Setting setting) throws MalformedConfigurationException {
     if (!isTrue(setting.value()) && !FALSE.contains(setting.value().toLowerCase(Locale.ROOT))) {
       throw invalid(what, setting, "neither true nor false");
     }
@@ -44,7 +44,8 @@ public final class Values {
   }
 
   /** Parses a score; 0 if it is not set. */
-  public static Score score(String what, @Nullable Setting setting) throws Malformed {
+  public static Score score(String what, @Nullable Setting setting)
+      throws MalformedConfigurationException {
     if (setting == null) {
       return Score.ZERO;
     }
@@ -55,7 +56,8 @@ public final class Values {
     };
   }
 
-  static long integer(String what, Setting setting, String complaint) throws Malformed {
+  static long integer(String what, Setting setting, String complaint)
+      throws MalformedConfigurationException {
     Matcher matcher = INTEGER.matcher(setting.value().strip());
     if (!matcher.matches()) {
       throw invalid(what, setting, complaint);
@@ -72,9 +74,11 @@ public final class Values {
    * Parses an interval as Pacemaker 2.1 does: an ISO 8601 duration, or the first integer with the
    * first unit (default: seconds). So {@code 1m30s} is one minute. An unknown unit gives zero.
    *
-   * @throws Malformed if it is not an ISO 8601 duration and does not begin with a number
+   * @throws MalformedConfigurationException if it is not an ISO 8601 duration and does not begin
+   *     with a number
    */
-  public static Duration interval(String what, @Nullable Setting setting) throws Malformed {
+  public static Duration interval(String what, @Nullable Setting setting)
+      throws MalformedConfigurationException {
     if (setting == null || setting.value().isBlank()) {
       return Duration.ZERO;
     }
@@ -99,8 +103,10 @@ public final class Values {
     }
   }
 
-  private static Malformed invalid(String what, Setting setting, String complaint) {
+  private static MalformedConfigurationException invalid(
+      String what, Setting setting, String complaint) {
     String value = Texts.shortened(setting.value());
-    return new Malformed(setting.line(), 0, "%s: '%s' is %s".formatted(what, value, complaint));
+    return new MalformedConfigurationException(
+        setting.line(), 0, "%s: '%s' is %s".formatted(what, value, complaint));
   }
 }

@@ -6,11 +6,11 @@ import dev.handoff.importer.model.ConfiguredConstraint.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.Where;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.pcs.PcsPairs.Remarked;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ final class PcsConstraints {
     this.sets = new PcsSets(builder);
   }
 
-  void read(PcsLine section) throws Malformed {
+  void read(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine line : section.children()) {
       builder.about("");
       if (line.label().equals("Resource Sets") && section.label().startsWith("Location")) {
@@ -74,7 +74,7 @@ final class PcsConstraints {
     }
   }
 
-  private void location(PcsLine line) throws Malformed {
+  private void location(PcsLine line) throws MalformedConfigurationException {
     if (line.label().equals("Resource")) {
       for (PcsLine child : line.children()) {
         oldLocation(line.rest(), child);
@@ -108,12 +108,12 @@ final class PcsConstraints {
 
   private void add(
       String id, PcsLine line, String resource, Where where, Map<String, Setting> settings)
-      throws Malformed {
+      throws MalformedConfigurationException {
     builder.constraint(new Location(id, line.line(), resource, where, new Settings(settings)));
   }
 
   /** Reads {@code Enabled on: node (score:50)}, or one node per line. */
-  private void oldLocation(String resource, PcsLine line) throws Malformed {
+  private void oldLocation(String resource, PcsLine line) throws MalformedConfigurationException {
     String label = line.label().replaceFirst(" \\(.*", "");
     switch (label) {
       case "Enabled on", "Disabled on" -> {
@@ -133,7 +133,8 @@ final class PcsConstraints {
     }
   }
 
-  private void onNode(String resource, PcsLine line, String text) throws Malformed {
+  private void onNode(String resource, PcsLine line, String text)
+      throws MalformedConfigurationException {
     Remarked remarked = PcsPairs.remarked(text, line.line());
     if (remarked.text().isEmpty() || remarked.text().indexOf(' ') >= 0) {
       throw line.unexpected("the name of a node");
@@ -145,7 +146,7 @@ final class PcsConstraints {
   }
 
   private void rules(String resource, String id, PcsLine line, Map<String, Setting> settings)
-      throws Malformed {
+      throws MalformedConfigurationException {
     builder.about(resource);
     settings.remove("role");
     List<PcsLine> rules = new ArrayList<>();
@@ -166,7 +167,7 @@ final class PcsConstraints {
         own.putAll(read.options().byName());
         own.remove("boolean-op");
         add(id, line, resource, new Where.By(read.read()), own);
-      } catch (UnsupportedFeature e) {
+      } catch (UnsupportedFeatureException e) {
         builder.unread(rule.line(), "location " + id, "its rule has " + e.getMessage());
       }
     }
@@ -185,7 +186,7 @@ final class PcsConstraints {
   }
 
   /** Reads the child lines that are not rules and have no colon. */
-  private Map<String, Setting> pairsBelow(PcsLine line) throws Malformed {
+  private Map<String, Setting> pairsBelow(PcsLine line) throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (PcsLine child : line.children()) {
       if (child.text().startsWith("Lifetime")) {
@@ -197,7 +198,7 @@ final class PcsConstraints {
     return settings;
   }
 
-  private void colocation(PcsLine line) throws Malformed {
+  private void colocation(PcsLine line) throws MalformedConfigurationException {
     Remarked remarked = PcsPairs.remarked(line.text(), line.line());
     Matcher match = COLOCATION.matcher(remarked.text());
     Matcher old = OLD_COLOCATION.matcher(remarked.text());
@@ -220,7 +221,7 @@ final class PcsConstraints {
             new Settings(settings)));
   }
 
-  private void order(PcsLine line) throws Malformed {
+  private void order(PcsLine line) throws MalformedConfigurationException {
     boolean oneWay = line.text().contains("(non-symmetrical)");
     Remarked remarked =
         PcsPairs.remarked(line.text().replace("(non-symmetrical)", ""), line.line());

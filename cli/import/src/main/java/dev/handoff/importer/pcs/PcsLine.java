@@ -1,6 +1,6 @@
 package dev.handoff.importer.pcs;
 
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Texts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
   private static final int MAX_DEPTH = 24;
 
   /** Returns the top-level lines. */
-  static List<PcsLine> outline(String text) throws Malformed {
+  static List<PcsLine> outline(String text) throws MalformedConfigurationException {
     List<PcsLine> top = new ArrayList<>();
     Deque<PcsLine> open = new ArrayDeque<>();
     int number = 0;
@@ -35,7 +35,8 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
         open.pop();
       }
       if (open.size() >= MAX_DEPTH) {
-        throw new Malformed(number, indent + 1, "nested too deeply for pcs output");
+        throw new MalformedConfigurationException(
+            number, indent + 1, "nested too deeply for pcs output");
       }
       (open.isEmpty() ? top : open.element().children).add(line);
       open.push(line);
@@ -55,8 +56,8 @@ record PcsLine(String text, int indent, int line, List<PcsLine> children) {
     return colon < 0 ? "" : text.substring(colon + 1).strip();
   }
 
-  Malformed unexpected(String expected) {
-    return new Malformed(
+  MalformedConfigurationException unexpected(String expected) {
+    return new MalformedConfigurationException(
         line, indent + 1, "'" + Texts.shortened(text) + "' where " + expected + " is expected");
   }
 }

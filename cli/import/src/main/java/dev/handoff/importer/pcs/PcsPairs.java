@@ -2,7 +2,7 @@ package dev.handoff.importer.pcs;
 
 import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class PcsPairs {
   }
 
   /** Splits a text at unquoted whitespace. */
-  static List<String> words(String text, PcsLine line) throws Malformed {
+  static List<String> words(String text, PcsLine line) throws MalformedConfigurationException {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
     char quote = 0;
@@ -68,7 +68,7 @@ final class PcsPairs {
       }
     }
     if (quote != 0) {
-      throw new Malformed(line.line(), line.indent() + 1, "unclosed quote");
+      throw new MalformedConfigurationException(line.line(), line.indent() + 1, "unclosed quote");
     }
     if (begun || !word.isEmpty()) {
       words.add(word.toString());
@@ -90,7 +90,8 @@ final class PcsPairs {
    * Collects the pairs in a text. Older versions do not quote values with spaces, so a word that is
    * not a pair belongs to the previous value.
    */
-  static void collect(String text, PcsLine line, Map<String, Setting> into) throws Malformed {
+  static void collect(String text, PcsLine line, Map<String, Setting> into)
+      throws MalformedConfigurationException {
     String last = "";
     for (String word : words(withoutId(text), line)) {
       int equals = word.indexOf('=');
@@ -111,7 +112,8 @@ final class PcsPairs {
    *
    * @param builder records the settings that depend on a rule
    */
-  static Settings settings(PcsLine line, ConfigurationBuilder builder) throws Malformed {
+  static Settings settings(PcsLine line, ConfigurationBuilder builder)
+      throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
     if (score(line) == null && (line.children().isEmpty() || line.rest().indexOf('=') > 0)) {
       String rest = line.rest();

@@ -4,7 +4,7 @@ import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfigurationBuilder.Section;
 import dev.handoff.importer.model.Entry.Node;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
@@ -58,7 +58,7 @@ public final class PcsReader {
   }
 
   /** Reads the text. */
-  public static Configuration read(String text) throws Malformed {
+  public static Configuration read(String text) throws MalformedConfigurationException {
     PcsReader reader = new PcsReader();
     List<PcsLine> outline = PcsLine.outline(text);
     reader.pacemakerNodes =
@@ -78,7 +78,7 @@ public final class PcsReader {
     return reader.builder.configuration();
   }
 
-  private void section(PcsLine section) throws Malformed {
+  private void section(PcsLine section) throws MalformedConfigurationException {
     switch (section.label()) {
       case "Cluster Name" -> {
         if (!section.rest().isEmpty()) {
@@ -111,7 +111,7 @@ public final class PcsReader {
     }
   }
 
-  private void reportUnsupported(PcsLine section) throws Malformed {
+  private void reportUnsupported(PcsLine section) throws MalformedConfigurationException {
     String why = UNSUPPORTED.get(section.label());
     if (why == null) {
       builder.unread(
@@ -134,7 +134,7 @@ public final class PcsReader {
     return line.children().stream().mapToInt(child -> 1 + count(child)).sum();
   }
 
-  private void nodes(PcsLine section) throws Malformed {
+  private void nodes(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine child : section.children()) {
       for (String name : child.text().split("\\s+", -1)) {
         builder.node(new Node(name, child.line(), Settings.NONE));
@@ -142,7 +142,7 @@ public final class PcsReader {
     }
   }
 
-  private void attributes(PcsLine section) throws Malformed {
+  private void attributes(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine child : section.children()) {
       boolean labelled = child.label().equals("Node");
       String name = labelled ? child.rest() : child.label();
@@ -163,7 +163,7 @@ public final class PcsReader {
   }
 
   /** Reads {@code name: value}, {@code name=value}, or a named set of such lines. */
-  private void defaults(PcsLine section, Section kind) throws Malformed {
+  private void defaults(PcsLine section, Section kind) throws MalformedConfigurationException {
     Map<String, Setting> settings = new LinkedHashMap<>();
     for (PcsLine child : PcsPairs.byPrecedence(section.children())) {
       int colon = child.text().indexOf(':');

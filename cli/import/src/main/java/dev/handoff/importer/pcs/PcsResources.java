@@ -7,7 +7,7 @@ import dev.handoff.importer.model.Entry.Clone;
 import dev.handoff.importer.model.Entry.Group;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
@@ -31,7 +31,7 @@ final class PcsResources {
     this.builder = builder;
   }
 
-  void read(PcsLine section) throws Malformed {
+  void read(PcsLine section) throws MalformedConfigurationException {
     for (PcsLine child : section.children()) {
       if (child.text().toLowerCase(java.util.Locale.ROOT).startsWith("no ")) {
         continue;
@@ -44,7 +44,7 @@ final class PcsResources {
     }
   }
 
-  private @Nullable Entry entry(PcsLine line) throws Malformed {
+  private @Nullable Entry entry(PcsLine line) throws MalformedConfigurationException {
     return switch (line.label()) {
       case "Resource" -> primitive(line);
       case "Group" -> group(line);
@@ -58,7 +58,7 @@ final class PcsResources {
     };
   }
 
-  private Primitive primitive(PcsLine line) throws Malformed {
+  private Primitive primitive(PcsLine line) throws MalformedConfigurationException {
     Matcher matcher = PRIMITIVE.matcher(line.rest());
     if (!matcher.matches()) {
       throw line.unexpected("Resource: name (class=… type=…)");
@@ -81,7 +81,7 @@ final class PcsResources {
     return new Primitive(matcher.group(1), line.line(), agent, parameters, meta, operations);
   }
 
-  private void other(PcsLine owner, PcsLine line) throws Malformed {
+  private void other(PcsLine owner, PcsLine line) throws MalformedConfigurationException {
     String id = owner.rest().split(" ", 2)[0];
     switch (line.label()) {
       case "Utilization" ->
@@ -98,7 +98,8 @@ final class PcsResources {
   }
 
   /** The first operation may be on the heading line. The others are below it. */
-  private void operations(PcsLine heading, List<Operation> into) throws Malformed {
+  private void operations(PcsLine heading, List<Operation> into)
+      throws MalformedConfigurationException {
     if (!heading.rest().isEmpty()) {
       into.add(operation(heading, heading.rest()));
     }
@@ -116,7 +117,8 @@ final class PcsResources {
     }
   }
 
-  private static Operation operation(PcsLine line, String text) throws Malformed {
+  private static Operation operation(PcsLine line, String text)
+      throws MalformedConfigurationException {
     // The id is in parentheses at the end.
     int id = text.endsWith(")") ? text.lastIndexOf('(') : -1;
     String bare = id < 0 ? text : text.substring(0, id);
@@ -131,7 +133,7 @@ final class PcsResources {
     return new Operation(parts[0], line.line(), new Settings(settings));
   }
 
-  private Group group(PcsLine line) throws Malformed {
+  private Group group(PcsLine line) throws MalformedConfigurationException {
     Settings meta = Settings.NONE;
     List<Primitive> members = new ArrayList<>();
     for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
@@ -143,12 +145,13 @@ final class PcsResources {
       }
     }
     if (members.isEmpty() || line.rest().isEmpty()) {
-      throw new Malformed(line.line(), line.indent() + 1, "a group without a name or members");
+      throw new MalformedConfigurationException(
+          line.line(), line.indent() + 1, "a group without a name or members");
     }
     return new Group(line.rest(), line.line(), meta, members);
   }
 
-  private Clone clone(PcsLine line) throws Malformed {
+  private Clone clone(PcsLine line) throws MalformedConfigurationException {
     Settings meta = Settings.NONE;
     Entry of = null;
     for (PcsLine child : PcsPairs.byPrecedence(line.children())) {
@@ -161,7 +164,8 @@ final class PcsResources {
       }
     }
     if (of == null || line.rest().isEmpty()) {
-      throw new Malformed(line.line(), line.indent() + 1, "a clone without a name or a resource");
+      throw new MalformedConfigurationException(
+          line.line(), line.indent() + 1, "a clone without a name or a resource");
     }
     boolean roles = line.label().equals("Master") || meta.isTrue("promotable");
     return new Clone(line.rest(), line.line(), meta, roles, of);

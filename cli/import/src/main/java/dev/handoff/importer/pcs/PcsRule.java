@@ -1,11 +1,11 @@
 package dev.handoff.importer.pcs;
 
 import dev.handoff.events.spec.Rule;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.RuleTerms;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
-import dev.handoff.importer.model.UnsupportedFeature;
+import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.pcs.PcsPairs.Remarked;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ final class PcsRule {
   private final PcsLine heading;
   private final Settings options;
 
-  PcsRule(PcsLine heading) throws Malformed {
+  PcsRule(PcsLine heading) throws MalformedConfigurationException {
     this.heading = heading;
     Map<String, Setting> pairs = new LinkedHashMap<>();
     PcsPairs.collect(PcsPairs.remarked(heading.rest(), heading.line()).text(), heading, pairs);
@@ -30,7 +30,7 @@ final class PcsRule {
     return options;
   }
 
-  Rule read() throws Malformed, UnsupportedFeature {
+  Rule read() throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Rule> tests = new ArrayList<>();
     for (PcsLine child : heading.children()) {
       if (child.text().startsWith("Rule")) {
@@ -46,12 +46,13 @@ final class PcsRule {
         .joined(tests, booleanOp == null ? "and" : booleanOp.value());
   }
 
-  private static Rule test(PcsLine line) throws Malformed, UnsupportedFeature {
+  private static Rule test(PcsLine line)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     Remarked remarked = PcsPairs.remarked(line.rest(), line.line());
     List<String> words = PcsPairs.words(remarked.text(), line);
     RuleTerms terms = new RuleTerms(line.line());
     if (words.isEmpty() || words.getFirst().equals("date-spec")) {
-      throw new UnsupportedFeature("a recurring date");
+      throw new UnsupportedFeatureException("a recurring date");
     }
     if (words.getFirst().equals("date") && words.size() > 2) {
       return date(terms, words);
@@ -70,7 +71,7 @@ final class PcsRule {
   }
 
   private static Rule date(RuleTerms terms, List<String> words)
-      throws Malformed, UnsupportedFeature {
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     String operation = words.get(1);
     if (!operation.equals("in_range")) {
       String date = String.join(" ", words.subList(2, words.size()));
@@ -78,7 +79,7 @@ final class PcsRule {
     }
     int to = words.indexOf("to");
     if (to + 1 == words.size() || words.contains("duration")) {
-      throw new UnsupportedFeature("a duration");
+      throw new UnsupportedFeatureException("a duration");
     }
     // Without a start, pcs prints only the end. A date may contain blanks.
     String start = to > 2 ? String.join(" ", words.subList(2, to)) : null;

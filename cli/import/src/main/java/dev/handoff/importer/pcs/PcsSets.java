@@ -4,7 +4,7 @@ import dev.handoff.importer.model.ConfigurationBuilder;
 import dev.handoff.importer.model.ConfiguredConstraint.Kind;
 import dev.handoff.importer.model.ConfiguredConstraint.OfSets;
 import dev.handoff.importer.model.ConfiguredConstraint.ResourceSet;
-import dev.handoff.importer.model.Malformed;
+import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.pcs.PcsPairs.Remarked;
@@ -23,7 +23,7 @@ final class PcsSets {
   }
 
   /** Reads {@code set A B sequential=false (id:x) set C (id:y) setoptions score=50 (id:z)}. */
-  void inLines(PcsLine heading, Kind kind) throws Malformed {
+  void inLines(PcsLine heading, Kind kind) throws MalformedConfigurationException {
     for (PcsLine line : heading.children()) {
       Remarked remarked = PcsPairs.remarked(line.text(), line.line());
       List<ResourceSet> sets = new ArrayList<>();
@@ -58,7 +58,7 @@ final class PcsSets {
   }
 
   /** Reads a block with a heading and one part per set. */
-  void inBlock(PcsLine heading, Kind kind) throws Malformed {
+  void inBlock(PcsLine heading, Kind kind) throws MalformedConfigurationException {
     List<ResourceSet> sets = new ArrayList<>();
     Map<String, Setting> options = new LinkedHashMap<>();
     for (PcsLine child : heading.children()) {
@@ -71,7 +71,7 @@ final class PcsSets {
     add(heading, heading.rest(), kind, sets, options);
   }
 
-  private static ResourceSet set(PcsLine heading) throws Malformed {
+  private static ResourceSet set(PcsLine heading) throws MalformedConfigurationException {
     List<String> members = new ArrayList<>();
     Map<String, Setting> own = new LinkedHashMap<>();
     for (PcsLine child : heading.children()) {
@@ -88,7 +88,7 @@ final class PcsSets {
 
   private void add(
       PcsLine line, String id, Kind kind, List<ResourceSet> sets, Map<String, Setting> options)
-      throws Malformed {
+      throws MalformedConfigurationException {
     if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
       throw line.unexpected("a constraint of two resources or more");
     }

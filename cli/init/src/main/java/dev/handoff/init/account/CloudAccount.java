@@ -1,7 +1,7 @@
 package dev.handoff.init.account;
 
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,11 @@ public interface CloudAccount extends AutoCloseable {
      *
      * @param region null for the region of the user's profile
      * @param compartment the OCID of the compartment to read; empty on AWS
-     * @throws InvalidInput if the region is unknown
+     * @throws InvalidInputException if the region is unknown
      * @throws IOException if there are no credentials
      */
     CloudAccount open(CloudName cloud, @Nullable String region, String compartment)
-        throws InvalidInput, IOException;
+        throws InvalidInputException, IOException;
   }
 
   /** Returns the instances that are not terminated. */

@@ -5,7 +5,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.status.BeatSnapshot;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.client.ClusterClient;
@@ -101,7 +101,7 @@ public final class LabClient implements ClusterClient {
   private static <T> T read(String json, Class<T> type) throws ClusterClientException {
     try {
       return Json.read(json, type);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new ClusterClientException("invalid response from the lab: " + e.getMessage(), false);
     }
   }

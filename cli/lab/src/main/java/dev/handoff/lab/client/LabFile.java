@@ -1,7 +1,7 @@
 package dev.handoff.lab.client;
 
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class LabFile implements AutoCloseable {
       }
       Files.deleteIfExists(file);
       return Optional.empty();
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       // The file is being written, or is from another version.
       return Optional.empty();
     }

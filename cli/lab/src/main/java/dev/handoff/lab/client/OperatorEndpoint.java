@@ -3,7 +3,7 @@ package dev.handoff.lab.client;
 import dev.handoff.controller.Operator;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.lab.Lab;
 import dev.handoff.status.http.LocalHttpServer;
 import dev.handoff.status.http.LocalHttpServer.Reply;
@@ -56,7 +56,7 @@ public final class OperatorEndpoint {
     CommandRequest parsed;
     try {
       parsed = Json.read(request.body(), CommandRequest.class);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
     return switch (lab.operate(parsed.command(), parsed.by())) {

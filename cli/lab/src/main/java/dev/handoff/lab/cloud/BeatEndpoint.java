@@ -5,8 +5,8 @@ import com.google.gson.JsonSyntaxException;
 import dev.handoff.controller.memory.MemoryNodeChannel;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
-import dev.handoff.lab.net.Link;
+import dev.handoff.events.json.MalformedMessageException;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.status.http.LocalHttpServer;
 import dev.handoff.status.http.LocalHttpServer.Reply;
 import dev.handoff.status.http.LocalHttpServer.Request;
@@ -34,7 +34,7 @@ public final class BeatEndpoint {
     }
   }
 
-  private record Cut(String node, Link from) {}
+  private record Cut(String node, LabLink from) {}
 
   /** The part of a peer's beat that shows whether it is alive. */
   private record PeerBeat(String key, String boot, long sequence) {}
@@ -69,7 +69,7 @@ public final class BeatEndpoint {
   }
 
   /** Cuts or restores a node's link to the store or its peers. */
-  public void connected(String node, Link from, boolean connected) {
+  public void connected(String node, LabLink from, boolean connected) {
     if (connected) {
       cuts.remove(new Cut(node, from));
     } else {
@@ -78,7 +78,7 @@ public final class BeatEndpoint {
   }
 
   /** Simulates a network partition: the caller times out. */
-  private void hangIfCut(Identity identity, Link from) throws IOException {
+  private void hangIfCut(Identity identity, LabLink from) throws IOException {
     if (cuts.contains(new Cut(identity.node, from))) {
       LockSupport.parkNanos(HANG_TIME.toNanos());
       throw new IOException(identity.node + " is cut from the " + from);
@@ -90,11 +90,11 @@ public final class BeatEndpoint {
     if (identity == null) {
       return forbidden();
     }
-    hangIfCut(identity, Link.STORE);
+    hangIfCut(identity, LabLink.STORE);
     Beat beat;
     try {
       beat = Json.read(request.body(), Beat.class);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
     if (!beat.cluster().equals(identity.cluster) || !beat.node().equals(identity.node)) {
@@ -113,8 +113,8 @@ public final class BeatEndpoint {
     if (identity == null) {
       return forbidden();
     }
-    hangIfCut(identity, Link.PEERS);
-    hangIfCut(identity, Link.STORE);
+    hangIfCut(identity, LabLink.PEERS);
+    hangIfCut(identity, LabLink.STORE);
     List<PeerBeat> found = new ArrayList<>();
     try {
       for (String key : new Gson().fromJson(request.body(), String[].class)) {
@@ -125,7 +125,7 @@ public final class BeatEndpoint {
           }
         }
       }
-    } catch (JsonSyntaxException | MalformedEvent e) {
+    } catch (JsonSyntaxException | MalformedMessageException e) {
       return Reply.refused(400, String.valueOf(e.getMessage()));
     }
     return Reply.json(Json.write(found));
@@ -136,7 +136,7 @@ public final class BeatEndpoint {
     if (identity == null) {
       return forbidden();
     }
-    hangIfCut(identity, Link.STORE);
+    hangIfCut(identity, LabLink.STORE);
     return Reply.json("[" + channel.ordersOf(identity.key()).orElse("") + "]");
   }
 
@@ -145,7 +145,7 @@ public final class BeatEndpoint {
     if (identity == null || !identity.key().equals(request.path())) {
       return forbidden();
     }
-    hangIfCut(identity, Link.STORE);
+    hangIfCut(identity, LabLink.STORE);
     return channel.planOf(identity.key()).map(Reply::json).orElse(Reply.refused(404, "no plan"));
   }
 

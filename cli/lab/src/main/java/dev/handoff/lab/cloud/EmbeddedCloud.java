@@ -11,7 +11,7 @@ import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.status.http.LocalHttpServer;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class EmbeddedCloud implements LabCloud {
   }
 
   @Override
-  public void connected(String node, Link from, boolean connected) {
+  public void connected(String node, LabLink from, boolean connected) {
     beats.connected(node, from, connected);
   }
 

@@ -2,7 +2,7 @@ package dev.handoff.lab.cloud;
 
 import dev.handoff.controller.Ports;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import java.util.List;
 import java.util.Map;
 
@@ -26,7 +26,7 @@ public interface LabCloud extends AutoCloseable {
    *
    * @throws UnsupportedOperationException if this link cannot be cut separately
    */
-  void connected(String node, Link from, boolean connected);
+  void connected(String node, LabLink from, boolean connected);
 
   /** Returns notes about the created resources, one per line. */
   List<String> notes();

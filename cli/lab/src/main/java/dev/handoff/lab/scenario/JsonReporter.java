@@ -38,7 +38,7 @@ public final class JsonReporter implements LabReporter {
 
   @Override
   public void onEvent(JournalEntry entry) {
-    JsonBuilder line = of(entry.happening(), JsonLine.of(entry));
+    JsonBuilder line = of(entry.details(), JsonLine.of(entry));
     if (line != null) {
       write(line);
     }

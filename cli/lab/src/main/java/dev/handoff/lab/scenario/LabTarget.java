@@ -32,7 +32,7 @@ public final class LabTarget implements ScenarioTarget {
   }
 
   @Override
-  public void perform(ScenarioStep.Action action) throws ActionFailed {
+  public void perform(ScenarioStep.Action action) throws ActionFailedException {
     try {
       switch (action) {
         case ScenarioStep.Kill d ->
@@ -56,41 +56,45 @@ public final class LabTarget implements ScenarioTarget {
         case ScenarioStep.Run d -> {
           switch (lab.operate(d.command(), "the scenario")) {
             case Reply.Done _ -> {}
-            case Reply.Refused refused -> throw new ActionFailed("refused: " + refused.why());
-            case Reply.Unavailable no -> throw new ActionFailed("not possible now: " + no.why());
+            case Reply.Refused refused ->
+                throw new ActionFailedException("refused: " + refused.why());
+            case Reply.Unavailable no ->
+                throw new ActionFailedException("not possible now: " + no.why());
           }
         }
       }
     } catch (IOException | UnsupportedOperationException e) {
-      throw new ActionFailed(String.valueOf(e.getMessage()));
+      throw new ActionFailedException(String.valueOf(e.getMessage()));
     }
   }
 
-  private LinkRelays relays() throws ActionFailed {
+  private LinkRelays relays() throws ActionFailedException {
     if (lab.spec().beat().link() == null) {
-      throw new ActionFailed("the cluster has no peer link; add 'link: {}' to its spec");
+      throw new ActionFailedException("the cluster has no peer link; add 'link: {}' to its spec");
     }
     return lab.relays();
   }
 
-  private LabMachine machine(String node) throws ActionFailed {
-    return lab.machine(node).orElseThrow(() -> new ActionFailed("there is no node " + node));
+  private LabMachine machine(String node) throws ActionFailedException {
+    return lab.machine(node)
+        .orElseThrow(() -> new ActionFailedException("there is no node " + node));
   }
 
-  private static void running(boolean was, String service, String node) throws ActionFailed {
+  private static void running(boolean was, String service, String node)
+      throws ActionFailedException {
     if (!was) {
-      throw new ActionFailed(service + " does not run on " + node);
+      throw new ActionFailedException(service + " does not run on " + node);
     }
   }
 
-  private void fail(ScenarioStep.Fail step) throws ActionFailed, IOException {
+  private void fail(ScenarioStep.Fail step) throws ActionFailedException, IOException {
     Resource resource =
         lab.spec()
             .groupOf(step.resource())
             .flatMap(group -> group.resource(step.resource()))
             .orElse(null);
     if (!(resource instanceof Service service) || !LabPlans.isSimulated(service)) {
-      throw new ActionFailed(
+      throw new ActionFailedException(
           step.resource() + " is not the demo server: the lab cannot set its response");
     }
     Path file = lab.directory().fault(step.node(), step.resource());

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.Address;
 import dev.handoff.lab.scenario.Scenario.Placed;
-import dev.handoff.lab.scenario.ScenarioTarget.ActionFailed;
+import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.StatusText;
 import java.time.Duration;
@@ -118,7 +118,7 @@ public final class ScenarioPlayer {
     try {
       target.perform(action);
       return StepResult.met("");
-    } catch (ActionFailed e) {
+    } catch (ActionFailedException e) {
       return StepResult.notMet(String.valueOf(e.getMessage()));
     }
   }

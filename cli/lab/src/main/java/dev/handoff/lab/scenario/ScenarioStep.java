@@ -3,7 +3,7 @@ package dev.handoff.lab.scenario;
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.text.Durations;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import java.time.Duration;
 
 /** One step of a scenario. */
@@ -73,7 +73,7 @@ public sealed interface ScenarioStep {
   record ThawNode(String node) implements Action {}
 
   /** Cuts a link of the node. */
-  record Cut(String node, Link from) implements Action {}
+  record Cut(String node, LabLink from) implements Action {}
 
   /** Delays the datagrams of the node's peer link, in each direction. */
   record Delay(String node, Duration by) implements Action {}
@@ -82,7 +82,7 @@ public sealed interface ScenarioStep {
   record Jam(String node) implements Action {}
 
   /** Undoes {@link Cut}; with the peers, also {@link Delay} and {@link Jam}. */
-  record Join(String node, Link from) implements Action {}
+  record Join(String node, LabLink from) implements Action {}
 
   /**
    * An operator's command.
@@ -142,7 +142,7 @@ public sealed interface ScenarioStep {
     };
   }
 
-  private static String target(Link from) {
+  private static String target(LabLink from) {
     return switch (from) {
       case STORE -> "the store";
       case PEERS -> "its peers";

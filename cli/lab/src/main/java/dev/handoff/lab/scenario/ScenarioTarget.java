@@ -16,9 +16,9 @@ public interface ScenarioTarget {
   /**
    * Performs an action.
    *
-   * @throws ActionFailed if it fails
+   * @throws ActionFailedException if it fails
    */
-  void perform(ScenarioStep.Action action) throws ActionFailed;
+  void perform(ScenarioStep.Action action) throws ActionFailedException;
 
   /** Returns the cluster record, or empty if it is missing or unreadable. */
   Optional<ClusterRecord> record();
@@ -48,8 +48,8 @@ public interface ScenarioTarget {
   List<Alert> alerts();
 
   /** A step could not be done. The message says why. */
-  final class ActionFailed extends Exception {
-    public ActionFailed(String message) {
+  final class ActionFailedException extends Exception {
+    public ActionFailedException(String message) {
       super(message);
     }
   }

@@ -1,13 +1,13 @@
 package dev.handoff.lab.scenario;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.operator.OperatorLine;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Place;
 import dev.handoff.config.Problems;
 import dev.handoff.config.Suggestion;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,12 +130,12 @@ final class StepReader {
     return step;
   }
 
-  private Link from(Fields fields) {
+  private LabLink from(Fields fields) {
     if (fields.required("from") == null) {
-      return Link.STORE;
+      return LabLink.STORE;
     }
-    Link from = fields.choice("from", Link.STORE);
-    if (from == Link.GATEWAY && !names.anyProbes()) {
+    LabLink from = fields.choice("from", LabLink.STORE);
+    if (from == LabLink.GATEWAY && !names.anyProbes()) {
       problems.add(
           fields.placeOf("from"),
           "cutting the gateway has no effect: the spec has no probes",
@@ -151,12 +151,12 @@ final class StepReader {
       return null;
     }
     switch (OperatorLine.read(line)) {
-      case OperatorLine.Result.NotUnderstood no ->
+      case OperatorLine.Result.NotUnderstoodException no ->
           problems.add(place, "cannot run " + Problems.quoted(line), no.why());
       case OperatorLine.Result.Understood yes -> {
         try {
           return new ScenarioStep.Run(line, yes.verb().command(directory));
-        } catch (InvalidInput e) {
+        } catch (InvalidInputException e) {
           problems.add(
               place, "cannot run " + Problems.quoted(line), String.valueOf(e.getMessage()));
         }

@@ -70,7 +70,7 @@ public final class TextReporter implements LabReporter {
 
   @Override
   public synchronized void onEvent(JournalEntry entry) {
-    note(JournalMessages.of(entry.happening()), part -> part);
+    note(JournalMessages.of(entry.details()), part -> part);
   }
 
   @Override

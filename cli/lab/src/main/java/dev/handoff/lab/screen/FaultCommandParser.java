@@ -5,7 +5,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Durations;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.scenario.ScenarioStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,8 +58,8 @@ final class FaultCommandParser {
   }
 
   /** The line is invalid. The message says what is allowed. */
-  static final class NotUnderstood extends Exception {
-    NotUnderstood(String message) {
+  static final class NotUnderstoodException extends Exception {
+    NotUnderstoodException(String message) {
       super(message);
     }
   }
@@ -70,7 +70,7 @@ final class FaultCommandParser {
    *
    * @param typed the first is one of {@link #VERBS}
    */
-  List<ScenarioStep.Action> readAll(List<String> typed) throws NotUnderstood {
+  List<ScenarioStep.Action> readAll(List<String> typed) throws NotUnderstoodException {
     List<String> words = new ArrayList<>();
     for (String word : String.join(" ", typed).replaceFirst(":.*", "").split(" ", -1)) {
       if (!FILLERS.contains(word) || nodes().contains(word) || services().contains(word)) {
@@ -79,17 +79,17 @@ final class FaultCommandParser {
     }
     ScenarioStep.Action action = read(words);
     return action instanceof ScenarioStep.Join join && words.size() == 2
-        ? Stream.of(Link.values())
+        ? Stream.of(LabLink.values())
             .<ScenarioStep.Action>map(from -> new ScenarioStep.Join(join.node(), from))
             .toList()
         : List.of(action);
   }
 
   /** Reads a verb and its arguments, without filler words. */
-  ScenarioStep.Action read(List<String> words) throws NotUnderstood {
+  ScenarioStep.Action read(List<String> words) throws NotUnderstoodException {
     String verb = words.getFirst();
     if (words.size() < 2) {
-      throw new NotUnderstood(verb + " what? " + targets(verb));
+      throw new NotUnderstoodException(verb + " what? " + targets(verb));
     }
     String target = words.get(1);
     boolean isNode = spec.node(target).isPresent();
@@ -110,11 +110,11 @@ final class FaultCommandParser {
       case "resume" -> new ScenarioStep.Resume(node(words), service(target));
       case "fail", "let" -> fail(words);
       case "heal" -> new ScenarioStep.Heal(node(words), service(target));
-      default -> throw new NotUnderstood(verb + " is not known");
+      default -> throw new NotUnderstoodException(verb + " is not known");
     };
   }
 
-  private ScenarioStep.Fail fail(List<String> words) throws NotUnderstood {
+  private ScenarioStep.Fail fail(List<String> words) throws NotUnderstoodException {
     boolean hasStatus = words.size() > 2 && words.getLast().matches("[2-5][0-9][0-9]");
     return new ScenarioStep.Fail(
         node(hasStatus ? words.subList(0, words.size() - 1) : words),
@@ -122,26 +122,26 @@ final class FaultCommandParser {
         hasStatus ? Integer.parseInt(words.getLast()) : WRONG_STATUS);
   }
 
-  private String nodeOnly(String verb, String target) throws NotUnderstood {
+  private String nodeOnly(String verb, String target) throws NotUnderstoodException {
     if (spec.node(target).isEmpty()) {
-      throw new NotUnderstood("unknown node " + target + "; " + targets(verb));
+      throw new NotUnderstoodException("unknown node " + target + "; " + targets(verb));
     }
     return target;
   }
 
-  private String service(String name) throws NotUnderstood {
+  private String service(String name) throws NotUnderstoodException {
     boolean known = services().contains(name);
     if (!known) {
       List<String> all = new ArrayList<>(services());
       all.addAll(nodes());
-      throw new NotUnderstood(
+      throw new NotUnderstoodException(
           "unknown service or node " + name + "; " + Suggestion.instead(name, all));
     }
     return name;
   }
 
   /** Returns the named node, or else the owner of the service's group. */
-  private String node(List<String> words) throws NotUnderstood {
+  private String node(List<String> words) throws NotUnderstoodException {
     String target = words.get(1);
     if (words.size() > 2) {
       return nodeOnly(words.getFirst(), words.get(2));
@@ -149,26 +149,27 @@ final class FaultCommandParser {
     String group = spec.groupOf(service(target)).map(GroupSpec::name).orElse(target);
     return owner
         .apply(group)
-        .orElseThrow(
-            () -> new NotUnderstood(target + " runs nowhere; name the node: " + words(nodes())));
+        .orElseThrow(() ->
+            new NotUnderstoodException(target + " runs nowhere; name the node: " + words(nodes())));
   }
 
-  private static Duration delay(List<String> words) throws NotUnderstood {
+  private static Duration delay(List<String> words) throws NotUnderstoodException {
     return Optional.ofNullable(Durations.parse(words.getLast()))
         .filter(by -> by.isPositive() && by.compareTo(Duration.ofHours(1)) <= 0)
         .orElseThrow(() ->
-            new NotUnderstood("by how much? 1ms to 1h, as in: delay " + words.get(1) + " 300ms"));
+            new NotUnderstoodException(
+                "by how much? 1ms to 1h, as in: delay " + words.get(1) + " 300ms"));
   }
 
-  private static Link from(List<String> words) throws NotUnderstood {
+  private static LabLink from(List<String> words) throws NotUnderstoodException {
     String word = words.size() > 2 ? words.getLast() : "store";
     return switch (word) {
-      case "store" -> Link.STORE;
-      case "peers" -> Link.PEERS;
-      case "gateway" -> Link.GATEWAY;
-      case "clients" -> Link.CLIENTS;
+      case "store" -> LabLink.STORE;
+      case "peers" -> LabLink.PEERS;
+      case "gateway" -> LabLink.GATEWAY;
+      case "clients" -> LabLink.CLIENTS;
       default ->
-          throw new NotUnderstood(
+          throw new NotUnderstoodException(
               "from " + word + "? a node can be cut from store, peers, gateway, clients");
     };
   }

@@ -6,12 +6,12 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.TimeText;
+import dev.handoff.status.ClusterHealth;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.AddressView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
-import dev.handoff.status.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -27,7 +27,7 @@ public final class PanelText {
         "cluster "
             + view.cluster()
             + ": "
-            + Health.of(view).level()
+            + ClusterHealth.of(view).level()
             + (view.maintenance()
                 ? "  maintenance "
                     + TimeText.ends(view.at(), view.maintenanceUntil(), "maintenance off")

@@ -1,6 +1,6 @@
 package dev.handoff.lab.screen;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.operator.OperatorLine;
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.cli.text.Timestamps;
@@ -12,8 +12,8 @@ import dev.handoff.lab.Lab;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
-import dev.handoff.lab.scenario.ScenarioTarget.ActionFailed;
-import dev.handoff.lab.screen.FaultCommandParser.NotUnderstood;
+import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
+import dev.handoff.lab.screen.FaultCommandParser.NotUnderstoodException;
 import dev.handoff.status.ExplanationText;
 import dev.handoff.status.JournalMessages;
 import dev.handoff.status.StatusText;
@@ -90,7 +90,7 @@ final class Prompt {
     out.accept(
         "%4d  %s  %s"
             .formatted(
-                entry.number(), Timestamps.iso(entry.at()), JournalMessages.of(entry.happening())));
+                entry.number(), Timestamps.iso(entry.at()), JournalMessages.of(entry.details())));
   }
 
   private FaultCommandParser faults() {
@@ -119,7 +119,7 @@ final class Prompt {
               + (actions.size() == 1
                   ? actions.getFirst().describe()
                   : "join " + words.get(1) + ": every cut is undone"));
-    } catch (NotUnderstood | ActionFailed e) {
+    } catch (NotUnderstoodException | ActionFailedException e) {
       out.accept(String.valueOf(e.getMessage()));
     }
   }
@@ -128,7 +128,7 @@ final class Prompt {
     List<String> ownVerbs = new ArrayList<>(FaultCommandParser.VERBS);
     ownVerbs.addAll(List.of("status", "explain", "history", "help", "quit"));
     switch (OperatorLine.read(line, ownVerbs)) {
-      case OperatorLine.Result.NotUnderstood no -> out.accept(no.why());
+      case OperatorLine.Result.NotUnderstoodException no -> out.accept(no.why());
       case OperatorLine.Result.Understood yes -> {
         try {
           OperatorCommand command = yes.verb().command(Path.of(""));
@@ -136,7 +136,7 @@ final class Prompt {
             watchClients();
           }
           out.accept(words(lab.operate(command, System.getProperty("user.name"))));
-        } catch (InvalidInput e) {
+        } catch (InvalidInputException e) {
           out.accept(String.valueOf(e.getMessage()));
         }
       }

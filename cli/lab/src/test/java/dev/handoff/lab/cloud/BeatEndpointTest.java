@@ -9,7 +9,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.status.http.LocalHttpServer;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class BeatEndpointTest {
   }
 
   @Test
-  void aBeatComesBackWithTheOrders() throws MalformedEvent {
+  void aBeatComesBackWithTheOrders() throws MalformedMessageException {
     channel.send(spec, Samples.node(spec, "n1"), Samples.orders(3));
 
     HttpResponse<String> reply = post("/beats", token, Json.write(beat("n1", false)));
@@ -112,7 +112,7 @@ final class BeatEndpointTest {
   }
 
   @Test
-  void aNodeFetchesItsOwnPlanOnly() throws MalformedEvent {
+  void aNodeFetchesItsOwnPlanOnly() throws MalformedMessageException {
     Plan plan = Samples.plan("p1", spec, Samples.node(spec, "n1"));
     channel.publish(spec, Samples.node(spec, "n1"), plan);
     channel.publish(spec, Samples.node(spec, "n2"), plan);

@@ -101,10 +101,10 @@ final class FakeTarget implements ScenarioTarget {
   }
 
   @Override
-  public void perform(ScenarioStep.Action action) throws ActionFailed {
+  public void perform(ScenarioStep.Action action) throws ActionFailedException {
     live();
     if (action instanceof ScenarioStep.Heal) {
-      throw new ActionFailed("it cannot be healed");
+      throw new ActionFailedException("it cannot be healed");
     }
     actions.add(action);
   }

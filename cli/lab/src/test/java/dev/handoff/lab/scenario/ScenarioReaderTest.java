@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.cli.Variables;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.status.GroupState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,14 +60,14 @@ final class ScenarioReaderTest {
         Arguments.of("start-node: {node: b}", new ScenarioStep.StartNode("b")),
         Arguments.of("freeze-node: {node: b}", new ScenarioStep.FreezeNode("b")),
         Arguments.of("thaw-node: {node: b}", new ScenarioStep.ThawNode("b")),
-        Arguments.of("cut: {node: a, from: store}", new ScenarioStep.Cut("a", Link.STORE)),
-        Arguments.of("cut: {node: a, from: peers}", new ScenarioStep.Cut("a", Link.PEERS)),
-        Arguments.of("cut: {node: a, from: clients}", new ScenarioStep.Cut("a", Link.CLIENTS)),
+        Arguments.of("cut: {node: a, from: store}", new ScenarioStep.Cut("a", LabLink.STORE)),
+        Arguments.of("cut: {node: a, from: peers}", new ScenarioStep.Cut("a", LabLink.PEERS)),
+        Arguments.of("cut: {node: a, from: clients}", new ScenarioStep.Cut("a", LabLink.CLIENTS)),
         Arguments.of("jam: {node: a}", new ScenarioStep.Jam("a")),
         Arguments.of("delay: {node: a, by: 10s}", new ScenarioStep.Delay("a", timeout)),
         Arguments.of(
             "expect: {link: down, node: a}", expect(new Expectation.LinkIs("a", false, timeout))),
-        Arguments.of("join: {node: a, from: store}", new ScenarioStep.Join("a", Link.STORE)),
+        Arguments.of("join: {node: a, from: store}", new ScenarioStep.Join("a", LabLink.STORE)),
         Arguments.of(
             "run: \"cleanup front a\"",
             new ScenarioStep.Run("cleanup front a", new OperatorCommand.Cleanup("front", "a"))),

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.scenario.ScenarioStep;
-import dev.handoff.lab.screen.FaultCommandParser.NotUnderstood;
+import dev.handoff.lab.screen.FaultCommandParser.NotUnderstoodException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,18 +51,19 @@ final class FaultCommandParserTest {
         Arguments.of("heal httpd", new ScenarioStep.Heal("node-b", "httpd")),
         Arguments.of("freeze node-a", new ScenarioStep.FreezeNode("node-a")),
         Arguments.of("thaw node-a", new ScenarioStep.ThawNode("node-a")),
-        Arguments.of("cut node-a", new ScenarioStep.Cut("node-a", Link.STORE)),
+        Arguments.of("cut node-a", new ScenarioStep.Cut("node-a", LabLink.STORE)),
         Arguments.of("jam node-a", new ScenarioStep.Jam("node-a")),
         Arguments.of(
             "delay node-a 300ms", new ScenarioStep.Delay("node-a", Duration.ofMillis(300))),
-        Arguments.of("cut node-a peers", new ScenarioStep.Cut("node-a", Link.PEERS)),
-        Arguments.of("cut node-a clients", new ScenarioStep.Cut("node-a", Link.CLIENTS)),
-        Arguments.of("join node-a", new ScenarioStep.Join("node-a", Link.STORE)));
+        Arguments.of("cut node-a peers", new ScenarioStep.Cut("node-a", LabLink.PEERS)),
+        Arguments.of("cut node-a clients", new ScenarioStep.Cut("node-a", LabLink.CLIENTS)),
+        Arguments.of("join node-a", new ScenarioStep.Join("node-a", LabLink.STORE)));
   }
 
   @ParameterizedTest
   @MethodSource("actions")
-  void parsesFaultCommands(String line, ScenarioStep.Action expected) throws NotUnderstood {
+  void parsesFaultCommands(String line, ScenarioStep.Action expected)
+      throws NotUnderstoodException {
     assertEquals(expected, lines.read(List.of(line.split(" ", -1))));
   }
 
@@ -77,29 +78,29 @@ final class FaultCommandParserTest {
         "cut node-a moon | a node can be cut from store, peers",
       })
   void saysWhatCouldBeMeant(String line, String hint) {
-    NotUnderstood no =
-        assertThrows(NotUnderstood.class, () -> lines.read(List.of(line.split(" ", -1))));
+    NotUnderstoodException no =
+        assertThrows(NotUnderstoodException.class, () -> lines.read(List.of(line.split(" ", -1))));
     assertTrue(String.valueOf(no.getMessage()).contains(hint), no.getMessage());
   }
 
   @Test
-  void parsesPrintedSteps() throws FaultCommandParser.NotUnderstood {
+  void parsesPrintedSteps() throws FaultCommandParser.NotUnderstoodException {
     for (ScenarioStep.Action action :
         List.of(
             new ScenarioStep.StopNode("node-b"),
             new ScenarioStep.ShutDownNode("node-a"),
             new ScenarioStep.Kill("node-a", "httpd"),
             new ScenarioStep.Fail("node-a", "httpd", 500),
-            new ScenarioStep.Cut("node-a", Link.GATEWAY),
-            new ScenarioStep.Join("node-a", Link.STORE))) {
+            new ScenarioStep.Cut("node-a", LabLink.GATEWAY),
+            new ScenarioStep.Join("node-a", LabLink.STORE))) {
       assertEquals(List.of(action), lines.readAll(List.of(action.describe().split(" ", -1))));
     }
   }
 
   @Test
-  void joinUndoesEveryCut() throws FaultCommandParser.NotUnderstood {
+  void joinUndoesEveryCut() throws FaultCommandParser.NotUnderstoodException {
     assertEquals(
-        Stream.of(Link.values()).map(from -> new ScenarioStep.Join("node-a", from)).toList(),
+        Stream.of(LabLink.values()).map(from -> new ScenarioStep.Join("node-a", from)).toList(),
         lines.readAll(List.of("join", "node-a")));
   }
 

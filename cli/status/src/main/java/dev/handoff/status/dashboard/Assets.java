@@ -27,17 +27,17 @@ final class Assets {
   private Assets() {}
 
   /** Returns a file, or the index for the empty path. */
-  static Reply get(String path) throws IOException {
+  static DashboardResponse get(String path) throws IOException {
     String name = path.isEmpty() ? "index.html" : path;
     String type = TYPES.get(name);
     if (type == null) {
-      return Reply.text(404, "not found");
+      return DashboardResponse.text(404, "not found");
     }
     try (InputStream in = Assets.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException(name + " was not packaged with the page");
       }
-      return new Reply(200, type, text(in), Map.of());
+      return new DashboardResponse(200, type, text(in), Map.of());
     }
   }
 

@@ -104,12 +104,13 @@ public final class DashboardServer implements AutoCloseable {
       String objection = RequestFilter.objection(request).orElse(null);
       String path = exchange.getRequestURI().getPath();
       if (objection != null) {
-        Reply.text(403, objection).send(exchange);
+        DashboardResponse.text(403, objection).send(exchange);
       } else if (path.equals("/" + key)) {
         exchange.getResponseHeaders().set("Location", "/" + key + "/");
-        Reply.text(308, "add a trailing slash").send(exchange);
+        DashboardResponse.text(308, "add a trailing slash").send(exchange);
       } else if (!isKnown(path)) {
-        Reply.text(404, "not found; use the URL that was printed at startup").send(exchange);
+        DashboardResponse.text(404, "not found; use the URL that was printed at startup")
+            .send(exchange);
       } else {
         serve(exchange, path.substring(key.length() + 2));
       }
@@ -132,11 +133,11 @@ public final class DashboardServer implements AutoCloseable {
     }
   }
 
-  private Reply reply(String path, Query query) throws IOException {
+  private DashboardResponse reply(String path, Query query) throws IOException {
     try {
       if (path.startsWith(EXPLAIN)) {
         String group = path.substring(EXPLAIN.length());
-        return Reply.json(Json.write(client.explain(group)));
+        return DashboardResponse.json(Json.write(client.explain(group)));
       }
       return switch (path) {
         case "state" -> state();
@@ -144,29 +145,29 @@ public final class DashboardServer implements AutoCloseable {
         default -> Assets.get(path);
       };
     } catch (ClusterClientException e) {
-      return Reply.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
+      return DashboardResponse.text(e.isRefused() ? 404 : 503, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       // Otherwise the connection would close without an error message.
-      return Reply.text(500, e.getClass().getSimpleName() + ": " + e.getMessage());
+      return DashboardResponse.text(500, e.getClass().getSimpleName() + ": " + e.getMessage());
     }
   }
 
-  private Reply state() throws ClusterClientException {
+  private DashboardResponse state() throws ClusterClientException {
     DashboardSnapshot snapshot = new ClusterPoller(client, time).poll();
     if (snapshot.scene() == null) {
       throw new ClusterClientException(String.valueOf(snapshot.trouble()), false);
     }
-    return Reply.json(Json.write(snapshot.scene()));
+    return DashboardResponse.json(Json.write(snapshot.scene()));
   }
 
-  private Reply report(Query query) throws ClusterClientException {
+  private DashboardResponse report(Query query) throws ClusterClientException {
     Long epoch;
     try {
       epoch = query.get("epoch") == null ? null : Long.valueOf(query.get("epoch"));
     } catch (NumberFormatException e) {
-      return Reply.text(400, "epoch must be a number");
+      return DashboardResponse.text(400, "epoch must be a number");
     }
     HandoverReport report = HandoverReport.of(client, query.get("group"), epoch);
-    return Reply.document(ReportPage.html(report), report.fileName());
+    return DashboardResponse.document(ReportPage.html(report), report.fileName());
   }
 }

@@ -25,7 +25,7 @@ record DashboardState(
     ClusterView view,
     Headline headline,
     BeatSpec beat,
-    Timeline timeline,
+    DashboardTimeline timeline,
     List<HandoverSummary> handovers,
     List<Line> journal,
     boolean cut) {
@@ -72,7 +72,7 @@ record DashboardState(
         view,
         Headline.of(view),
         beat,
-        Timeline.of(view, entries, from),
+        DashboardTimeline.of(view, entries, from),
         HandoverFinder.of(entries).reversed().stream()
             .filter(handover -> handover.begun().isAfter(from))
             .map(i -> new HandoverSummary(i, i.isFailover(), i.describe()))
@@ -85,7 +85,7 @@ record DashboardState(
     return new Line(
         entry.number(),
         entry.at(),
-        Kebab.of(entry.happening().getClass()),
-        JournalMessages.of(entry.happening()));
+        Kebab.of(entry.details().getClass()),
+        JournalMessages.of(entry.details()));
   }
 }

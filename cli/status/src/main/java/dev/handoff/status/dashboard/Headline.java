@@ -1,14 +1,14 @@
 package dev.handoff.status.dashboard;
 
 import dev.handoff.events.ResourceReport;
+import dev.handoff.status.ClusterHealth;
+import dev.handoff.status.ClusterHealth.Level;
+import dev.handoff.status.ClusterHealth.Problem;
 import dev.handoff.status.ClusterView;
 import dev.handoff.status.ClusterView.GroupView;
 import dev.handoff.status.ClusterView.IneligibleNode;
 import dev.handoff.status.ClusterView.NodeView;
 import dev.handoff.status.ClusterView.ServiceView;
-import dev.handoff.status.Health;
-import dev.handoff.status.Health.Level;
-import dev.handoff.status.Health.Problem;
 import dev.handoff.status.NodeState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The summary for an on-call operator: {@link Health} in sentences.
+ * The summary for an on-call operator: {@link ClusterHealth} in sentences.
  *
  * @param level overall health
  * @param title one short sentence: the serving nodes, or the worst problem
@@ -32,7 +32,7 @@ record Headline(Level level, String title, List<String> notes) {
 
   /** The headline of a cluster. */
   static Headline of(ClusterView view) {
-    Health health = Health.of(view);
+    ClusterHealth health = ClusterHealth.of(view);
     List<String> problems =
         health.troubles().stream().map(Problem::words).map(text -> text + ".").toList();
     boolean served = health.level().compareTo(Level.MOVING) < 0;

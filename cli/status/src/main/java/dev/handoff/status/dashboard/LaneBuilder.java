@@ -2,11 +2,11 @@ package dev.handoff.status.dashboard;
 
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.text.Kebab;
-import dev.handoff.status.dashboard.Timeline.Lane;
-import dev.handoff.status.dashboard.Timeline.LaneKind;
-import dev.handoff.status.dashboard.Timeline.Mark;
-import dev.handoff.status.dashboard.Timeline.Span;
-import dev.handoff.status.dashboard.Timeline.SpanKind;
+import dev.handoff.status.dashboard.DashboardTimeline.Lane;
+import dev.handoff.status.dashboard.DashboardTimeline.LaneKind;
+import dev.handoff.status.dashboard.DashboardTimeline.Mark;
+import dev.handoff.status.dashboard.DashboardTimeline.Span;
+import dev.handoff.status.dashboard.DashboardTimeline.SpanKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +83,7 @@ final class LaneBuilder {
   }
 
   void mark(JournalEntry entry, String text) {
-    marks.add(new Mark(entry.at(), Kebab.of(entry.happening().getClass()), entry.number(), text));
+    marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
   }
 
   /** Returns the lane from the given time on. */

@@ -59,7 +59,7 @@ public final class HandoverFinder {
   }
 
   private void read(JournalEntry entry) {
-    switch (entry.happening()) {
+    switch (entry.details()) {
       case HandoverBegun begun -> {
         Decision former = open.put(begun.group(), new Decision(entry, begun));
         if (former != null) {

@@ -40,7 +40,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     List<JournalEntry> selected = new ArrayList<>();
     for (JournalEntry entry : all) {
       boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
-      if (inTime && isAbout(handover, entry.happening(), spec)) {
+      if (inTime && isAbout(handover, entry.details(), spec)) {
         if (isLaterDecision(handover, entry)) {
           break; // The next handover has a report of its own.
         }
@@ -65,7 +65,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
 
   private static boolean isLaterDecision(Handover handover, JournalEntry entry) {
     return entry.number() > handover.entry()
-        && entry.happening() instanceof ClusterEvent.HandoverBegun(String group, _, _, _, _)
+        && entry.details() instanceof ClusterEvent.HandoverBegun(String group, _, _, _, _)
         && group.equals(handover.group());
   }
 
@@ -107,7 +107,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   /** Returns the entries about a node or its resources. */
   List<JournalEntry> of(String node) {
     return entries.stream()
-        .filter(entry -> nodeOf(entry.happening()).filter(node::equals).isPresent())
+        .filter(entry -> nodeOf(entry.details()).filter(node::equals).isPresent())
         .toList();
   }
 

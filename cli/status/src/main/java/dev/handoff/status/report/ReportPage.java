@@ -152,7 +152,7 @@ public final class ReportPage {
         List.of("Time (UTC)", "From the decision", "What"),
         report.excerpt().entries().stream()
             .map(e ->
-                List.of(Timestamps.iso(e.at()), offset(e.at()), JournalMessages.of(e.happening())))
+                List.of(Timestamps.iso(e.at()), offset(e.at()), JournalMessages.of(e.details())))
             .toList());
   }
 
@@ -176,7 +176,7 @@ public final class ReportPage {
           } else {
             html.raw("<ul>\n");
             seen.forEach(
-                e -> html.element("li", offset(e.at()) + ": " + JournalMessages.of(e.happening())));
+                e -> html.element("li", offset(e.at()) + ": " + JournalMessages.of(e.details())));
             html.raw("</ul>\n");
           }
         });

@@ -6,8 +6,8 @@ import static dev.handoff.status.dashboard.SampleViews.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.status.ClusterHealth.Level;
 import dev.handoff.status.GroupState;
-import dev.handoff.status.Health.Level;
 import dev.handoff.status.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;

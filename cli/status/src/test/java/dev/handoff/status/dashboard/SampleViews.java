@@ -110,11 +110,11 @@ public final class SampleViews {
   }
 
   /** Numbers entries as they come. */
-  public static List<JournalEntry> journal(Object... momentsAndHappenings) {
+  public static List<JournalEntry> journal(Object... momentsAndEvents) {
     List<JournalEntry> entries = new ArrayList<>();
-    for (int i = 0; i < momentsAndHappenings.length; i += 2) {
-      Instant at = NOON.minusSeconds((int) momentsAndHappenings[i]);
-      ClusterEvent event = (ClusterEvent) momentsAndHappenings[i + 1];
+    for (int i = 0; i < momentsAndEvents.length; i += 2) {
+      Instant at = NOON.minusSeconds((int) momentsAndEvents[i]);
+      ClusterEvent event = (ClusterEvent) momentsAndEvents[i + 1];
       entries.add(new JournalEntry("shop", entries.size() + 1, at, event));
     }
     return entries;

@@ -2,7 +2,7 @@ package dev.handoff.cli.help;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.Suggestion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +38,7 @@ public final class ManCommand extends BaseCommand {
   private @Nullable Path folder;
 
   @Override
-  public Integer call() throws InvalidInput, IOException {
+  public Integer call() throws InvalidInputException, IOException {
     CommandSpec root = command.root();
     if (folder != null) {
       writeAll(root, folder);
@@ -49,14 +49,14 @@ public final class ManCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
-  private static String page(CommandSpec root, @Nullable String name) throws InvalidInput {
+  private static String page(CommandSpec root, @Nullable String name) throws InvalidInputException {
     if (name == null) {
       return ManPage.of(root);
     }
     CommandLine subcommand = root.subcommands().get(name);
     if (subcommand == null) {
       List<String> all = List.copyOf(root.subcommands().keySet());
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "there is no command '" + name + "': " + Suggestion.instead(name, all));
     }
     return ManPage.of(subcommand.getCommandSpec());

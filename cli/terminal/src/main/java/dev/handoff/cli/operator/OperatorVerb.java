@@ -1,6 +1,6 @@
 package dev.handoff.cli.operator;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.OperatorCommand;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,9 +12,9 @@ public interface OperatorVerb {
    * Returns the command for the controller.
    *
    * @param directory base of relative file names
-   * @throws InvalidInput if a named file cannot be used
+   * @throws InvalidInputException if a named file cannot be used
    */
-  OperatorCommand command(Path directory) throws InvalidInput;
+  OperatorCommand command(Path directory) throws InvalidInputException;
 
   /** Returns a warning for each likely mistake in the files that {@link #command} has read. */
   default List<String> warnings() {

@@ -1,6 +1,6 @@
 package dev.handoff.cli.operator;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.DeletionPolicy;
@@ -52,14 +52,14 @@ public final class OperatorVerbs {
     private List<String> placeholders = List.of();
 
     @Override
-    public OperatorCommand command(Path directory) throws InvalidInput {
+    public OperatorCommand command(Path directory) throws InvalidInputException {
       return switch (SpecReader.read(directory.resolve(file))) {
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
           placeholders = Placeholders.in(directory.resolve(file), valid.spec());
           yield new OperatorCommand.Apply(valid.spec());
         }
-        case SpecResult.Invalid invalid -> throw new InvalidInput(invalid.toString());
+        case SpecResult.Invalid invalid -> throw new InvalidInputException(invalid.toString());
       };
     }
 
@@ -263,7 +263,7 @@ public final class OperatorVerbs {
     private boolean yes;
 
     @Override
-    public OperatorCommand command(Path directory) throws InvalidInput {
+    public OperatorCommand command(Path directory) throws InvalidInputException {
       DeletionPolicy policy =
           switch (addresses) {
             case "keep" -> new DeletionPolicy.Keep();
@@ -271,7 +271,7 @@ public final class OperatorVerbs {
             default -> new DeletionPolicy.MoveTo(addresses);
           };
       if (!yes) {
-        throw new InvalidInput(
+        throw new InvalidInputException(
             "destroy deletes the cluster (%s); add --yes to do it".formatted(policy.describe()));
       }
       return new OperatorCommand.Destroy(policy);

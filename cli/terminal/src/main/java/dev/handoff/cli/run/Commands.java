@@ -1,7 +1,7 @@
 package dev.handoff.cli.run;
 
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.help.HelpPage;
 import dev.handoff.cli.help.HelpText;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class Commands {
     line.getErr().println(problem.getMessage());
     return switch (problem) {
       case CommandLine.IExitCodeGenerator known -> known.getExitCode();
-      case InvalidInput _ -> ExitCode.BAD_INPUT;
+      case InvalidInputException _ -> ExitCode.BAD_INPUT;
       case IOException _, UncheckedIOException _ -> ExitCode.UNREACHABLE;
       default -> printCrash(problem, line.getErr());
     };

@@ -15,7 +15,7 @@ public final class JsonLine {
 
   /** Starts the line of a journal entry, without the members of its event. */
   public static JsonBuilder of(JournalEntry entry) {
-    return of(Kebab.of(entry.happening().getClass()), entry.at());
+    return of(Kebab.of(entry.details().getClass()), entry.at());
   }
 
   /** Starts a line with the current time. */

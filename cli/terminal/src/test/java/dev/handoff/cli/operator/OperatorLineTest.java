@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
@@ -51,7 +51,7 @@ final class OperatorLineTest {
 
   @ParameterizedTest
   @MethodSource("lines")
-  void understandsEveryVerb(String line, OperatorCommand expected) throws InvalidInput {
+  void understandsEveryVerb(String line, OperatorCommand expected) throws InvalidInputException {
     OperatorLine.Result.Understood understood =
         assertInstanceOf(OperatorLine.Result.Understood.class, OperatorLine.read(line));
 
@@ -75,7 +75,8 @@ final class OperatorLineTest {
       })
   void saysWhatItWouldUnderstand(String line, String hint) {
     String why =
-        assertInstanceOf(OperatorLine.Result.NotUnderstood.class, OperatorLine.read(line)).why();
+        assertInstanceOf(OperatorLine.Result.NotUnderstoodException.class, OperatorLine.read(line))
+            .why();
 
     assertTrue(why.contains(hint), why);
   }
@@ -86,8 +87,8 @@ final class OperatorLineTest {
         assertInstanceOf(
             OperatorLine.Result.Understood.class, OperatorLine.read("destroy --addresses release"));
 
-    InvalidInput refusal =
-        assertThrows(InvalidInput.class, () -> destroy.verb().command(Path.of("")));
+    InvalidInputException refusal =
+        assertThrows(InvalidInputException.class, () -> destroy.verb().command(Path.of("")));
     assertTrue(String.valueOf(refusal.getMessage()).contains("add --yes"));
   }
 
@@ -97,8 +98,9 @@ final class OperatorLineTest {
         assertInstanceOf(
             OperatorLine.Result.Understood.class, OperatorLine.read("apply nowhere.yaml"));
 
-    InvalidInput refusal =
-        assertThrows(InvalidInput.class, () -> apply.verb().command(Path.of("/no/such/folder")));
+    InvalidInputException refusal =
+        assertThrows(
+            InvalidInputException.class, () -> apply.verb().command(Path.of("/no/such/folder")));
     assertTrue(String.valueOf(refusal.getMessage()).contains("there is no such file"));
   }
 
@@ -107,7 +109,8 @@ final class OperatorLineTest {
     List<String> others = List.of("kill", "quit");
 
     var unknown =
-        assertInstanceOf(OperatorLine.Result.NotUnderstood.class, OperatorLine.read("kil", others));
+        assertInstanceOf(
+            OperatorLine.Result.NotUnderstoodException.class, OperatorLine.read("kil", others));
 
     assertTrue(unknown.why().endsWith(", kill, quit"), unknown.why());
     assertEquals(OperatorLine.read("standby"), OperatorLine.read("standby", others));

@@ -3,11 +3,11 @@ package dev.handoff.aws.dynamodb;
 import static dev.handoff.aws.dynamodb.Items.number;
 import static dev.handoff.aws.dynamodb.Items.text;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ public final class DynamoDbClusterStore implements ClusterStore {
       return named.equals(cluster)
           ? new Reading.Found(number(item, VERSION), record)
           : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
-    } catch (MalformedEvent | NumberFormatException e) {
+    } catch (MalformedMessageException | NumberFormatException e) {
       return new Reading.Unreadable("the record of cluster " + cluster + ": " + e.getMessage());
     }
   }
@@ -157,7 +157,8 @@ public final class DynamoDbClusterStore implements ClusterStore {
           .map(item -> Objects.requireNonNull(text(item, Tables.CLUSTER)))
           .toList();
     } catch (SdkException e) {
-      throw new CloudUnavailable("listing the clusters of " + table + ": " + e.getMessage(), e);
+      throw new CloudUnavailableException(
+          "listing the clusters of " + table + ": " + e.getMessage(), e);
     }
   }
 

@@ -3,7 +3,7 @@ package dev.handoff.aws.dynamodb;
 import static dev.handoff.aws.dynamodb.Items.number;
 import static dev.handoff.aws.dynamodb.Items.text;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Fleet;
 import java.time.Duration;
@@ -64,7 +64,8 @@ public final class DynamoDbFleet implements Fleet {
               .count();
       return new Losses((int) losing, clusters.clusters().size());
     } catch (SdkException e) {
-      throw new CloudUnavailable("recording a node loss in " + table + ": " + e.getMessage(), e);
+      throw new CloudUnavailableException(
+          "recording a node loss in " + table + ": " + e.getMessage(), e);
     }
   }
 }

@@ -3,11 +3,11 @@ package dev.handoff.aws.dynamodb;
 import static dev.handoff.aws.dynamodb.Items.number;
 import static dev.handoff.aws.dynamodb.Items.text;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class DynamoDbJournal implements Journal {
     } catch (ConditionalCheckFailedException e) {
       return false;
     } catch (SdkException e) {
-      throw new CloudUnavailable(
+      throw new CloudUnavailableException(
           "appending " + entry.id() + " to " + table + ": " + e.getMessage(), e);
     }
   }
@@ -96,7 +96,7 @@ public final class DynamoDbJournal implements Journal {
       }
       return List.copyOf(entries.reversed());
     } catch (SdkException e) {
-      throw new CloudUnavailable(
+      throw new CloudUnavailableException(
           "reading the journal of " + cluster + " in " + table + ": " + e.getMessage(), e);
     }
   }
@@ -105,8 +105,8 @@ public final class DynamoDbJournal implements Journal {
     try {
       String json = Objects.requireNonNullElse(text(item, JSON), "");
       return Json.read(json, JournalEntry.class);
-    } catch (MalformedEvent e) {
-      throw new CloudUnavailable(
+    } catch (MalformedMessageException e) {
+      throw new CloudUnavailableException(
           "%s in %s of cluster %s: %s"
               .formatted(
                   text(item, Tables.ENTRY), table, text(item, Tables.CLUSTER), e.getMessage()),

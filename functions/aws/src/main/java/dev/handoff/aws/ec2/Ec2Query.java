@@ -74,7 +74,7 @@ public final class Ec2Query implements AutoCloseable {
     try {
       request = http.prepareRequest(signed(form(action, parameters)));
     } catch (SdkException e) {
-      return new Reply.Failure(0, "NoCredentials", String.valueOf(e.getMessage()), "");
+      return new Reply.Failure(0, "NoCredentialsException", String.valueOf(e.getMessage()), "");
     }
     FutureTask<Reply> attempt = new FutureTask<>(() -> read(request.call()));
     Thread.ofVirtual().name("ec2-" + action).start(attempt);

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.aws.client.AwsClients;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.FaultyFront;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -124,7 +124,7 @@ class DynamoDbClusterStoreTest extends ClusterStoreContract {
     front.always("Query", FaultyFront.Fault.FORBID_JSON);
     try {
       assertInstanceOf(Reading.Unreadable.class, throughFront.read("web"));
-      assertThrows(CloudUnavailable.class, throughFront::clusters);
+      assertThrows(CloudUnavailableException.class, throughFront::clusters);
     } finally {
       front.heal();
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalContract;
 import dev.handoff.controller.port.Samples;
@@ -74,8 +74,8 @@ class DynamoDbJournalTest extends JournalContract {
                     "entry", Items.text("journal#0000000000000001"),
                     "json", Items.text("{}"))));
 
-    CloudUnavailable refused =
-        assertThrows(CloudUnavailable.class, () -> journal.newest(cluster, 10));
+    CloudUnavailableException refused =
+        assertThrows(CloudUnavailableException.class, () -> journal.newest(cluster, 10));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("journal#0000000000000001"));
   }
@@ -84,8 +84,9 @@ class DynamoDbJournalTest extends JournalContract {
   void reportsMissingTable() {
     DynamoDbJournal lost = new DynamoDbJournal(dynamoDb.client, new Tables("lost"));
 
-    CloudUnavailable refused =
-        assertThrows(CloudUnavailable.class, () -> lost.append(List.of(Samples.entry("web", 1))));
+    CloudUnavailableException refused =
+        assertThrows(
+            CloudUnavailableException.class, () -> lost.append(List.of(Samples.entry("web", 1))));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("lost-clusters"));
   }

@@ -19,7 +19,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
@@ -111,7 +111,7 @@ class DynamoDbNodeChannelTest extends NodeChannelContract {
   private static <T> T parsed(String json, Class<T> type) {
     try {
       return Json.read(json, type);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new AssertionError(e);
     }
   }

@@ -11,7 +11,7 @@ import dev.handoff.aws.local.FaultyFront;
 import dev.handoff.aws.local.FaultyFront.Fault;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
@@ -192,7 +192,8 @@ class Ec2FaultsTest {
                 List.of(world.eip()),
                 node("n1"),
                 () -> {
-                  throw new CloudUnavailable("the store is away", new IllegalStateException());
+                  throw new CloudUnavailableException(
+                      "the store is away", new IllegalStateException());
                 })
             .getFirst();
 

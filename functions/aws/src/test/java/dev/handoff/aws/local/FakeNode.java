@@ -10,7 +10,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -146,7 +146,7 @@ public final class FakeNode {
   private static Orders orders(String json) {
     try {
       return Json.read(json, Orders.class);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IllegalStateException("orders that are none", e);
     }
   }

@@ -65,8 +65,8 @@ public final class Alerts {
   public static boolean isSuperseded(JournalEntry entry, List<JournalEntry> outbox) {
     Incident begun = entry.incident();
     boolean onlyBegins =
-        entry.happening() instanceof ClusterEvent.HandoverBegun
-            || entry.happening() instanceof ClusterEvent.DriftFound;
+        entry.details() instanceof ClusterEvent.HandoverBegun
+            || entry.details() instanceof ClusterEvent.DriftFound;
     return onlyBegins
         && begun != null
         && outbox.stream()
@@ -90,7 +90,7 @@ public final class Alerts {
       Severity severity,
       boolean resolves,
       @Nullable Incident incident,
-      ClusterEvent happening) {}
+      ClusterEvent details) {}
 
   private static Message message(JournalEntry entry, AlertContent content, String subject) {
     return new Message(
@@ -102,13 +102,13 @@ public final class Alerts {
         content.severity(),
         resolves(entry),
         entry.incident(),
-        entry.happening());
+        entry.details());
   }
 
   private static Map<String, String> attributes(JournalEntry entry, AlertContent content) {
     Map<String, String> attributes = new TreeMap<>();
     attributes.put("cluster", entry.cluster());
-    attributes.put("event", Kebab.of(entry.happening().getClass()));
+    attributes.put("event", Kebab.of(entry.details().getClass()));
     attributes.put("severity", Kebab.of(content.severity()));
     attributes.put("resolves", Boolean.toString(resolves(entry)));
     if (entry.incident() != null) {
@@ -124,7 +124,7 @@ public final class Alerts {
   }
 
   private static @Nullable AlertContent content(JournalEntry entry) {
-    return switch (entry.happening()) {
+    return switch (entry.details()) {
       case ClusterEvent.HandoverBegun h -> GroupAlerts.begun(entry, h);
       case ClusterEvent.OwnerChanged h -> GroupAlerts.moved(entry, h);
       case ClusterEvent.GroupStopped h -> GroupAlerts.stopped(entry, h);

@@ -43,7 +43,7 @@ final class ClusterSummary {
     this.service = service;
     this.record = record;
     this.now = entry.at();
-    this.isHeldNews = entry.happening() instanceof ClusterEvent.Held;
+    this.isHeldNews = entry.details() instanceof ClusterEvent.Held;
   }
 
   /** Returns lines for the alert's group, unhealthy groups, degraded nodes and bans. */
@@ -52,7 +52,7 @@ final class ClusterSummary {
       Map<String, ServiceStatus> service,
       JournalEntry entry,
       AlertContent content) {
-    if (entry.happening() instanceof ClusterEvent.ClusterDestroyed) {
+    if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
     List<String> lines = new ClusterSummary(record, service, entry).lines(content);

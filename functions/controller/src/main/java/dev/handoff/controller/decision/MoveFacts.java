@@ -115,7 +115,7 @@ record MoveFacts(
     return expired
         .or(() ->
             record.outbox().reversed().stream()
-                .map(JournalEntry::happening)
+                .map(JournalEntry::details)
                 .takeWhile(event ->
                     !(event instanceof ClusterEvent.ProbeChanged changed
                         && changed.node().equals(to)

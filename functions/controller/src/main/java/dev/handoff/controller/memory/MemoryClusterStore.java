@@ -3,7 +3,7 @@ package dev.handoff.controller.memory;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +31,7 @@ public class MemoryClusterStore implements ClusterStore {
       return named.equals(cluster)
           ? new Reading.Found(item.version, record)
           : new Reading.Unreadable("the record of cluster " + cluster + " is that of " + named);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return new Reading.Unreadable("record of cluster " + cluster + ": " + e.getMessage());
     }
   }

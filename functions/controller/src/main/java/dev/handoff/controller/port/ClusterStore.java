@@ -38,7 +38,7 @@ public interface ClusterStore {
   /**
    * Names of all clusters, in no particular order.
    *
-   * @throws CloudUnavailable if they cannot be listed
+   * @throws CloudUnavailableException if they cannot be listed
    */
   List<String> clusters();
 

@@ -11,7 +11,7 @@ public interface Fleet {
    *
    * @param window how long a loss counts
    * @return how many clusters have lost a node within the window up to now, this one included
-   * @throws CloudUnavailable if it could not be noted
+   * @throws CloudUnavailableException if it could not be noted
    */
   Losses noteLoss(String cluster, Instant now, Duration window);
 

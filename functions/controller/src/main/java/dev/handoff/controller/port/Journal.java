@@ -11,7 +11,7 @@ public interface Journal {
    *
    * @return the entries that were new. Use this only for metrics: an entry stored by a call that
    *     then failed, or whose reply was lost, is not new in the retry
-   * @throws CloudUnavailable if not all could be appended; the caller must retry
+   * @throws CloudUnavailableException if not all could be appended; the caller must retry
    */
   List<JournalEntry> append(List<JournalEntry> entries);
 
@@ -19,7 +19,7 @@ public interface Journal {
    * Reads the newest entries of a cluster, oldest first.
    *
    * @param limit at most this many, 1 to 1,000
-   * @throws CloudUnavailable if they cannot be read
+   * @throws CloudUnavailableException if they cannot be read
    */
   List<JournalEntry> newest(String cluster, int limit);
 }

@@ -4,7 +4,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.Map;
@@ -58,7 +58,7 @@ public interface NodeChannel {
               orders(orders));
         }
         return new Heard(read, orders(orders));
-      } catch (MalformedEvent e) {
+      } catch (MalformedMessageException e) {
         return new Malformed(beat, where + ": " + e.getMessage(), orders(orders));
       }
     }
@@ -66,7 +66,7 @@ public interface NodeChannel {
     private static @Nullable Orders orders(@Nullable String json) {
       try {
         return json == null ? null : Json.read(json, Orders.class);
-      } catch (MalformedEvent e) {
+      } catch (MalformedMessageException e) {
         return null;
       }
     }

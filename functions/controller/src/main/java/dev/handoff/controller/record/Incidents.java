@@ -86,10 +86,10 @@ public final class Incidents {
         left.add(incident);
       }
     }
-    dropAfterMove(record, entry.happening(), left);
+    dropAfterMove(record, entry.details(), left);
     addShortConstraints(record, entry, left);
     Incident incident =
-        part(record, entry.happening()).flatMap(part -> take(part, entry, left)).orElse(null);
+        part(record, entry.details()).flatMap(part -> take(part, entry, left)).orElse(null);
     while (left.size() > MAX_INCIDENTS) {
       left.removeFirst();
     }
@@ -113,7 +113,7 @@ public final class Incidents {
     if (part.role() != Role.BEGINS) {
       return Optional.empty();
     }
-    int times = !countsAsFailure(entry.happening()) ? 0 : before == null ? 1 : before.times() + 1;
+    int times = !countsAsFailure(entry.details()) ? 0 : before == null ? 1 : before.times() + 1;
     all.remove(before);
     Incident begun = new Incident(part.about(), entry.id(), entry.at(), times, null);
     all.add(begun);
@@ -220,7 +220,7 @@ public final class Incidents {
   private static void addShortConstraints(
       ClusterRecord record, JournalEntry entry, List<Incident> left) {
     String group =
-        entry.happening() instanceof ClusterEvent.OperatorActed acted
+        entry.details() instanceof ClusterEvent.OperatorActed acted
             ? switch (acted.command()) {
               case OperatorCommand.Ban ban -> ban.group();
               case OperatorCommand.Move move -> move.group();

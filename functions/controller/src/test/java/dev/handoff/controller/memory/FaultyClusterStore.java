@@ -1,6 +1,6 @@
 package dev.handoff.controller.memory;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
 import java.util.ArrayDeque;
@@ -65,7 +65,7 @@ public final class FaultyClusterStore extends MemoryClusterStore {
   @Override
   public synchronized List<String> clusters() {
     if (outage != null) {
-      throw new CloudUnavailable(outage, new IllegalStateException("scripted"));
+      throw new CloudUnavailableException(outage, new IllegalStateException("scripted"));
     }
     return super.clusters();
   }

@@ -1,6 +1,6 @@
 package dev.handoff.controller.memory;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.events.JournalEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public final class FaultyJournal extends MemoryJournal {
 
   private void requireUp() {
     if (outage != null) {
-      throw new CloudUnavailable(outage, new IllegalStateException("scripted"));
+      throw new CloudUnavailableException(outage, new IllegalStateException("scripted"));
     }
   }
 }

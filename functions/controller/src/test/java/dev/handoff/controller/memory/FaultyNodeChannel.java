@@ -4,7 +4,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import java.util.HashSet;
@@ -103,7 +103,7 @@ public final class FaultyNodeChannel extends MemoryNodeChannel {
   private static <T> Optional<T> parsed(@Nullable String text, Class<T> type) {
     try {
       return text == null ? Optional.empty() : Optional.of(Json.read(text, type));
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -12,7 +12,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -127,7 +127,7 @@ class IncidentsTest {
   }
 
   @Test
-  void recordsAndEntriesOfAnOlderVersionAreRead() throws MalformedEvent {
+  void recordsAndEntriesOfAnOlderVersionAreRead() throws MalformedMessageException {
     JsonObject old = JsonParser.parseString(Json.write(record)).getAsJsonObject();
     old.remove("incidents");
     old.getAsJsonArray("outbox").forEach(entry -> entry.getAsJsonObject().remove("incident"));

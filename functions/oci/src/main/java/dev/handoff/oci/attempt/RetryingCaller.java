@@ -1,7 +1,7 @@
 package dev.handoff.oci.attempt;
 
 import com.oracle.bmc.model.BmcException;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Time;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,8 +35,8 @@ public final class RetryingCaller {
    * Makes a call with retries.
    *
    * @param what describes the call in error messages: "reading the object x"
-   * @throws CloudUnavailable if the call was refused or got no response; in the latter case it may
-   *     have been applied. Its cause is the SDK's last error
+   * @throws CloudUnavailableException if the call was refused or got no response; in the latter
+   *     case it may have been applied. Its cause is the SDK's last error
    */
   public <T> T make(String what, Supplier<T> call) {
     return unless(refusal -> false, what, call)
@@ -67,8 +67,8 @@ public final class RetryingCaller {
       case OciResult.Done<Optional<T>> done -> done.value();
       case OciResult.Failed<Optional<T>> failed ->
           throw errors.isEmpty()
-              ? new CloudUnavailable(failed.detail())
-              : new CloudUnavailable(failed.detail(), errors.getLast());
+              ? new CloudUnavailableException(failed.detail())
+              : new CloudUnavailableException(failed.detail(), errors.getLast());
     };
   }
 

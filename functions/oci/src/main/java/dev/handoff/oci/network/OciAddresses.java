@@ -24,17 +24,17 @@ public final class OciAddresses implements Addresses {
 
   private final OciTimeouts limits;
   private final RetryPolicy retries;
-  private final PrivateIps privateIps;
+  private final OciPrivateIps privateIps;
   private final PublicIps publicIps;
-  private final Routes routes;
+  private final OciRoutes routes;
 
   public OciAddresses(VirtualNetwork network, OciTimeouts limits, Time time) {
     this.limits = limits;
     retries = new RetryPolicy(limits, time);
     Vnics vnics = new Vnics(network);
-    privateIps = new PrivateIps(network, vnics, retries);
+    privateIps = new OciPrivateIps(network, vnics, retries);
     publicIps = new PublicIps(network, vnics, retries);
-    routes = new Routes(network, vnics, retries);
+    routes = new OciRoutes(network, vnics, retries);
   }
 
   @Override

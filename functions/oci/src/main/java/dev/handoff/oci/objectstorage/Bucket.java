@@ -9,7 +9,7 @@ import com.oracle.bmc.objectstorage.requests.GetObjectRequest;
 import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
 import com.oracle.bmc.objectstorage.requests.PutObjectRequest;
 import com.oracle.bmc.objectstorage.responses.GetObjectResponse;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
 import java.io.ByteArrayInputStream;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * nodes/{cluster}/{node}/heard        last beat of a node with no recent beats
  * </pre>
  *
- * Every method throws {@link CloudUnavailable} when the bucket refuses or does not answer.
+ * Every method throws {@link CloudUnavailableException} when the bucket refuses or does not answer.
  */
 public final class Bucket {
 

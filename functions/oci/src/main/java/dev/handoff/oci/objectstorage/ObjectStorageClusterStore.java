@@ -1,11 +1,11 @@
 package dev.handoff.oci.objectstorage;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
   public Reading read(String cluster) {
     try {
       return reading(cluster, bucket.get(key(cluster)));
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Reading.Unreadable(message(e));
     }
   }
@@ -57,7 +57,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     Versioned parsed;
     try {
       parsed = parse(stored.get());
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return new Reading.Unreadable("the record of cluster " + cluster + ": " + e.getMessage());
     }
     String named = parsed.record().spec().cluster();
@@ -68,10 +68,10 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     return new Reading.Found(parsed.version(), parsed.record());
   }
 
-  private static Versioned parse(Stored stored) throws MalformedEvent {
+  private static Versioned parse(Stored stored) throws MalformedMessageException {
     Versioned parsed = Json.read(stored.text(), Versioned.class);
     if (parsed.version() < 1) {
-      throw new MalformedEvent("its version is " + parsed.version());
+      throw new MalformedMessageException("its version is " + parsed.version());
     }
     return parsed;
   }
@@ -94,7 +94,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
       }
       etag.ifPresent(known -> newest.put(cluster, new Known(version, known)));
       return new Commit.Committed(version);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       newest.remove(cluster);
       return new Commit.Unknown(message(e));
     }
@@ -123,7 +123,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     Optional<Stored> current = bucket.get(key(cluster));
     try {
       return current.isPresent() && parse(current.get()).writer().equals(writer);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return false;
     }
   }
@@ -140,7 +140,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
       String etag = etag(cluster, expected);
       boolean removed = etag != null && bucket.delete(key(cluster), etag);
       return removed ? new Commit.Committed(expected + 1) : new Commit.Conflict();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Commit.Unknown(message(e));
     } finally {
       newest.remove(cluster);
@@ -165,7 +165,7 @@ public final class ObjectStorageClusterStore implements ClusterStore {
     return PREFIX + cluster + SUFFIX;
   }
 
-  private static String message(CloudUnavailable e) {
+  private static String message(CloudUnavailableException e) {
     return String.valueOf(e.getMessage());
   }
 }

@@ -1,11 +1,11 @@
 package dev.handoff.oci.objectstorage;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
 import java.util.Comparator;
 import java.util.List;
@@ -73,8 +73,8 @@ public final class ObjectStorageJournal implements Journal {
   private JournalEntry parse(String name, String json) {
     try {
       return Json.read(json, JournalEntry.class);
-    } catch (MalformedEvent e) {
-      throw new CloudUnavailable(
+    } catch (MalformedMessageException e) {
+      throw new CloudUnavailableException(
           name + " in the bucket " + bucket.name() + ": " + e.getMessage(), e);
     }
   }

@@ -1,7 +1,7 @@
 package dev.handoff.oci.streaming;
 
 import com.oracle.bmc.model.BmcException;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Parallel.Both;
@@ -10,7 +10,7 @@ import dev.handoff.oci.objectstorage.Bucket.Stored;
 import dev.handoff.oci.objectstorage.NodeObjects;
 import dev.handoff.oci.objectstorage.NodeObjects.Kind;
 import dev.handoff.oci.objectstorage.NodeObjects.ObjectKey;
-import dev.handoff.oci.streaming.Tail.Scan;
+import dev.handoff.oci.streaming.StreamTail.Scan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -39,7 +39,7 @@ final class NewestBeats {
    * Reads a node's newest message.
    *
    * @return empty if the node never sent one, or was forgotten since
-   * @throws CloudUnavailable if the read fails or the node has no stream
+   * @throws CloudUnavailableException if the read fails or the node has no stream
    */
   Optional<Message> read(String cluster, String node) {
     String name = streams.name(cluster, node);
@@ -47,7 +47,7 @@ final class NewestBeats {
         streams
             .find(name)
             .orElseThrow(() ->
-                new CloudUnavailable(
+                new CloudUnavailableException(
                     "node %s has no stream %s, or it may not be seen; create it and allow it"
                         .formatted(node, name)));
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);
@@ -58,7 +58,7 @@ final class NewestBeats {
       Optional<StoredBeat> storedBeat = StoredBeat.read(both.first());
       Scan scan = completeScan(partition, name, both.second(), storedBeat, now);
       return newest(key, partition, scan, both.first(), storedBeat, now);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       if (e.getCause() instanceof BmcException refusal && isPermanent(refusal.getStatusCode())) {
         // The stream was deleted and perhaps recreated, or the cursor is invalid. Start over.
         streams.forget(name);
@@ -73,7 +73,7 @@ final class NewestBeats {
   }
 
   private Scan recentScan(Partition partition, String name, Instant now) {
-    return new Tail(partition).scanRecent(scans.get(name), now, time.nanos());
+    return new StreamTail(partition).scanRecent(scans.get(name), now, time.nanos());
   }
 
   private Scan completeScan(
@@ -85,7 +85,7 @@ final class NewestBeats {
     Scan scan =
         recentScan.whole()
             ? recentScan
-            : new Tail(partition)
+            : new StreamTail(partition)
                 .search(base(partition, recentScan.newest(), storedBeat), now, time.nanos());
     scans.put(name, scan);
     return scan;
@@ -117,7 +117,7 @@ final class NewestBeats {
     if (storedBeat.isPresent() && storedBeat.get().forgets(partition.stream(), newest)) {
       return Optional.empty();
     }
-    boolean old = Duration.between(newest.at(), now).compareTo(Tail.RECENT) > 0;
+    boolean old = Duration.between(newest.at(), now).compareTo(StreamTail.RECENT) > 0;
     if (old && (storedBeat.isEmpty() || !storedBeat.get().keeps(partition.stream(), newest))) {
       store(key, stored, StoredBeat.of(partition.stream(), newest));
     }
@@ -132,7 +132,7 @@ final class NewestBeats {
     }
     try {
       objects.replace(key, stored, json);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       // The result is still valid. The next read retries the write.
     }
   }
@@ -140,7 +140,7 @@ final class NewestBeats {
   /**
    * Forgets all messages that a node has sent so far.
    *
-   * @throws CloudUnavailable if that may have failed
+   * @throws CloudUnavailableException if that may have failed
    */
   void forget(String cluster, String node) {
     ObjectKey key = new ObjectKey(cluster, node, Kind.HEARD);

@@ -17,8 +17,9 @@ import java.util.Optional;
  * A stream's only partition. All readers share a limit of five reads per second. Cursors expire
  * after five minutes.
  *
- * <p>Methods retry throttled calls. They throw {@link dev.handoff.controller.port.CloudUnavailable}
- * if the service refuses or does not respond.
+ * <p>Methods retry throttled calls. They throw {@link
+ * dev.handoff.controller.port.CloudUnavailableException} if the service refuses or does not
+ * respond.
  */
 final class Partition {
 

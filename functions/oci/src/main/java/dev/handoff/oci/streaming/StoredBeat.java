@@ -1,7 +1,7 @@
 package dev.handoff.oci.streaming;
 
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.oci.objectstorage.Bucket.Stored;
 import java.time.Instant;
 import java.util.Optional;
@@ -35,7 +35,7 @@ record StoredBeat(String stream, long offset, Instant at, @Nullable String text)
       return stored.isEmpty()
           ? Optional.empty()
           : Optional.of(Json.read(stored.get().text(), StoredBeat.class));
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return Optional.empty();
     }
   }

@@ -1,6 +1,6 @@
 package dev.handoff.oci.streaming;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.NodeChannel;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Parallel;
@@ -8,7 +8,7 @@ import dev.handoff.dispatch.Parallel.Both;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.RetryingCaller;
@@ -64,7 +64,7 @@ public final class StreamingNodeChannel implements NodeChannel {
               NodeReading.of(
                   spec, node, message.text(), both.first().map(Stored::text).orElse(null)))
           .orElseGet(NodeReading.NotHeard::new);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new NodeReading.Unreadable(String.valueOf(e.getMessage()));
     }
   }
@@ -97,7 +97,7 @@ public final class StreamingNodeChannel implements NodeChannel {
       return new Sent.Failed(
           "orders for node %s: gave up after %d write conflicts"
               .formatted(node.name(), MAX_CONFLICTS));
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Sent.Failed("orders for node " + node.name() + ": " + e.getMessage());
     }
   }
@@ -106,7 +106,7 @@ public final class StreamingNodeChannel implements NodeChannel {
   private static long revision(Stored stored) {
     try {
       return Json.read(stored.text(), Orders.class).revision();
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       return Long.MIN_VALUE;
     }
   }
@@ -122,7 +122,7 @@ public final class StreamingNodeChannel implements NodeChannel {
     try {
       objects.put(key(spec, node, Kind.PLAN), json);
       return new Sent.Done();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Sent.Failed("the plan of node " + node.name() + ": " + e.getMessage());
     }
   }
@@ -139,7 +139,7 @@ public final class StreamingNodeChannel implements NodeChannel {
     String name = streams.name(spec.cluster(), node.name());
     try {
       return streams.find(name).map(Partition::stream).orElse(name);
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return name;
     }
   }
@@ -151,7 +151,7 @@ public final class StreamingNodeChannel implements NodeChannel {
       objects.delete(key(spec, node, Kind.ORDERS));
       objects.delete(key(spec, node, Kind.PLAN));
       return new Sent.Done();
-    } catch (CloudUnavailable e) {
+    } catch (CloudUnavailableException e) {
       return new Sent.Failed("forgetting node " + node.name() + ": " + e.getMessage());
     }
   }

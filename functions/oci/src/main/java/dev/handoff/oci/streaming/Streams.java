@@ -32,7 +32,7 @@ final class Streams {
   /**
    * Returns the stream's only partition, or empty if the stream is missing or forbidden.
    *
-   * @throws dev.handoff.controller.port.CloudUnavailable if the lookup fails
+   * @throws dev.handoff.controller.port.CloudUnavailableException if the lookup fails
    */
   Optional<Partition> find(String name) {
     Partition known = found.get(name);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.loop.PeerBeat;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.controller.port.NodeChannel;
@@ -84,7 +84,7 @@ class BeaconByOciTest {
   @Test
   void aBeaconGetsThePlanThatTheControllerMade() throws Exception {
     Plan plan = plan();
-    assertThrows(StoreUnavailable.class, () -> beacon.plan("v1"));
+    assertThrows(StoreUnavailableException.class, () -> beacon.plan("v1"));
 
     channel.publish(test.spec, test.node("n1"), plan);
 
@@ -153,9 +153,9 @@ class BeaconByOciTest {
   void throttledReadIsNotEvidenceAboutPeer() throws Exception {
     test.beacon("n2").publish(beat("n2", 1));
 
-    StoreUnavailable thrown =
+    StoreUnavailableException thrown =
         assertThrows(
-            StoreUnavailable.class,
+            StoreUnavailableException.class,
             () -> {
               for (int i = 0; i < 20; i++) {
                 beacon.peers(peers());
@@ -243,7 +243,7 @@ class BeaconByOciTest {
   }
 
   /** Reads the peer a few seconds after the previous read. */
-  private List<PeerBeat> readPeer() throws StoreUnavailable {
+  private List<PeerBeat> readPeer() throws StoreUnavailableException {
     ahead = ahead.plusSeconds(2);
     return beacon.peers(peers());
   }

@@ -75,7 +75,8 @@ public final class Functions implements OciService {
     String parent =
         request
             .query(within)
-            .orElseThrow(() -> new OciRefusal(400, "MissingParameter", within + " is needed"));
+            .orElseThrow(
+                () -> new OciRefusalException(400, "MissingParameter", within + " is needed"));
     Optional<String> name = request.query("displayName");
     List<Map<String, Object>> found =
         items
@@ -95,7 +96,7 @@ public final class Functions implements OciService {
    */
   private OciReply invoke(OciRequest request) {
     if (request.body().length > MAX_BYTES) {
-      throw new OciRefusal(413, "RequestEntityTooLarge", "a call has at most 6 MB");
+      throw new OciRefusalException(413, "RequestEntityTooLarge", "a call has at most 6 MB");
     }
     UnaryOperator<byte[]> body = body(request.path().get(2));
     if (request.header("fn-invoke-type").filter("detached"::equals).isPresent()) {
@@ -106,7 +107,7 @@ public final class Functions implements OciService {
     try {
       return run(body, request);
     } catch (RuntimeException e) {
-      throw new OciRefusal(502, "FunctionInvokeExecutionFailed", "function failed: " + e);
+      throw new OciRefusalException(502, "FunctionInvokeExecutionFailed", "function failed: " + e);
     }
   }
 
@@ -119,7 +120,7 @@ public final class Functions implements OciService {
     functions.get(id);
     UnaryOperator<byte[]> body = bodies.get(id);
     if (body == null) {
-      throw OciRefusal.notFound(id);
+      throw OciRefusalException.notFound(id);
     }
     return body;
   }

@@ -88,13 +88,15 @@ public final class Instances implements OciService {
     switch (action) {
       case "STOP", "SOFTSTOP" -> to(instance, List.of("RUNNING", "STARTING"), "STOPPING");
       case "START" -> to(instance, List.of("STOPPED"), "RUNNING");
-      default -> throw new OciRefusal(400, "InvalidParameter", "action is '" + action + "'");
+      default ->
+          throw new OciRefusalException(400, "InvalidParameter", "action is '" + action + "'");
     }
   }
 
   private static void to(Item instance, List<String> from, String state) {
     if (!from.contains(instance.text(STATE))) {
-      throw new OciRefusal(409, "IncorrectState", instance.id() + " is " + instance.text(STATE));
+      throw new OciRefusalException(
+          409, "IncorrectState", instance.id() + " is " + instance.text(STATE));
     }
     instance.set(STATE, state);
   }

@@ -26,12 +26,12 @@ final class Items {
   /**
    * Returns a resource named in the request path.
    *
-   * @throws OciRefusal with status 404 if there is none
+   * @throws OciRefusalException with status 404 if there is none
    */
   Item get(String id) {
     Item item = byId.get(id);
     if (item == null) {
-      throw OciRefusal.notFound(id);
+      throw OciRefusalException.notFound(id);
     }
     return item;
   }
@@ -41,12 +41,12 @@ final class Items {
    * (docs.oracle.com/en-us/iaas/Content/API/References/apierrors.htm), 400
    * RelatedResourceNotAuthorizedOrNotFound.
    *
-   * @throws OciRefusal with status 400 if there is none
+   * @throws OciRefusalException with status 400 if there is none
    */
   Item related(String id) {
     Item item = byId.get(id);
     if (item == null) {
-      throw new OciRefusal(
+      throw new OciRefusalException(
           400,
           "RelatedResourceNotAuthorizedOrNotFound",
           "A resource in the body was not found, or may not be seen: " + id);
@@ -61,7 +61,8 @@ final class Items {
     String compartment =
         request
             .query("compartmentId")
-            .orElseThrow(() -> new OciRefusal(400, "MissingParameter", "compartmentId is needed"));
+            .orElseThrow(
+                () -> new OciRefusalException(400, "MissingParameter", "compartmentId is needed"));
     Predicate<Item> wanted = item -> item.is("compartmentId", compartment);
     for (String name : filters) {
       wanted =

@@ -74,7 +74,7 @@ public final class LocalObjectStorage implements OciService {
     String bucket = path.get(3);
     if (!path.get(1).equals(LocalOci.NAMESPACE) || !buckets.contains(bucket)) {
       // Also for a forbidden bucket. Source: API Errors, Object Storage, 404 BucketNotFound.
-      throw new OciRefusal(
+      throw new OciRefusalException(
           404,
           "BucketNotFound",
           "Either the bucket named '" + bucket + "' does not exist, or you are not authorized");
@@ -98,11 +98,11 @@ public final class LocalObjectStorage implements OciService {
     Optional<String> unless = request.header("if-none-match");
     if (unless.isPresent()) {
       if (!unless.get().equals("*")) {
-        throw new OciRefusal(
+        throw new OciRefusalException(
             400, "InvalidParameter", "if-none-match may only be '*' when an object is written");
       }
       if (present != null) {
-        throw new OciRefusal(412, "IfNoneMatchFailed", "there is an object " + key);
+        throw new OciRefusalException(412, "IfNoneMatchFailed", "there is an object " + key);
       }
     }
     Stored stored = store(key, request.header("content-type").orElse(""), request.text());
@@ -153,7 +153,8 @@ public final class LocalObjectStorage implements OciService {
   private Stored found(String key) {
     Stored present = objects.get(key);
     if (present == null) {
-      throw new OciRefusal(404, "ObjectNotFound", "The object '" + key + "' was not found");
+      throw new OciRefusalException(
+          404, "ObjectNotFound", "The object '" + key + "' was not found");
     }
     return present;
   }
@@ -163,7 +164,7 @@ public final class LocalObjectStorage implements OciService {
     Optional<String> wanted = request.header("if-match");
     String etag = present == null ? null : present.etag();
     if (wanted.isPresent() && !Preconditions.matches(wanted.get(), etag)) {
-      throw new OciRefusal(412, "IfMatchFailed", "the ETag is " + etag);
+      throw new OciRefusalException(412, "IfMatchFailed", "the ETag is " + etag);
     }
   }
 
@@ -203,7 +204,8 @@ public final class LocalObjectStorage implements OciService {
         case "etag" -> summary.put("etag", stored.etag());
         case "timecreated" -> summary.put("timeCreated", stored.created().toString());
         case "timemodified" -> summary.put("timeModified", stored.modified().toString());
-        default -> throw new OciRefusal(400, "InvalidParameter", "no field is '" + field + "'");
+        default ->
+            throw new OciRefusalException(400, "InvalidParameter", "no field is '" + field + "'");
       }
     }
     return summary;

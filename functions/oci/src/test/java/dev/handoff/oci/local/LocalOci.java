@@ -138,7 +138,7 @@ public final class LocalOci implements AutoCloseable {
       OciRequest request;
       try {
         request = unknown.from(signatures.caller(unknown, clock.instant()));
-      } catch (OciRefusal e) {
+      } catch (OciRefusalException e) {
         send(exchange, id, e.reply());
         return;
       }
@@ -196,7 +196,7 @@ public final class LocalOci implements AutoCloseable {
   private OciReply answer(OciRequest request) {
     try {
       if (!policy.test(request)) {
-        throw OciRefusal.notFound(request.target().getPath());
+        throw OciRefusalException.notFound(request.target().getPath());
       }
       for (OciService service : services) {
         Optional<OciReply> reply = service.answer(request);
@@ -204,8 +204,8 @@ public final class LocalOci implements AutoCloseable {
           return reply.get();
         }
       }
-      throw OciRefusal.notFound("no service knows " + request);
-    } catch (OciRefusal e) {
+      throw OciRefusalException.notFound("no service knows " + request);
+    } catch (OciRefusalException e) {
       return e.reply();
     } catch (RuntimeException e) {
       // Report a bug in this server as such.

@@ -181,8 +181,8 @@ class LocalOciTest {
     assertEquals("[1,2,3]", new String(first.body(), StandardCharsets.UTF_8));
     assertEquals("[4,5]", new String(second.body(), StandardCharsets.UTF_8));
     assertFalse(second.headers().containsKey("opc-next-page"));
-    assertThrows(OciRefusal.class, () -> Pages.of(asking("/x?page=none"), all));
-    assertThrows(OciRefusal.class, () -> Pages.of(asking("/x?limit=0"), all));
+    assertThrows(OciRefusalException.class, () -> Pages.of(asking("/x?page=none"), all));
+    assertThrows(OciRefusalException.class, () -> Pages.of(asking("/x?limit=0"), all));
   }
 
   @Test
@@ -191,7 +191,8 @@ class LocalOciTest {
         new OciRequest("PUT", URI.create("/x"), Map.of("if-match", "e1"), new byte[0], "");
 
     Preconditions.ifMatch(change, "e1");
-    OciRefusal refused = assertThrows(OciRefusal.class, () -> Preconditions.ifMatch(change, "e2"));
+    OciRefusalException refused =
+        assertThrows(OciRefusalException.class, () -> Preconditions.ifMatch(change, "e2"));
     assertEquals(412, refused.reply().status());
     assertTrue(Preconditions.matches("*", "e2"));
     assertFalse(Preconditions.matches("*", null));

@@ -77,13 +77,14 @@ final class LocalStream {
   /** Enforces the write limits per request and per second. */
   void admit(long bytes) {
     if (bytes > MAX_BYTES) {
-      throw new OciRefusal(400, "InvalidParameter", "a request of " + bytes + " bytes, over 1 MB");
+      throw new OciRefusalException(
+          400, "InvalidParameter", "a request of " + bytes + " bytes, over 1 MB");
     }
     Instant now = clock.instant();
     writes.removeIf(write -> !write.at().plus(SECOND).isAfter(now));
     long already = writes.stream().mapToLong(Written::bytes).sum();
     if (already + bytes > MAX_BYTES) {
-      throw new OciRefusal(429, "TooManyRequests", "more than 1 MB a second");
+      throw new OciRefusalException(429, "TooManyRequests", "more than 1 MB a second");
     }
     writes.add(new Written(now, bytes));
   }
@@ -100,7 +101,8 @@ final class LocalStream {
     Instant now = clock.instant();
     reads.removeIf(read -> !read.plus(SECOND).isAfter(now));
     if (reads.size() >= READS_PER_SECOND) {
-      throw new OciRefusal(429, "TooManyRequests", "more than 5 reads of a partition a second");
+      throw new OciRefusalException(
+          429, "TooManyRequests", "more than 5 reads of a partition a second");
     }
     reads.add(now);
   }
@@ -131,11 +133,11 @@ final class LocalStream {
   /**
    * An offset that a cursor may be made of.
    *
-   * @throws OciRefusal with status 400 if it is no longer, or not yet, there
+   * @throws OciRefusalException with status 400 if it is no longer, or not yet, there
    */
   long kept(long offset) {
     if (offset < horizon() || offset >= end()) {
-      throw new OciRefusal(
+      throw new OciRefusalException(
           400,
           "InvalidParameter",
           "offset " + offset + " is not within " + horizon() + ".." + end());
@@ -152,8 +154,8 @@ final class LocalStream {
   /**
    * The position of a cursor.
    *
-   * @throws OciRefusal with status 400 if it is none, has expired, or lies before the horizon, as
-   *     Troubleshooting Streaming says
+   * @throws OciRefusalException with status 400 if it is none, has expired, or lies before the
+   *     horizon, as Troubleshooting Streaming says
    *     (docs.oracle.com/en-us/iaas/Content/Streaming/Reference/troubleshootingstreaming.htm)
    */
   long position(String cursor) {
@@ -162,18 +164,20 @@ final class LocalStream {
       parts =
           new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8).split(" ", -1);
     } catch (IllegalArgumentException e) {
-      throw new OciRefusal(400, "InvalidParameter", "'" + cursor + "' is no cursor");
+      throw new OciRefusalException(400, "InvalidParameter", "'" + cursor + "' is no cursor");
     }
     if (parts.length != 3 || !parts[0].equals(ocid)) {
-      throw new OciRefusal(400, "InvalidParameter", "'" + cursor + "' is no cursor of " + name);
+      throw new OciRefusalException(
+          400, "InvalidParameter", "'" + cursor + "' is no cursor of " + name);
     }
     Instant issued = Instant.ofEpochMilli(Long.parseLong(parts[2]));
     if (!clock.instant().isBefore(issued.plus(CURSOR_TTL))) {
-      throw new OciRefusal(400, "InvalidParameter", "The cursor has expired");
+      throw new OciRefusalException(400, "InvalidParameter", "The cursor has expired");
     }
     long position = Long.parseLong(parts[1]);
     if (position < horizon()) {
-      throw new OciRefusal(400, "InvalidParameter", "The cursor is older than what is kept");
+      throw new OciRefusalException(
+          400, "InvalidParameter", "The cursor is older than what is kept");
     }
     return position;
   }

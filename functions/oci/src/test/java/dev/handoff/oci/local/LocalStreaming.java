@@ -103,7 +103,7 @@ public final class LocalStreaming implements OciService {
         request.query("compartmentId").map(LocalOci.COMPARTMENT::equals).orElse(true)
             && request.query("streamPoolId").map(POOL::equals).orElse(true);
     if (request.query("compartmentId").isEmpty() && request.query("streamPoolId").isEmpty()) {
-      throw new OciRefusal(
+      throw new OciRefusalException(
           400, "MissingParameter", "either compartmentId or streamPoolId must be given");
     }
     List<Map<String, Object>> matching =
@@ -122,11 +122,11 @@ public final class LocalStreaming implements OciService {
   private OciReply create(OciRequest request) {
     JsonObject details = request.json();
     if (!details.has("name") || !details.has("partitions")) {
-      throw new OciRefusal(400, "MissingParameter", "name and partitions must be given");
+      throw new OciRefusalException(400, "MissingParameter", "name and partitions must be given");
     }
     int hours = details.has("retentionInHours") ? details.get("retentionInHours").getAsInt() : 24;
     if (details.get("partitions").getAsInt() != 1 || hours < 24 || hours > 168) {
-      throw new OciRefusal(
+      throw new OciRefusalException(
           400, "InvalidParameter", "here a stream has 1 partition, and 24 to 168 hours");
     }
     return OciReply.json(200, described(create(details.get("name").getAsString(), hours), request));
@@ -175,7 +175,7 @@ public final class LocalStreaming implements OciService {
   /** CreateCursor (…/streaming/20180418/Cursor/CreateCursor). */
   private OciReply cursor(LocalStream stream, JsonObject details) {
     if (!"0".equals(details.get("partition").getAsString())) {
-      throw new OciRefusal(400, "InvalidParameter", "there is no partition but 0");
+      throw new OciRefusalException(400, "InvalidParameter", "there is no partition but 0");
     }
     long position =
         switch (details.get("type").getAsString()) {
@@ -184,7 +184,8 @@ public final class LocalStreaming implements OciService {
           case "LATEST" -> stream.end();
           case "AT_OFFSET" -> stream.kept(details.get("offset").getAsLong());
           case "AFTER_OFFSET" -> stream.kept(details.get("offset").getAsLong()) + 1;
-          default -> throw new OciRefusal(400, "InvalidParameter", "no such type of cursor");
+          default ->
+              throw new OciRefusalException(400, "InvalidParameter", "no such type of cursor");
         };
     return OciReply.json(200, Map.of("value", stream.cursor(position)));
   }
@@ -219,7 +220,7 @@ public final class LocalStreaming implements OciService {
   private LocalStream active(OciRequest request) {
     LocalStream stream = addressed(request);
     if (!stream.state().equals("ACTIVE")) {
-      throw new OciRefusal(409, "IncorrectState", stream.name() + " is " + stream.state());
+      throw new OciRefusalException(409, "IncorrectState", stream.name() + " is " + stream.state());
     }
     return stream;
   }
@@ -227,7 +228,7 @@ public final class LocalStreaming implements OciService {
   private LocalStream stream(String ocid) {
     LocalStream stream = streams.get(ocid);
     if (stream == null) {
-      throw OciRefusal.notFound("stream " + ocid);
+      throw OciRefusalException.notFound("stream " + ocid);
     }
     return stream;
   }

@@ -82,13 +82,14 @@ public record OciRequest(
   /**
    * The body as a JSON object.
    *
-   * @throws OciRefusal with status 400 if it is none
+   * @throws OciRefusalException with status 400 if it is none
    */
   public JsonObject json() {
     try {
       return JsonParser.parseString(text()).getAsJsonObject();
     } catch (JsonParseException | IllegalStateException e) {
-      throw new OciRefusal(400, "CannotParseRequest", "the body is no JSON object: " + text());
+      throw new OciRefusalException(
+          400, "CannotParseRequest", "the body is no JSON object: " + text());
     }
   }
 

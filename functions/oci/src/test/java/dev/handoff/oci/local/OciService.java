@@ -9,7 +9,7 @@ public interface OciService {
    * Answers a call of a known caller.
    *
    * @return empty when the path is none of this service's
-   * @throws OciRefusal if the call ends with an error
+   * @throws OciRefusalException if the call ends with an error
    */
   Optional<OciReply> answer(OciRequest request);
 }

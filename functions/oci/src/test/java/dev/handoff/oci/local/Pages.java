@@ -36,12 +36,12 @@ public final class Pages {
   /**
    * Returns the requested limit.
    *
-   * @throws OciRefusal with status 400 if it is invalid
+   * @throws OciRefusalException with status 400 if it is invalid
    */
   static int limit(OciRequest request, int maxItems) {
     String text = request.query("limit").orElse(Integer.toString(maxItems));
     if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw new OciRefusal(400, "InvalidParameter", "limit is '" + text + "'");
+      throw new OciRefusalException(400, "InvalidParameter", "limit is '" + text + "'");
     }
     return Math.min(maxItems, Integer.parseInt(text));
   }
@@ -57,7 +57,8 @@ public final class Pages {
       String text = new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
       return Integer.parseUnsignedInt(text.substring("page-".length()));
     } catch (IllegalArgumentException | StringIndexOutOfBoundsException e) {
-      throw new OciRefusal(400, "InvalidParameter", "page is '" + token + "', which none was");
+      throw new OciRefusalException(
+          400, "InvalidParameter", "page is '" + token + "', which none was");
     }
   }
 }

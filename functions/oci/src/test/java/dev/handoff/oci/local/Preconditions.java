@@ -15,12 +15,13 @@ public final class Preconditions {
    * Checks If-Match.
    *
    * @param etag the current ETag
-   * @throws OciRefusal with status 412 on a mismatch
+   * @throws OciRefusalException with status 412 on a mismatch
    */
   public static void ifMatch(OciRequest request, String etag) {
     Optional<String> wanted = request.header("if-match");
     if (wanted.isPresent() && !matches(wanted.get(), etag)) {
-      throw new OciRefusal(412, "NoEtagMatch", "the ETag is " + etag + ", not " + wanted.get());
+      throw new OciRefusalException(
+          412, "NoEtagMatch", "the ETag is " + etag + ", not " + wanted.get());
     }
   }
 

@@ -51,7 +51,7 @@ final class Signatures {
    * Checks a call.
    *
    * @return the caller's OCID
-   * @throws OciRefusal with status 401 if it is not signed as it must be
+   * @throws OciRefusalException with status 401 if it is not signed as it must be
    */
   String caller(OciRequest request, Instant now) {
     Map<String, String> members = members(request);
@@ -152,8 +152,8 @@ final class Signatures {
     }
   }
 
-  private static OciRefusal refused(String why) {
-    return new OciRefusal(
+  private static OciRefusalException refused(String why) {
+    return new OciRefusalException(
         401, "NotAuthenticated", "The required information to complete authentication: " + why);
   }
 }

@@ -58,7 +58,7 @@ public final class Topics implements OciService {
   private Topic known(String id) {
     Topic topic = topics.get(id);
     if (topic == null) {
-      throw OciRefusal.notFound(id);
+      throw OciRefusalException.notFound(id);
     }
     return topic;
   }
@@ -83,7 +83,7 @@ public final class Topics implements OciService {
     Instant now = clock.instant();
     topic.times().removeIf(time -> !time.isAfter(now.minus(Duration.ofMinutes(1))));
     if (topic.times().size() >= MAX_PER_MINUTE) {
-      throw new OciRefusal(429, "TooManyRequests", "more than 60 messages a minute");
+      throw new OciRefusalException(429, "TooManyRequests", "more than 60 messages a minute");
     }
     topic.times().add(now);
     topic.messages().add(message);
@@ -92,14 +92,14 @@ public final class Topics implements OciService {
 
   private static Message message(OciRequest request) {
     if (request.body().length > MAX_BYTES) {
-      throw new OciRefusal(400, "InvalidParameter", "a message has at most 64 KB");
+      throw new OciRefusalException(400, "InvalidParameter", "a message has at most 64 KB");
     }
     if (request.header("messagetype").filter("JSON"::equals).isPresent()) {
-      throw new OciRefusal(400, "InvalidParameter", "\"Support for JSON is deprecated.\"");
+      throw new OciRefusalException(400, "InvalidParameter", "\"Support for JSON is deprecated.\"");
     }
     JsonObject details = request.json();
     if (!details.has("body")) {
-      throw new OciRefusal(400, "MissingParameter", "a message has a body");
+      throw new OciRefusalException(400, "MissingParameter", "a message has a body");
     }
     return new Message(
         details.has("title") ? details.get("title").getAsString() : "",

@@ -107,7 +107,7 @@ final class VcnIps {
     Optional<String> vnic = request.query("vnicId");
     Optional<String> address = request.query("ipAddress");
     if (subnet.isEmpty() && vnic.isEmpty()) {
-      throw new OciRefusal(400, "MissingParameter", "subnetId or vnicId is needed");
+      throw new OciRefusalException(400, "MissingParameter", "subnetId or vnicId is needed");
     }
     subnet.ifPresent(subnets::get);
     vnic.ifPresent(vnics::get);
@@ -134,11 +134,12 @@ final class VcnIps {
     String address = text(details, "ipAddress");
     String subnet = vnic.text("subnetId");
     if (!address.startsWith(subnets.get(subnet).text(path))) {
-      throw new OciRefusal(400, "InvalidParameter", address + " is not in the subnet");
+      throw new OciRefusalException(400, "InvalidParameter", address + " is not in the subnet");
     }
     if (!ips.all(ip -> ip.is("subnetId", subnet) && same(address, ip.text("ipAddress")))
         .isEmpty()) {
-      throw new OciRefusal(409, "Conflict", "the address " + address + " is already in use");
+      throw new OciRefusalException(
+          409, "Conflict", "the address " + address + " is already in use");
     }
     String lifetime = text(details, "lifetime");
     Item made = add(subnet, address, vnic.id(), false, lifetime.isEmpty() ? "EPHEMERAL" : lifetime);
@@ -152,7 +153,7 @@ final class VcnIps {
     if (details.has("vnicId")) {
       Item vnic = vnics.related(text(details, "vnicId"));
       if (!vnic.is("subnetId", ip.text("subnetId"))) {
-        throw new OciRefusal(400, "InvalidParameter", vnic.id() + " is in another subnet");
+        throw new OciRefusalException(400, "InvalidParameter", vnic.id() + " is in another subnet");
       }
       at(ip, vnic.id());
     }
@@ -178,7 +179,7 @@ final class VcnIps {
   /** "This operation cannot be used with primary private IPs." The code is a guess. */
   private static void secondary(Item ip) {
     if (ip.is(PRIMARY, true)) {
-      throw new OciRefusal(400, "InvalidParameter", ip.id() + " is a primary private IP");
+      throw new OciRefusalException(400, "InvalidParameter", ip.id() + " is a primary private IP");
     }
   }
 
@@ -186,7 +187,7 @@ final class VcnIps {
     try {
       return Objects.equals(InetAddress.getByName(one), InetAddress.getByName(other));
     } catch (UnknownHostException e) {
-      throw new OciRefusal(400, "InvalidParameter", "no IP address: " + one);
+      throw new OciRefusalException(400, "InvalidParameter", "no IP address: " + one);
     }
   }
 

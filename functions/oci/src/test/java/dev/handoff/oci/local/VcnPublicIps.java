@@ -87,7 +87,7 @@ final class VcnPublicIps {
   private Item at(String privateIp) {
     List<Item> there = holders(privateIp);
     if (there.isEmpty()) {
-      throw OciRefusal.notFound("a public IP at " + privateIp);
+      throw OciRefusalException.notFound("a public IP at " + privateIp);
     }
     return there.getFirst();
   }
@@ -126,10 +126,11 @@ final class VcnPublicIps {
       return;
     }
     if (!ip.is("lifetime", "RESERVED")) {
-      throw new OciRefusal(400, "InvalidParameter", "an ephemeral public IP cannot be moved");
+      throw new OciRefusalException(
+          400, "InvalidParameter", "an ephemeral public IP cannot be moved");
     }
     if (!ip.is(STATE, "AVAILABLE") && !ip.is(STATE, "ASSIGNED")) {
-      throw new OciRefusal(409, "IncorrectState", ip.id() + " is " + ip.text(STATE));
+      throw new OciRefusalException(409, "IncorrectState", ip.id() + " is " + ip.text(STATE));
     }
     String target = details.get("privateIpId").getAsString();
     if (target.isEmpty()) {
@@ -141,7 +142,7 @@ final class VcnPublicIps {
     privateIps.related(target);
     if (holders(target).stream().anyMatch(other -> !other.id().equals(ip.id()))) {
       // "If it does, an error is returned": which one, the page does not say.
-      throw new OciRefusal(409, "Conflict", target + " already has a public IP");
+      throw new OciRefusalException(409, "Conflict", target + " already has a public IP");
     }
     ip.set(STATE, "ASSIGNING");
     assign(ip, target);

@@ -62,12 +62,14 @@ final class VcnRouteTables {
       JsonObject rule = element.getAsJsonObject();
       if (rule.has("cidrBlock") && rule.has("destination")) {
         // "Requests that include both cidrBlock and destination will be rejected."
-        throw new OciRefusal(400, "InvalidParameter", "both cidrBlock and destination: " + rule);
+        throw new OciRefusalException(
+            400, "InvalidParameter", "both cidrBlock and destination: " + rule);
       }
       String destination =
           rule.get(rule.has("destination") ? "destination" : "cidrBlock").getAsString();
       if (!destinations.add(destination)) {
-        throw new OciRefusal(400, "InvalidParameter", "twice the destination " + destination);
+        throw new OciRefusalException(
+            400, "InvalidParameter", "twice the destination " + destination);
       }
       target(rule.get("networkEntityId").getAsString(), destination);
       all.add(rule);
@@ -80,7 +82,8 @@ final class VcnRouteTables {
     if (target.startsWith("ocid1.privateip.")) {
       privateIps.related(target);
       if (destination.contains(":")) {
-        throw new OciRefusal(400, "InvalidParameter", destination + " cannot lead to a private IP");
+        throw new OciRefusalException(
+            400, "InvalidParameter", destination + " cannot lead to a private IP");
       }
     }
   }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.local.Fault;
@@ -230,7 +230,7 @@ class PrivateIpFaultsTest extends OciFaults {
             IP,
             "n1",
             () -> {
-              throw new CloudUnavailable("the store is away", new IllegalStateException());
+              throw new CloudUnavailableException("the store is away", new IllegalStateException());
             });
 
     assertInstanceOf(Moved.Unknown.class, moved);

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.oracle.bmc.objectstorage.requests.HeadObjectRequest;
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.oci.attempt.RetryingCaller;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.Fault;
@@ -147,7 +147,8 @@ class BucketTest {
     long before = test.time.nanos();
 
     String message =
-        String.valueOf(assertThrows(CloudUnavailable.class, () -> bucket.get("x")).getMessage());
+        String.valueOf(
+            assertThrows(CloudUnavailableException.class, () -> bucket.get("x")).getMessage());
 
     assertTrue(message.contains("x in the bucket handoff"), message);
     assertTrue(message.contains("TooManyRequests"), message);
@@ -166,7 +167,7 @@ class BucketTest {
       test.oci.faults().heal();
       test.oci.faults().always(request -> true, fault);
 
-      assertThrows(CloudUnavailable.class, () -> bucket.put("x", ""), fault.toString());
+      assertThrows(CloudUnavailableException.class, () -> bucket.put("x", ""), fault.toString());
       assertEquals(1, test.oci.faults().calls(request -> true).size(), fault.toString());
     }
   }
@@ -176,10 +177,10 @@ class BucketTest {
     bucket.put("kept", "text");
     test.oci.faults().always(request -> true, Fault.GARBAGE);
 
-    assertThrows(CloudUnavailable.class, () -> bucket.list("", 10));
-    assertThrows(CloudUnavailable.class, () -> bucket.get("kept"));
-    assertThrows(CloudUnavailable.class, () -> bucket.create("new", "text"));
-    assertThrows(CloudUnavailable.class, () -> bucket.replace("kept", "etag", "text"));
+    assertThrows(CloudUnavailableException.class, () -> bucket.list("", 10));
+    assertThrows(CloudUnavailableException.class, () -> bucket.get("kept"));
+    assertThrows(CloudUnavailableException.class, () -> bucket.create("new", "text"));
+    assertThrows(CloudUnavailableException.class, () -> bucket.replace("kept", "etag", "text"));
   }
 
   @Test
@@ -196,7 +197,8 @@ class BucketTest {
       for (Function<Bucket, Object> call : calls) {
         String message =
             String.valueOf(
-                assertThrows(CloudUnavailable.class, () -> call.apply(nowhere)).getMessage());
+                assertThrows(CloudUnavailableException.class, () -> call.apply(nowhere))
+                    .getMessage());
         assertTrue(message.contains("lost") && message.contains("BucketNotFound"), message);
       }
     }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.ClusterStore.Commit;
 import dev.handoff.controller.port.ClusterStore.Reading;
@@ -190,7 +190,7 @@ class ObjectStorageClusterStoreTest extends ClusterStoreContract {
     test.oci.faults().always(listings(), Fault.FORBID);
 
     assertInstanceOf(Reading.Unreadable.class, store.read("web"));
-    assertThrows(CloudUnavailable.class, store::clusters);
+    assertThrows(CloudUnavailableException.class, store::clusters);
   }
 
   @Test

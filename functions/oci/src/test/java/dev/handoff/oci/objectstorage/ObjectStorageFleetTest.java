@@ -5,7 +5,7 @@ import static dev.handoff.oci.objectstorage.TestBucket.listings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Fleet;
 import dev.handoff.controller.port.FleetContract;
 import dev.handoff.controller.port.Samples;
@@ -64,6 +64,7 @@ class ObjectStorageFleetTest extends FleetContract {
     test.oci.faults().always(listings(), Fault.SERVER_ERROR);
 
     assertThrows(
-        CloudUnavailable.class, () -> fleet.noteLoss("a", Samples.NOON, Duration.ofMinutes(5)));
+        CloudUnavailableException.class,
+        () -> fleet.noteLoss("a", Samples.NOON, Duration.ofMinutes(5)));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.CloudUnavailable;
+import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalContract;
 import dev.handoff.controller.port.Samples;
@@ -84,7 +84,7 @@ class ObjectStorageJournalTest extends JournalContract {
     String cluster = freshName();
     List<JournalEntry> both = List.of(Samples.entry(cluster, 1), later(cluster, 2));
     test.oci.faults().always(calls("PUT"), Fault.UNAVAILABLE);
-    assertThrows(CloudUnavailable.class, () -> journal.append(both));
+    assertThrows(CloudUnavailableException.class, () -> journal.append(both));
     test.oci.faults().heal();
 
     journal.append(both);
@@ -97,8 +97,8 @@ class ObjectStorageJournalTest extends JournalContract {
     String cluster = freshName();
     test.storage.put(TestBucket.NAME, "journal/" + cluster + "/8-9", "{}");
 
-    CloudUnavailable refused =
-        assertThrows(CloudUnavailable.class, () -> journal.newest(cluster, 10));
+    CloudUnavailableException refused =
+        assertThrows(CloudUnavailableException.class, () -> journal.newest(cluster, 10));
 
     assertTrue(String.valueOf(refused.getMessage()).contains("journal/" + cluster + "/8-9"));
   }

@@ -41,7 +41,7 @@ final class Clients implements AutoCloseable {
   private void ask() {
     long asked = System.nanoTime();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(Wires.VIP, 80), TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(Namespaces.VIP, 80), TIMEOUT_MILLIS);
       socket.setSoTimeout(TIMEOUT_MILLIS);
       OutputStream out = socket.getOutputStream();
       out.write(REQUEST.getBytes(StandardCharsets.US_ASCII));

@@ -55,7 +55,7 @@ final class Control implements AutoCloseable {
    */
   Control(
       String yaml,
-      Wires wires,
+      Namespaces wires,
       Map<String, Integer> machines,
       Function<String, Optional<EmbeddedFence.Machine>> fenced)
       throws IOException {

@@ -15,13 +15,13 @@ import java.util.function.BooleanSupplier;
 final class Fabric implements Addresses {
 
   private final Addresses cloud;
-  private final Wires wires;
+  private final Namespaces wires;
   private final Map<String, Integer> machines;
 
   /**
    * @param machines number of each node's machine
    */
-  Fabric(Addresses cloud, Wires wires, Map<String, Integer> machines) {
+  Fabric(Addresses cloud, Namespaces wires, Map<String, Integer> machines) {
     this.cloud = cloud;
     this.wires = wires;
     this.machines = Map.copyOf(machines);

@@ -190,7 +190,7 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   void removeAddress() throws IOException, InterruptedException {
-    Wires.ip("-n", namespace, "addr", "del", Wires.VIP + "/24", "dev", "data");
+    Namespaces.ip("-n", namespace, "addr", "del", Namespaces.VIP + "/24", "dev", "data");
   }
 
   void killWeb() throws IOException, InterruptedException {
@@ -222,12 +222,12 @@ final class Node implements EmbeddedFence.Machine {
 
   /** Makes packets to the gateway go unanswered. */
   void loseGateway() throws IOException, InterruptedException {
-    Wires.ip(
+    Namespaces.ip(
         "-n",
         namespace,
         "neigh",
         "replace",
-        Wires.GATEWAY,
+        Namespaces.GATEWAY,
         "lladdr",
         "02:77:00:00:00:01",
         "dev",
@@ -237,7 +237,7 @@ final class Node implements EmbeddedFence.Machine {
   }
 
   void connectStore(boolean connected) throws IOException, InterruptedException {
-    Wires.ip("-n", namespace, "link", "set", "mgmt", connected ? "up" : "down");
+    Namespaces.ip("-n", namespace, "link", "set", "mgmt", connected ? "up" : "down");
   }
 
   /** Restores the initial state, even after an aborted test. */
@@ -258,8 +258,8 @@ final class Node implements EmbeddedFence.Machine {
     configure("web", 80);
     configure("admin", 8081);
     connectStore(true);
-    Wires.ip("-n", namespace, "link", "set", "data", "up");
-    Programs.run("ip", "-n", namespace, "neigh", "del", Wires.GATEWAY, "dev", "data");
+    Namespaces.ip("-n", namespace, "link", "set", "data", "up");
+    Programs.run("ip", "-n", namespace, "neigh", "del", Namespaces.GATEWAY, "dev", "data");
   }
 
   private void configure(String server, int port) throws IOException {
@@ -277,9 +277,9 @@ final class Node implements EmbeddedFence.Machine {
     off = true;
     try {
       killAll();
-      Wires.ip("-n", namespace, "link", "set", "data", "down");
-      Wires.ip("-n", namespace, "link", "set", "mgmt", "down");
-      Programs.run("ip", "-n", namespace, "addr", "del", Wires.VIP + "/24", "dev", "data");
+      Namespaces.ip("-n", namespace, "link", "set", "data", "down");
+      Namespaces.ip("-n", namespace, "link", "set", "mgmt", "down");
+      Programs.run("ip", "-n", namespace, "addr", "del", Namespaces.VIP + "/24", "dev", "data");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

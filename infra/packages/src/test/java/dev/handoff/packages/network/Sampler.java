@@ -14,7 +14,7 @@ final class Sampler {
   static final int BOTH = 3;
 
   private static final long POLL_INTERVAL = 10_000_000;
-  private static final String LOCAL = "|-- " + Wires.VIP + "\n";
+  private static final String LOCAL = "|-- " + Namespaces.VIP + "\n";
 
   /**
    * One sample.

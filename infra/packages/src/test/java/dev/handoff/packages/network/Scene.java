@@ -53,7 +53,7 @@ final class Scene {
   }
 
   List<ClusterEvent> events() {
-    return stage.control().journalFrom(firstEntry).stream().map(JournalEntry::happening).toList();
+    return stage.control().journalFrom(firstEntry).stream().map(JournalEntry::details).toList();
   }
 
   boolean hasMoved() {

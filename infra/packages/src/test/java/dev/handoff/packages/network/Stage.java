@@ -31,7 +31,7 @@ final class Stage {
       | --- | --- | --- | --- | --- | --- |
       """;
 
-  private final Wires wires;
+  private final Namespaces wires;
   private final Control control;
   private final List<Node> nodes = new ArrayList<>();
   private final List<String> rows = new ArrayList<>();
@@ -44,7 +44,7 @@ final class Stage {
     boolean holds() throws IOException, InterruptedException;
   }
 
-  private Stage(Wires wires, Path folder) throws IOException, InterruptedException {
+  private Stage(Namespaces wires, Path folder) throws IOException, InterruptedException {
     this.wires = wires;
     Map<String, Integer> machines = Map.of("node-a", 11, "node-b", 12);
     control = new Control(Node.resource("cluster.yaml"), wires, machines, this::machine);
@@ -65,7 +65,7 @@ final class Stage {
     assumeTrue(Programs.has("nsenter"), "nsenter (util-linux) is not installed");
     Path folder = Built.folder().resolve("network");
     Programs.run("rm", "-rf", folder.toString()).orFail();
-    Wires wires = Wires.create();
+    Namespaces wires = Namespaces.create();
     Stage stage = null;
     try {
       stage = new Stage(wires, folder);

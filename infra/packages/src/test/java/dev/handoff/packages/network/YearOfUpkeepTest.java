@@ -67,21 +67,21 @@ class YearOfUpkeepTest {
   private final List<String> controlGroups = new ArrayList<>();
   private final Set<String> doubled = ConcurrentHashMap.newKeySet();
   private final AtomicLong samples = new AtomicLong();
-  private Wires wires;
+  private Namespaces wires;
   private Control control;
   private Clients clients;
   private Thread sampler;
 
   @BeforeEach
   void buildsTheCluster() throws Exception {
-    wires = Wires.create();
+    wires = Namespaces.create();
     for (Map.Entry<String, Integer> machine : MACHINES.entrySet()) {
       String name = machine.getKey();
       String namespace = wires.machine(name, machine.getValue());
       namespaces.put(name, namespace);
       // systemd sets this on a real machine. Here its kernel settings are read-only.
       String promote = "echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries";
-      Wires.ip("netns", "exec", namespace, "sh", "-c", promote);
+      Namespaces.ip("netns", "exec", namespace, "sh", "-c", promote);
       List<String> network = List.of("nsenter", "--net=/run/netns/" + namespace);
       nodes.put(name, new InstalledNode("year-" + name, InstalledNode.SERVERS, network));
       node(name).sh(SET_UP.replace("NAME", name).replace("NUMBER", machine.getValue().toString()));
@@ -158,7 +158,7 @@ class YearOfUpkeepTest {
       node(name).shutDown();
     }
     // The namespace outlives the machine, and a real interface would lose its addresses.
-    Wires.ip("-n", namespaces.getOrDefault(name, ""), "addr", "flush", "dev", "data");
+    Namespaces.ip("-n", namespaces.getOrDefault(name, ""), "addr", "flush", "dev", "data");
     String other = other(name);
     node(other).await("the group on " + other, () -> control.servesOn(other));
     node(name).boot();

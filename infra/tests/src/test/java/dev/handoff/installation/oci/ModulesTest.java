@@ -56,11 +56,11 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise(module);
 
-    Result flush = terraform(module, "test", "-no-color");
+    Result result = terraform(module, "test", "-no-color");
 
-    assertEquals(0, flush.code(), flush::output);
+    assertEquals(0, result.code(), result::output);
     assertTrue(
-        flush.output().matches("(?s).*Success! [1-9]\\d* passed, 0 failed.*"), flush::output);
+        result.output().matches("(?s).*Success! [1-9]\\d* passed, 0 failed.*"), result::output);
   }
 
   @Test
@@ -68,9 +68,9 @@ final class ModulesTest {
     Infra.copy(folder);
     initialise("examples/oci-private-ip");
 
-    Result flush = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Result result = terraform("examples/oci-private-ip", "validate", "-no-color");
 
-    assertEquals(0, flush.code(), flush::output);
+    assertEquals(0, result.code(), result::output);
   }
 
   /** As `terraform output -raw spec` would write it, from what the mock made. */
@@ -122,10 +122,10 @@ final class ModulesTest {
     Files.writeString(path, changed);
     initialise("examples/oci-private-ip");
 
-    Result flush = terraform("examples/oci-private-ip", "validate", "-no-color");
+    Result result = terraform("examples/oci-private-ip", "validate", "-no-color");
 
-    String reported = flush.output().replaceAll("[\\s│]+", " ");
-    assertNotEquals(0, flush.code(), reported);
+    String reported = result.output().replaceAll("[\\s│]+", " ");
+    assertNotEquals(0, result.code(), reported);
     assertTrue(reported.contains(complaint), reported);
   }
 
@@ -166,14 +166,14 @@ final class ModulesTest {
   void everythingIsFormatted() throws IOException {
     Infra.copy(folder);
 
-    Result flush = terraform("", "fmt", "-check", "-recursive", "-diff");
+    Result result = terraform("", "fmt", "-check", "-recursive", "-diff");
 
-    assertEquals(0, flush.code(), flush::output);
+    assertEquals(0, result.code(), result::output);
   }
 
   private void initialise(String module) throws IOException {
-    Result flush = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
-    assertEquals(0, flush.code(), flush::output);
+    Result result = terraform(module, "init", "-input=false", "-no-color", "-backend=false");
+    assertEquals(0, result.code(), result::output);
   }
 
   private Result terraform(String module, String... args) throws IOException {

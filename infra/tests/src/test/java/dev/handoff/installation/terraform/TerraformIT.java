@@ -117,10 +117,10 @@ class TerraformIT {
         "acceptance/aws"
       })
   void theTestsOfAModulePass(String module) throws Exception {
-    Program.Result flush = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
+    Program.Result result = Terraform.of(module, URI.create("http://127.0.0.1:1"), folder).test();
 
-    assertEquals(0, flush.code(), flush::output);
-    assertTrue(flush.output().contains(" passed, 0 failed."), flush::output);
+    assertEquals(0, result.code(), result::output);
+    assertTrue(result.output().contains(" passed, 0 failed."), result::output);
   }
 
   private static Map<String, String> variables(String name) {

@@ -8,7 +8,7 @@ import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -49,9 +49,9 @@ final class DynamoDbCall {
    * Makes a call.
    *
    * @throws Refusal if DynamoDB answered with an error, or with more than a beacon reads
-   * @throws StoreUnavailable if it is not known whether the call was carried out
+   * @throws StoreUnavailableException if it is not known whether the call was carried out
    */
-  JsonObject send(String operation, JsonObject input) throws StoreUnavailable {
+  JsonObject send(String operation, JsonObject input) throws StoreUnavailableException {
     String where = operation;
     try {
       URI base = endpoint.get();
@@ -67,10 +67,10 @@ final class DynamoDbCall {
         throw new Refusal(operation + " was refused: " + refusal(output));
       }
       return output;
-    } catch (HttpCall.TooLarge e) {
+    } catch (HttpCall.TooLargeException e) {
       throw new Refusal(where + ": " + e.getMessage());
     } catch (IOException | JsonParseException | IllegalStateException e) {
-      throw new StoreUnavailable(where + ": " + e, e);
+      throw new StoreUnavailableException(where + ": " + e, e);
     }
   }
 

@@ -7,7 +7,7 @@ import dev.handoff.beacon.config.BeaconConfig.TransportConfig;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.beacon.transport.aws.NodeTable.Batch;
 import dev.handoff.beacon.transport.aws.NodeTable.ItemKey;
@@ -15,7 +15,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -118,7 +118,7 @@ public final class DynamoDbTransport implements Transport {
       String own = key.get();
       table.update(new ItemKey(own, "beat"), beat);
       return acknowledged(new ItemKey(CONTROLLER + own, "orders"), peers);
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }
   }
@@ -127,7 +127,8 @@ public final class DynamoDbTransport implements Transport {
    * Reads the orders together with the peers' beats. If a peer's item is too large or access is
    * denied, reads only the orders.
    */
-  private Reply acknowledged(ItemKey orders, List<Plan.Peer> peers) throws StoreUnavailable {
+  private Reply acknowledged(ItemKey orders, List<Plan.Peer> peers)
+      throws StoreUnavailableException {
     if (peers.isEmpty()) {
       return new Reply.Acknowledged(orders(orders, table.read(List.of(orders))), null);
     }
@@ -143,19 +144,20 @@ public final class DynamoDbTransport implements Transport {
     return new Reply.Acknowledged(found, batch.unread().isEmpty() ? beats(peers, batch) : null);
   }
 
-  private @Nullable Orders orders(ItemKey key, Batch batch) throws StoreUnavailable {
+  private @Nullable Orders orders(ItemKey key, Batch batch) throws StoreUnavailableException {
     if (batch.unread().contains(key)) {
-      throw new StoreUnavailable("BatchGetItem left the orders out: the table is throttled");
+      throw new StoreUnavailableException(
+          "BatchGetItem left the orders out: the table is throttled");
     }
     String json = batch.text(key, "orders");
     try {
       return json == null ? null : parse(json);
-    } catch (MalformedEvent e) {
-      throw new StoreUnavailable("the store's orders are malformed: " + e.getMessage(), e);
+    } catch (MalformedMessageException e) {
+      throw new StoreUnavailableException("the store's orders are malformed: " + e.getMessage(), e);
     }
   }
 
-  private Orders parse(String json) throws MalformedEvent {
+  private Orders parse(String json) throws MalformedMessageException {
     ParsedOrders last = parsed;
     if (last == null || !last.json.equals(json)) {
       last = new ParsedOrders(json, Json.read(json, Orders.class));
@@ -165,10 +167,10 @@ public final class DynamoDbTransport implements Transport {
   }
 
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailable {
+  public List<PeerBeat> peers(List<Plan.Peer> peers) throws StoreUnavailableException {
     Batch batch = table.read(keys(peers));
     if (!batch.unread().isEmpty()) {
-      throw new StoreUnavailable("BatchGetItem left keys out: the table is throttled");
+      throw new StoreUnavailableException("BatchGetItem left keys out: the table is throttled");
     }
     return beats(peers, batch);
   }
@@ -189,7 +191,7 @@ public final class DynamoDbTransport implements Transport {
           Beat beat = Json.read(json, Beat.class);
           beats.add(new PeerBeat(peer.key(), beat.boot(), beat.sequence()));
         }
-      } catch (MalformedEvent _) {
+      } catch (MalformedMessageException _) {
         // Skipped.
       }
     }
@@ -197,22 +199,23 @@ public final class DynamoDbTransport implements Transport {
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailable {
+  public @Nullable Orders orders() throws StoreUnavailableException {
     ItemKey item = new ItemKey(CONTROLLER + key.get(), "orders");
     return orders(item, table.read(List.of(item)));
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailable {
+  public Plan plan(String version) throws StoreUnavailableException {
     String own = key.get();
     String plan = table.read(new ItemKey(CONTROLLER + own, "plan"), "plan");
     if (plan == null) {
-      throw new StoreUnavailable("table " + table.name() + " holds no plan of " + own);
+      throw new StoreUnavailableException("table " + table.name() + " holds no plan of " + own);
     }
     try {
       return Json.read(plan, Plan.class);
-    } catch (MalformedEvent e) {
-      throw new StoreUnavailable("the plan of " + own + " is malformed: " + e.getMessage(), e);
+    } catch (MalformedMessageException e) {
+      throw new StoreUnavailableException(
+          "the plan of " + own + " is malformed: " + e.getMessage(), e);
     }
   }
 }

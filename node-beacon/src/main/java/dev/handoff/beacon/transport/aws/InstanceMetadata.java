@@ -4,7 +4,7 @@ import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -130,7 +130,7 @@ public final class InstanceMetadata implements Credentials, LocalAddresses {
   private <T> T read(String path, String session, Class<T> type) throws IOException {
     try {
       return Json.read(fetch(path, session), type);
-    } catch (MalformedEvent e) {
+    } catch (MalformedMessageException e) {
       throw new IOException(base + path + " is malformed: " + e.getMessage(), e);
     }
   }

@@ -1,6 +1,6 @@
 package dev.handoff.beacon.transport.aws;
 
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import java.io.IOException;
 
 /** The key of this node's items in the store. */
@@ -10,9 +10,9 @@ interface NodeKey {
   /**
    * Returns the key.
    *
-   * @throws StoreUnavailable if it is not known yet
+   * @throws StoreUnavailableException if it is not known yet
    */
-  String get() throws StoreUnavailable;
+  String get() throws StoreUnavailableException;
 
   /**
    * Uses the instance ARN. The metadata service may start after the beacon, which manages its
@@ -24,7 +24,7 @@ interface NodeKey {
       try {
         return arn.get();
       } catch (IOException e) {
-        throw new StoreUnavailable(
+        throw new StoreUnavailableException(
             "cannot read the instance ARN from the instance metadata service: " + e.getMessage(),
             e);
       }

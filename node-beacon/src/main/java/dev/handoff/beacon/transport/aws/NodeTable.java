@@ -3,7 +3,7 @@ package dev.handoff.beacon.transport.aws;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ record NodeTable(DynamoDbCall call, String name) {
   }
 
   /** Replaces a node's beat. */
-  void update(ItemKey key, Beat beat) throws StoreUnavailable {
+  void update(ItemKey key, Beat beat) throws StoreUnavailableException {
     JsonObject names = new JsonObject();
     names.addProperty("#beat", "beat");
     names.addProperty("#by", "by");
@@ -56,7 +56,7 @@ record NodeTable(DynamoDbCall call, String name) {
   }
 
   /** Reads an attribute, strongly consistently; null: there is no such item or text. */
-  @Nullable String read(ItemKey key, String attribute) throws StoreUnavailable {
+  @Nullable String read(ItemKey key, String attribute) throws StoreUnavailableException {
     JsonObject input = item(key);
     input.addProperty("ConsistentRead", true);
     return text(call.send("GetItem", input).getAsJsonObject("Item"), attribute);
@@ -67,7 +67,7 @@ record NodeTable(DynamoDbCall call, String name) {
    *
    * @param keys at least one, at most a hundred, each once
    */
-  Batch read(List<ItemKey> keys) throws StoreUnavailable {
+  Batch read(List<ItemKey> keys) throws StoreUnavailableException {
     JsonArray asked = new JsonArray();
     keys.forEach(key -> asked.add(json(key)));
     JsonObject wanted = new JsonObject();

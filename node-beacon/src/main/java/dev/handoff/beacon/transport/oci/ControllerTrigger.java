@@ -2,7 +2,7 @@ package dev.handoff.beacon.transport.oci;
 
 import com.google.gson.JsonObject;
 import dev.handoff.beacon.transport.HttpCall.Response;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -81,20 +81,23 @@ final class ControllerTrigger {
    * Calls the function and waits until it accepts. Used by a leaving node, which sends no more
    * beats.
    *
-   * @throws StoreUnavailable if the call was refused, or it is not known whether it arrived
+   * @throws StoreUnavailableException if the call was refused, or it is not known whether it
+   *     arrived
    */
-  void now() throws StoreUnavailable {
+  void now() throws StoreUnavailableException {
     send(urgent);
   }
 
-  private void send(OciRequest request) throws StoreUnavailable {
+  private void send(OciRequest request) throws StoreUnavailableException {
     try {
       Response answer = call.send(request, TIMEOUT);
       if (answer.status() != ACCEPTED && !answer.isOk()) {
-        throw new StoreUnavailable("the function was not called: " + OciCall.refusal(answer));
+        throw new StoreUnavailableException(
+            "the function was not called: " + OciCall.refusal(answer));
       }
     } catch (IOException e) {
-      throw new StoreUnavailable("the function was not called: " + request.url() + ": " + e, e);
+      throw new StoreUnavailableException(
+          "the function was not called: " + request.url() + ": " + e, e);
     }
   }
 
@@ -110,10 +113,10 @@ final class ControllerTrigger {
     boolean more = true;
     while (more) {
       long known = newest();
-      @Nullable StoreUnavailable failure = null;
+      @Nullable StoreUnavailableException failure = null;
       try {
         send(hasPendingUrgent(known) ? urgent : routine);
-      } catch (StoreUnavailable e) {
+      } catch (StoreUnavailableException e) {
         failure = e;
       }
       more = ended(known, failure);
@@ -129,7 +132,7 @@ final class ControllerTrigger {
   }
 
   /** Returns whether to call again immediately. */
-  private synchronized boolean ended(long known, @Nullable StoreUnavailable failure) {
+  private synchronized boolean ended(long known, @Nullable StoreUnavailableException failure) {
     long now = host.nanos().getAsLong();
     if (failure == null) {
       if (failures > 0) {

@@ -6,7 +6,7 @@ import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -133,14 +133,14 @@ public final class OciTransport implements Transport {
         trigger.beatStored(beat.urgent());
       }
       return new Reply.Acknowledged(orders.read());
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     }
   }
 
   /** Skips a peer whose stream is missing or inaccessible, and logs that once. */
   @Override
-  public List<PeerBeat> peers(List<Plan.Peer> wanted) throws StoreUnavailable {
+  public List<PeerBeat> peers(List<Plan.Peer> wanted) throws StoreUnavailableException {
     peers.keySet().retainAll(wanted.stream().map(Plan.Peer::key).toList());
     List<PeerBeat> beats = new ArrayList<>();
     for (Plan.Peer peer : wanted) {
@@ -150,7 +150,7 @@ public final class OciTransport implements Transport {
           beats.add(beat);
         }
         logOnce(peer, null);
-      } catch (PeerStream.Inaccessible e) {
+      } catch (PeerStream.InaccessibleStreamException e) {
         logOnce(peer, e.getMessage());
       }
     }
@@ -158,15 +158,15 @@ public final class OciTransport implements Transport {
   }
 
   @Override
-  public @Nullable Orders orders() throws StoreUnavailable {
+  public @Nullable Orders orders() throws StoreUnavailableException {
     return orders.read();
   }
 
   @Override
-  public Plan plan(String version) throws StoreUnavailable {
+  public Plan plan(String version) throws StoreUnavailableException {
     Plan held = plan.read();
     if (held == null) {
-      throw new StoreUnavailable("there is no plan of this node yet: " + plan);
+      throw new StoreUnavailableException("there is no plan of this node yet: " + plan);
     }
     return held;
   }

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.handoff.beacon.transport.HttpCall.Response;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
 import java.io.IOException;
@@ -31,9 +31,9 @@ final class OwnStream {
   /**
    * Appends a beat.
    *
-   * @throws StoreUnavailable if it was refused, or it is not known whether it is there
+   * @throws StoreUnavailableException if it was refused, or it is not known whether it is there
    */
-  void append(Beat beat) throws StoreUnavailable {
+  void append(Beat beat) throws StoreUnavailableException {
     JsonObject message = new JsonObject();
     message.addProperty("key", base64(beat.node()));
     message.addProperty("value", base64(Json.write(beat)));
@@ -44,23 +44,23 @@ final class OwnStream {
     try {
       Response answer = call.send(OciRequest.post(url, input.toString()));
       if (!answer.isOk()) {
-        throw new StoreUnavailable("PutMessages was refused: " + OciCall.refusal(answer));
+        throw new StoreUnavailableException("PutMessages was refused: " + OciCall.refusal(answer));
       }
       checkEach(JsonParser.parseString(answer.body()).getAsJsonObject());
     } catch (IOException | JsonParseException | IllegalStateException e) {
-      throw new StoreUnavailable("PutMessages at " + url + ": " + e, e);
+      throw new StoreUnavailableException("PutMessages at " + url + ": " + e, e);
     }
   }
 
   /** The status is 200 even if the message was rejected. */
-  private static void checkEach(JsonObject output) throws StoreUnavailable {
+  private static void checkEach(JsonObject output) throws StoreUnavailableException {
     JsonArray entries = output.getAsJsonArray("entries");
     if (entries == null || entries.isEmpty()) {
-      throw new StoreUnavailable("PutMessages returned no result for the beat");
+      throw new StoreUnavailableException("PutMessages returned no result for the beat");
     }
     JsonObject entry = entries.get(0).getAsJsonObject();
     if (isPresent(entry.get("error")) || !isPresent(entry.get("offset"))) {
-      throw new StoreUnavailable(
+      throw new StoreUnavailableException(
           "PutMessages rejected the beat: %s: %s"
               .formatted(text(entry.get("error")), text(entry.get("errorMessage"))));
     }

@@ -7,10 +7,10 @@ import com.google.gson.JsonParser;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.HttpCall;
 import dev.handoff.beacon.transport.HttpCall.Response;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.events.Beat;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -108,10 +108,10 @@ final class PeerStream {
   }
 
   /** There is no such stream, or this node may not read it: the others can still be read. */
-  static final class Inaccessible extends Exception {
+  static final class InaccessibleStreamException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Inaccessible(String message) {
+    InaccessibleStreamException(String message) {
       super(message);
     }
   }
@@ -132,14 +132,14 @@ final class PeerStream {
    * Reads to the end of the stream.
    *
    * @return the latest beat; null if missing or unreadable
-   * @throws StoreUnavailable if it cannot be determined
-   * @throws Inaccessible if a retry would not help
+   * @throws StoreUnavailableException if it cannot be determined
+   * @throws InaccessibleStreamException if a retry would not help
    */
-  @Nullable PeerBeat newest() throws StoreUnavailable, Inaccessible {
+  @Nullable PeerBeat newest() throws StoreUnavailableException, InaccessibleStreamException {
     try {
       return keep(read(position.get())).beat;
     } catch (IOException | JsonParseException | IllegalStateException e) {
-      throw new StoreUnavailable("the beats of " + key + " at " + url + ": " + e, e);
+      throw new StoreUnavailableException("the beats of " + key + " at " + url + ": " + e, e);
     }
   }
 
@@ -149,7 +149,8 @@ final class PeerStream {
         read, (known, fresh) -> known.offset > fresh.offset ? known : fresh);
   }
 
-  private Position read(Position from) throws IOException, StoreUnavailable, Inaccessible {
+  private Position read(Position from)
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
     boolean old = nanos.getAsLong() - from.since > MAX_CURSOR_AGE.toNanos();
     Position now = old ? from.withoutCursor() : from;
     boolean fresh = false;
@@ -163,7 +164,7 @@ final class PeerStream {
       Response answer;
       try {
         answer = call.sendCached(request, Map.of());
-      } catch (HttpCall.TooLarge _) {
+      } catch (HttpCall.TooLargeException _) {
         return now.at(cursor("LATEST", null, null), nanos.getAsLong());
       }
       if (mayBeExpired(answer) && !fresh) {
@@ -194,7 +195,7 @@ final class PeerStream {
 
   /** Creates a cursor after the last message seen, or else at an earlier time. */
   private CachedSignatureGet cursor(Position from)
-      throws IOException, StoreUnavailable, Inaccessible {
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
     if (from.offset >= 0) {
       return cursor("AFTER_OFFSET", from.offset, null);
     }
@@ -202,13 +203,13 @@ final class PeerStream {
   }
 
   private CachedSignatureGet cursorBefore(Duration back)
-      throws IOException, StoreUnavailable, Inaccessible {
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
     Instant time = call.clock().instant().minus(back).truncatedTo(ChronoUnit.MILLIS);
     return cursor("AT_TIME", null, time);
   }
 
   private CachedSignatureGet cursor(String type, @Nullable Long offset, @Nullable Instant time)
-      throws IOException, StoreUnavailable, Inaccessible {
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
     JsonObject input = new JsonObject();
     input.addProperty("partition", "0");
     input.addProperty("type", type);
@@ -255,19 +256,20 @@ final class PeerStream {
       String json = new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8);
       Beat beat = Json.read(json, Beat.class);
       return new PeerBeat(key, beat.boot(), beat.sequence());
-    } catch (IllegalArgumentException | MalformedEvent _) {
+    } catch (IllegalArgumentException | MalformedMessageException _) {
       return null; // No evidence.
     }
   }
 
-  private String checked(Response answer) throws StoreUnavailable, Inaccessible {
+  private String checked(Response answer)
+      throws StoreUnavailableException, InaccessibleStreamException {
     if (answer.isOk()) {
       return answer.body();
     }
     String why = "the beats of " + key + " cannot be read: " + OciCall.refusal(answer);
     if (answer.status() == NOT_FOUND) {
-      throw new Inaccessible(why);
+      throw new InaccessibleStreamException(why);
     }
-    throw new StoreUnavailable(why);
+    throw new StoreUnavailableException(why);
   }
 }

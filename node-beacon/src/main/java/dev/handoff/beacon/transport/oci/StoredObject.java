@@ -1,9 +1,9 @@
 package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.transport.HttpCall.Response;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.json.MalformedEvent;
+import dev.handoff.events.json.MalformedMessageException;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -42,9 +42,9 @@ final class StoredObject<T> {
    * Reads the object.
    *
    * @return its content; null if it does not exist
-   * @throws StoreUnavailable if it cannot be determined
+   * @throws StoreUnavailableException if it cannot be determined
    */
-  @Nullable T read() throws StoreUnavailable {
+  @Nullable T read() throws StoreUnavailableException {
     Cached<T> before = begin();
     Map<String, String> condition =
         before.tag == null ? Map.of() : Map.of("If-None-Match", before.tag);
@@ -60,11 +60,11 @@ final class StoredObject<T> {
       if (answer.status() == NOT_FOUND && OciCall.code(answer).equals("ObjectNotFound")) {
         return end(new Cached<>(before.reading, null, null));
       }
-      throw new StoreUnavailable(this + " cannot be read: " + OciCall.refusal(answer));
+      throw new StoreUnavailableException(this + " cannot be read: " + OciCall.refusal(answer));
     } catch (IOException e) {
-      throw new StoreUnavailable(this + ": " + e, e);
-    } catch (MalformedEvent e) {
-      throw new StoreUnavailable(this + " is malformed: " + e.getMessage(), e);
+      throw new StoreUnavailableException(this + ": " + e, e);
+    } catch (MalformedMessageException e) {
+      throw new StoreUnavailableException(this + " is malformed: " + e.getMessage(), e);
     }
   }
 

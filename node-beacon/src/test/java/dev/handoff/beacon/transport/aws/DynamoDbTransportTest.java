@@ -14,7 +14,7 @@ import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
 import dev.handoff.beacon.transport.ServerClock;
 import dev.handoff.beacon.transport.StoreHttp;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
@@ -122,7 +122,7 @@ class DynamoDbTransportTest {
             "nodes",
             () -> {
               if (!known.getAndSet(true)) {
-                throw new StoreUnavailable("the node key is unknown");
+                throw new StoreUnavailableException("the node key is unknown");
               }
               return node;
             });
@@ -169,7 +169,7 @@ class DynamoDbTransportTest {
     put(node, "plan", "plan", "{}");
 
     assertEquals(new Reply.Acknowledged(null), transport.publish(Beats.beat(1, false)));
-    assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
+    assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
   }
 
   @Test
@@ -241,7 +241,8 @@ class DynamoDbTransportTest {
 
   @Test
   void reportsMissingPlan() {
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
+    StoreUnavailableException thrown =
+        assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
 
     assertEquals("table nodes holds no plan of " + node, thrown.getMessage());
   }
@@ -282,7 +283,7 @@ class DynamoDbTransportTest {
   }
 
   private static void put(String node, String kind, String attribute, String text)
-      throws StoreUnavailable {
+      throws StoreUnavailableException {
     JsonObject item = new JsonObject();
     Map.of("node", node, "kind", kind, attribute, text)
         .forEach((name, value) -> {
@@ -296,7 +297,7 @@ class DynamoDbTransportTest {
     call.send("PutItem", input);
   }
 
-  private JsonObject item(String kind) throws StoreUnavailable {
+  private JsonObject item(String kind) throws StoreUnavailableException {
     return call.send("GetItem", key(kind)).getAsJsonObject("Item");
   }
 
@@ -319,7 +320,7 @@ class DynamoDbTransportTest {
   }
 
   /** The first call of a cold DynamoDB Local may take longer than a beacon waits. */
-  private static void createTable(String json) throws StoreUnavailable {
+  private static void createTable(String json) throws StoreUnavailableException {
     JsonObject table = JsonParser.parseString(json).getAsJsonObject();
     for (int attempt = 1; ; attempt++) {
       try {
@@ -328,7 +329,7 @@ class DynamoDbTransportTest {
       } catch (Refusal e) {
         assertTrue(attempt > 1 && e.toString().contains("ResourceInUse"), e::toString);
         return;
-      } catch (StoreUnavailable e) {
+      } catch (StoreUnavailableException e) {
         if (attempt == 10) {
           throw e;
         }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.log.RecordedLog;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import java.io.IOException;
@@ -159,7 +159,7 @@ class ControllerTriggerTest {
     assertEquals(1, calls().size());
 
     oci.fault(1, call -> true, Reply.error(404, "NotAuthorizedOrNotFound"));
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, trigger::now);
+    StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, trigger::now);
     assertEquals(
         "the function was not called: 404 NotAuthorizedOrNotFound: played", thrown.getMessage());
   }

@@ -13,7 +13,7 @@ import dev.handoff.beacon.config.OciConfig;
 import dev.handoff.beacon.log.RecordedLog;
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.Transport.Reply;
 import dev.handoff.beacon.transport.oci.FakeOci.Call;
 import dev.handoff.events.Beat;
@@ -228,7 +228,8 @@ class OciTransportTest {
 
   @Test
   void reportsMissingPlan() {
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, () -> transport.plan("v1"));
+    StoreUnavailableException thrown =
+        assertThrows(StoreUnavailableException.class, () -> transport.plan("v1"));
 
     assertEquals(
         "there is no plan of this node yet: "

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.loop.PeerBeat;
 import dev.handoff.beacon.transport.Beats;
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import java.io.IOException;
 import java.time.Duration;
@@ -209,7 +209,7 @@ class PeerStreamTest {
         1,
         call -> call.has("GET", "/messages") && ++count[0] == 2,
         Reply.error(429, "TooManyRequests"));
-    assertThrows(StoreUnavailable.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::newest);
 
     assertEquals(beat(250), peer.newest());
   }
@@ -231,7 +231,7 @@ class PeerStreamTest {
     peer.newest();
     oci.fault(1, call -> call.has("GET", "/messages"), Reply.error(429, "TooManyRequests"));
 
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, peer::newest);
+    StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, peer::newest);
 
     assertEquals(
         "the beats of " + STREAM + " cannot be read: 429 TooManyRequests: played",
@@ -243,7 +243,7 @@ class PeerStreamTest {
   void doesNotLoopOnRejectedNewCursor() {
     oci.fault(99, call -> call.has("GET", "/messages"), Reply.error(400, "InvalidParameter"));
 
-    assertThrows(StoreUnavailable.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::newest);
 
     assertEquals(1, oci.calls("POST", "/cursors").size());
   }
@@ -252,7 +252,7 @@ class PeerStreamTest {
   void malformedResponseIsInconclusive() {
     oci.fault(1, call -> call.has("GET", "/messages"), new Reply(200, "{}", Map.of()));
 
-    assertThrows(StoreUnavailable.class, peer::newest);
+    assertThrows(StoreUnavailableException.class, peer::newest);
   }
 
   private PeerStream stream() {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.beacon.transport.StoreUnavailable;
+import dev.handoff.beacon.transport.StoreUnavailableException;
 import dev.handoff.beacon.transport.oci.FakeOci.Reply;
 import dev.handoff.events.Orders;
 import dev.handoff.events.json.Json;
@@ -72,7 +72,7 @@ class StoredObjectTest {
   void missingBucketIsAnError() {
     oci.fault(1, call -> true, Reply.error(404, "BucketNotFound"));
 
-    StoreUnavailable thrown = assertThrows(StoreUnavailable.class, orders::read);
+    StoreUnavailableException thrown = assertThrows(StoreUnavailableException.class, orders::read);
 
     assertTrue(
         String.valueOf(thrown.getMessage()).endsWith("cannot be read: 404 BucketNotFound: played"),
@@ -82,8 +82,8 @@ class StoredObjectTest {
   @Test
   void rereadsMalformedContent() throws Exception {
     oci.put(NAME, "{");
-    assertThrows(StoreUnavailable.class, orders::read);
-    assertThrows(StoreUnavailable.class, orders::read);
+    assertThrows(StoreUnavailableException.class, orders::read);
+    assertThrows(StoreUnavailableException.class, orders::read);
 
     oci.put(NAME, Json.write(FIRST));
     assertEquals(FIRST, orders.read());
@@ -117,7 +117,7 @@ class StoredObjectTest {
   private @Nullable Orders read() {
     try {
       return orders.read();
-    } catch (StoreUnavailable e) {
+    } catch (StoreUnavailableException e) {
       throw new IllegalStateException(e);
     }
   }

@@ -157,7 +157,7 @@ final class AwsChecks {
   private PollResult<String> refused(String address, long last) throws ClusterClientException {
     for (JournalEntry entry : testbed.controller().history(20)) {
       if (entry.number() > last
-          && entry.happening() instanceof ClusterEvent.AddressMoveRefused stuck
+          && entry.details() instanceof ClusterEvent.AddressMoveRefused stuck
           && stuck.address().equals(address)) {
         return PollResult.found(stuck.detail());
       }
@@ -168,7 +168,7 @@ final class AwsChecks {
   private PollResult<Boolean> moved(long last) throws ClusterClientException {
     return testbed.controller().history(20).stream()
             .anyMatch(entry ->
-                entry.number() > last && entry.happening() instanceof ClusterEvent.OwnerChanged)
+                entry.number() > last && entry.details() instanceof ClusterEvent.OwnerChanged)
         ? PollResult.found(true)
         : PollResult.missing("the handover is not complete");
   }

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.console.installation.AwsInstallation;
 import dev.handoff.console.installation.Deployment;
-import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.NoCredentialsException;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.init.cost.AwsRunCost;
@@ -116,8 +116,8 @@ public final class AwsSite implements Site {
       access.check();
       // arn:aws:sts::ACCOUNT:…
       return access.caller(region).split(":", -1)[4];
-    } catch (NoCredentials e) {
-      throw new ClusterClientException(e.getMessage() + "; " + NoCredentials.FIX, false);
+    } catch (NoCredentialsException e) {
+      throw new ClusterClientException(e.getMessage() + "; " + NoCredentialsException.FIX, false);
     } catch (SdkException e) {
       throw new ClusterClientException("cannot get your AWS identity: " + e.getMessage(), false);
     }
@@ -212,7 +212,7 @@ public final class AwsSite implements Site {
           new AwsTestbed(new AwsInstallation(deployment, access), api, spec, outputs);
       testbed.apply();
       return testbed;
-    } catch (Deployment.Malformed e) {
+    } catch (Deployment.MalformedDeploymentException e) {
       throw new IllegalStateException("the module's output 'deployment' is invalid", e);
     }
   }

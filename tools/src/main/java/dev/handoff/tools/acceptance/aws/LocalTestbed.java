@@ -9,10 +9,10 @@ import dev.handoff.lab.LabListener;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.lab.client.LabFile;
 import dev.handoff.lab.client.OperatorEndpoint;
-import dev.handoff.lab.net.Link;
+import dev.handoff.lab.net.LabLink;
 import dev.handoff.lab.scenario.LabTarget;
 import dev.handoff.lab.scenario.ScenarioStep;
-import dev.handoff.lab.scenario.ScenarioTarget.ActionFailed;
+import dev.handoff.lab.scenario.ScenarioTarget.ActionFailedException;
 import dev.handoff.status.client.ClusterClient;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.status.http.LocalHttpServer;
@@ -135,7 +135,7 @@ final class LocalTestbed implements Testbed {
     perform(
         switch (failure) {
           case SERVICE_KILLED -> new ScenarioStep.Kill(node, SERVICE);
-          case STORE_CUT_OFF -> new ScenarioStep.Cut(node, Link.STORE);
+          case STORE_CUT_OFF -> new ScenarioStep.Cut(node, LabLink.STORE);
           case NODE_STOPPED -> new ScenarioStep.StopNode(node);
           default -> throw new IllegalArgumentException(failure + " is not a node failure");
         });
@@ -145,7 +145,7 @@ final class LocalTestbed implements Testbed {
   @Override
   public void repair(AcceptanceCheck failure, String node) throws ClusterClientException {
     switch (failure) {
-      case STORE_CUT_OFF -> perform(new ScenarioStep.Join(node, Link.STORE));
+      case STORE_CUT_OFF -> perform(new ScenarioStep.Join(node, LabLink.STORE));
       case NODE_STOPPED -> perform(new ScenarioStep.StartNode(node));
       default -> {
         // The beacon restarts a killed service when it is needed.
@@ -156,7 +156,7 @@ final class LocalTestbed implements Testbed {
   private void perform(ScenarioStep.Action action) throws ClusterClientException {
     try {
       new LabTarget(lab).perform(action);
-    } catch (ActionFailed e) {
+    } catch (ActionFailedException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
   }

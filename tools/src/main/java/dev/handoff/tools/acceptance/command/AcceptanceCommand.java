@@ -2,7 +2,7 @@ package dev.handoff.tools.acceptance.command;
 
 import dev.handoff.cli.BaseCommand;
 import dev.handoff.cli.ExitCode;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.cli.text.DurationFormat;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
@@ -83,18 +83,18 @@ public final class AcceptanceCommand extends BaseCommand {
   }
 
   @Override
-  public Integer call() throws InvalidInput, ClusterClientException {
+  public Integer call() throws InvalidInputException, ClusterClientException {
     Path terraform =
         Terraform.find(environment)
             .orElseThrow(() ->
-                new InvalidInput(
+                new InvalidInputException(
                     "neither terraform nor tofu is on the PATH; install Terraform 1.9 or later:"
                         + " https://developer.hashicorp.com/terraform/install"));
     return recovery == null ? begin(terraform) : continueRun(terraform, recovery.destroy);
   }
 
   /** Starts a run. Leaves no folder if the input is invalid or the user declines. */
-  private int begin(Path terraform) throws InvalidInput, ClusterClientException {
+  private int begin(Path terraform) throws InvalidInputException, ClusterClientException {
     if (Files.exists(folder)) {
       try (RunFolder opened = RunFolder.open(folder)) {
         requireFinished(opened);
@@ -114,31 +114,31 @@ public final class AcceptanceCommand extends BaseCommand {
   }
 
   private int continueRun(Path terraform, boolean onlyRemove)
-      throws InvalidInput, ClusterClientException {
+      throws InvalidInputException, ClusterClientException {
     if (!Files.exists(folder)) {
-      throw new InvalidInput(folder + NO_RUN);
+      throw new InvalidInputException(folder + NO_RUN);
     }
     try (RunFolder opened = RunFolder.open(folder)) {
-      Run run = unfinished(opened).orElseThrow(() -> new InvalidInput(folder + NO_RUN));
+      Run run = unfinished(opened).orElseThrow(() -> new InvalidInputException(folder + NO_RUN));
       return continueRun(run, siteOptions.site(run), opened, terraform, onlyRemove);
     }
   }
 
-  private static Optional<Run> unfinished(RunFolder opened) throws InvalidInput {
+  private static Optional<Run> unfinished(RunFolder opened) throws InvalidInputException {
     return opened.read().filter(run -> run.phase() != Phase.REMOVED);
   }
 
-  private void requireFinished(RunFolder opened) throws InvalidInput {
+  private void requireFinished(RunFolder opened) throws InvalidInputException {
     Optional<Run> found = unfinished(opened);
     if (found.isPresent()) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "%s: the run %s is not over; --resume continues it, --destroy removes it"
               .formatted(folder, found.get().id()));
     }
   }
 
   /** Prints the plan and asks for confirmation. */
-  private boolean confirm(Run run, Site site) throws InvalidInput {
+  private boolean confirm(Run run, Site site) throws InvalidInputException {
     Cost cost = site.hourlyCost();
     err()
         .printf(
@@ -168,14 +168,14 @@ public final class AcceptanceCommand extends BaseCommand {
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     } catch (IOException e) {
-      throw new InvalidInput("cannot read the answer; use --yes: " + e);
+      throw new InvalidInputException("cannot read the answer; use --yes: " + e);
     }
   }
 
   private int continueRun(Run run, Site site, RunFolder opened, Path terraform, boolean onlyRemove)
-      throws InvalidInput, ClusterClientException {
+      throws InvalidInputException, ClusterClientException {
     if (!site.target().equals(run.target())) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "the run %s is on %s, and this would be %s; choose the same account, region and endpoint"
               .formatted(run.id(), run.target().describe(), site.target().describe()));
     }

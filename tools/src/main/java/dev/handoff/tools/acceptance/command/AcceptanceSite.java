@@ -2,7 +2,7 @@ package dev.handoff.tools.acceptance.command;
 
 import dev.handoff.cli.Artifacts;
 import dev.handoff.cli.CloudName;
-import dev.handoff.cli.InvalidInput;
+import dev.handoff.cli.InvalidInputException;
 import dev.handoff.console.installation.AwsAccess;
 import dev.handoff.status.client.ClusterClientException;
 import dev.handoff.tools.acceptance.Run;
@@ -113,7 +113,7 @@ final class AcceptanceSite {
    * @param former the run to resume, which supplies region and endpoint; null for a new run
    * @throws ClusterClientException if a new run's local server is unreachable
    */
-  Site site(@Nullable Run former) throws InvalidInput, ClusterClientException {
+  Site site(@Nullable Run former) throws InvalidInputException, ClusterClientException {
     if (former != null) {
       cloud = CloudName.valueOf(former.target().cloud());
       region = region == null ? former.target().region() : region;
@@ -121,7 +121,7 @@ final class AcceptanceSite {
     }
     for (String email : emails) {
       if (!EMAIL.matcher(email).matches()) {
-        throw new InvalidInput("--email: '" + email + "' is not an e-mail address");
+        throw new InvalidInputException("--email: '" + email + "' is not an e-mail address");
       }
     }
     return switch (cloud) {
@@ -130,12 +130,13 @@ final class AcceptanceSite {
     };
   }
 
-  private Site aws(boolean begun) throws InvalidInput, ClusterClientException {
+  private Site aws(boolean begun) throws InvalidInputException, ClusterClientException {
     if (endpoint != null) {
       checkLocal(endpoint);
     }
     if (oracle.compartment != null || oracle.image != null || oracle.homeRegion != null) {
-      throw new InvalidInput("--compartment, --image and --home-region require --cloud oci");
+      throw new InvalidInputException(
+          "--compartment, --image and --home-region require --cloud oci");
     }
     AwsSite.Files files =
         begun
@@ -150,16 +151,16 @@ final class AcceptanceSite {
     return new AwsSite(environment, region(), endpoint, files);
   }
 
-  private Site oci(@Nullable Run former) throws InvalidInput {
+  private Site oci(@Nullable Run former) throws InvalidInputException {
     if (endpoint != null || function != null) {
-      throw new InvalidInput("--endpoint and --function require --cloud aws");
+      throw new InvalidInputException("--endpoint and --function require --cloud aws");
     }
     String compartment = former == null ? oracle.compartment : former.target().account();
     if (region == null || compartment == null) {
-      throw new InvalidInput("--cloud oci needs --region and --compartment");
+      throw new InvalidInputException("--cloud oci needs --region and --compartment");
     }
     if (former == null && oracle.image == null) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "--cloud oci needs --image: the function's image in OCIR; see docs/get-started/oci.md");
     }
     return new OciSite(
@@ -172,11 +173,11 @@ final class AcceptanceSite {
   }
 
   /** Rejects a real AWS endpoint, as the lab does. */
-  private static void checkLocal(String endpoint) throws InvalidInput {
+  private static void checkLocal(String endpoint) throws InvalidInputException {
     try {
       AwsApiServer.check(endpoint);
     } catch (IllegalArgumentException e) {
-      throw new InvalidInput("--endpoint: " + e.getMessage());
+      throw new InvalidInputException("--endpoint: " + e.getMessage());
     }
   }
 
@@ -194,20 +195,20 @@ final class AcceptanceSite {
     }
   }
 
-  private Region region() throws InvalidInput {
+  private Region region() throws InvalidInputException {
     if (region != null) {
       return Region.of(region);
     }
     return AwsAccess.of(environment)
         .region()
-        .orElseThrow(
-            () -> new InvalidInput("the region is missing: use --region, or set AWS_REGION"));
+        .orElseThrow(() ->
+            new InvalidInputException("the region is missing: use --region, or set AWS_REGION"));
   }
 
-  private Path beacon() throws InvalidInput {
+  private Path beacon() throws InvalidInputException {
     Path found = existing(beacon, "infra/packages", "handoff-beacon-*.rpm", "--package");
     if (found.getFileName().toString().contains("aarch64")) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "%s is for ARM, and the nodes are x86_64; name a package for them with --package"
               .formatted(found));
     }
@@ -215,10 +216,10 @@ final class AcceptanceSite {
   }
 
   private static Path existing(@Nullable Path given, String module, String pattern, String option)
-      throws InvalidInput {
+      throws InvalidInputException {
     if (given != null) {
       if (!Files.isRegularFile(given)) {
-        throw new InvalidInput(option + " " + given + ": there is no such file");
+        throw new InvalidInputException(option + " " + given + ": there is no such file");
       }
       return given.toAbsolutePath();
     }
@@ -229,10 +230,10 @@ final class AcceptanceSite {
           return file.toAbsolutePath();
         }
       } catch (IOException e) {
-        throw new InvalidInput(built + ": it cannot be read: " + e);
+        throw new InvalidInputException(built + ": it cannot be read: " + e);
       }
     }
-    throw new InvalidInput(
+    throw new InvalidInputException(
         "there is no %s in %s; './mvnw package -DskipTests' builds it, or name one with %s"
             .formatted(pattern, built, option));
   }
@@ -242,10 +243,10 @@ final class AcceptanceSite {
   }
 
   /** Returns the folder with the Terraform modules and policies. */
-  Path infra() throws InvalidInput {
+  Path infra() throws InvalidInputException {
     Path infra = home().resolve("infra");
     if (!Files.isDirectory(infra.resolve("terraform/acceptance"))) {
-      throw new InvalidInput(
+      throw new InvalidInputException(
           "the Terraform modules are not in " + infra + "; run ./handoff from a clone of Handoff");
     }
     return infra;

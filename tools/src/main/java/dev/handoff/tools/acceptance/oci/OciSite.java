@@ -10,7 +10,7 @@ import com.oracle.bmc.objectstorage.requests.DeleteObjectRequest;
 import com.oracle.bmc.objectstorage.requests.ListObjectsRequest;
 import dev.handoff.console.installation.Deployment;
 import dev.handoff.console.installation.Deployments;
-import dev.handoff.console.installation.NoCredentials;
+import dev.handoff.console.installation.NoCredentialsException;
 import dev.handoff.console.installation.OciAccess;
 import dev.handoff.console.installation.OciDeployment;
 import dev.handoff.console.installation.OciInstallation;
@@ -84,7 +84,7 @@ public final class OciSite implements Site {
   private AuthenticationDetailsProvider credentials() throws ClusterClientException {
     try {
       return OciAccess.credentials(environment);
-    } catch (NoCredentials e) {
+    } catch (NoCredentialsException e) {
       throw new ClusterClientException(e.getMessage() + "; 'oci setup config' makes them", false);
     }
   }
@@ -172,7 +172,7 @@ public final class OciSite implements Site {
     try {
       OciDeployment deployment = Deployments.onOci(outputs.toString());
       return new OciInstallation(deployment, credentials(), environment);
-    } catch (Deployment.Malformed e) {
+    } catch (Deployment.MalformedDeploymentException e) {
       throw new IllegalStateException("the module's output 'deployment' is invalid", e);
     }
   }

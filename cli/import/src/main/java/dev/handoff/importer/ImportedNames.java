@@ -1,0 +1,88 @@
+package dev.handoff.importer;
+
+import dev.handoff.config.Formats;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Maps configuration ids to their groups and to spec names, which allow fewer characters. */
+final class ImportedNames {
+
+  private final Remarks remarks;
+  private final Map<String, Named> byId = new HashMap<>();
+  private final Set<String> taken = new HashSet<>();
+  private final Map<String, String> nodes = new HashMap<>();
+
+  /**
+   * A group or a group member.
+   *
+   * @param name its name in the spec
+   * @param group its group's name in the spec
+   * @param place 0-based index in the group; -1 for the group itself
+   */
+  record Named(String name, String group, int place) {}
+
+  ImportedNames(Remarks remarks) {
+    this.remarks = remarks;
+  }
+
+  /** Allocates a unique name for a new id. */
+  String allocate(String id, int line) {
+    String name = generated(id);
+    reportRenamed(id, name, line);
+    return name;
+  }
+
+  /** Allocates a unique name for something that has no id. */
+  String generated(String wanted) {
+    return unique(sanitize(wanted, Formats.NAME, "[^A-Za-z0-9_-]"), taken);
+  }
+
+  void put(String id, Named named) {
+    byId.putIfAbsent(id, named);
+  }
+
+  /** Returns the name of an id, or null if it is not in the spec. */
+  @Nullable Named of(String id) {
+    return byId.get(id);
+  }
+
+  String declareNode(String id, int line) {
+    Set<String> others = new HashSet<>(nodes.values());
+    String name = unique(sanitize(id, Formats.NODE_NAME, "[^A-Za-z0-9._-]"), others);
+    nodes.put(id, name);
+    reportRenamed(id, name, line);
+    return name;
+  }
+
+  @Nullable String node(String id) {
+    return nodes.get(id);
+  }
+
+  private void reportRenamed(String id, String name, int line) {
+    if (!name.equals(id)) {
+      remarks.changed(line, Quoting.shortened(id), "its name is now '" + name + "'");
+    }
+  }
+
+  /** Makes an id match the form with minimal changes. */
+  static String sanitize(String id, Formats form, String invalidChars) {
+    if (form.matches(id)) {
+      return id;
+    }
+    String name = id.replaceAll(invalidChars, "-").replaceFirst("^[^A-Za-z0-9]+", "");
+    String short63 = name.length() > 63 ? name.substring(0, 63) : name;
+    return form.matches(short63) ? short63 : "unnamed";
+  }
+
+  private static String unique(String name, Set<String> taken) {
+    String candidate = name;
+    for (int i = 2; !taken.add(candidate); i++) {
+      String suffix = "-" + i;
+      candidate = name.substring(0, Math.min(name.length(), 63 - suffix.length())) + suffix;
+    }
+    return candidate;
+  }
+}

@@ -1,0 +1,88 @@
+package dev.handoff.importer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Tells which private addresses a cloud can assign to a node. */
+final class ImportedPrivateIps {
+  static final String OTHER_DEVICE =
+      "a cloud assigns addresses only to its own interfaces: unless this is one, replace the"
+          + " private-ip with a service of type command";
+
+  private ImportedPrivateIps() {}
+
+  /** Returns false for tunnels, bridges and the like. A missing or unknown name passes. */
+  static boolean isNetworkCard(String device) {
+    return device.isEmpty()
+        || device.contains("$")
+        || device.matches("((eth|em|bond|team)[0-9]+|en\\w+)(:.*)?");
+  }
+
+  /**
+   * Reports the addresses of one group that its nodes may be unable to get.
+   *
+   * @param prefixes the prefix of each address; empty if it is not known
+   * @param devices the devices of each address on all nodes
+   */
+  static void report(
+      Map<String, String> prefixes,
+      Map<String, Set<String>> devices,
+      Predicate<String> outsideSubnet,
+      NodeInterface shared,
+      Remarks remarks) {
+    String first = "";
+    for (Map.Entry<String, String> entry : prefixes.entrySet()) {
+      String ip = entry.getKey();
+      Set<String> names = devices.getOrDefault(ip, Set.of());
+      List<String> others = names.stream().filter(name -> !isNetworkCard(name)).toList();
+      if (others.isEmpty() && names.stream().allMatch(name -> name.matches("\\w+"))) {
+        shared.compare("device", ip, names, 0, remarks);
+      }
+      if (!others.isEmpty()) {
+        remarks.leftOut(0, ip + " on " + others.getFirst(), OTHER_DEVICE);
+      } else if (!ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
+        remarks.leftOut(
+            0,
+            ip,
+            "it looks like a public address: unless it is in the nodes' subnet, use an elastic-ip"
+                + " or a public-ip");
+      } else if (outsideSubnet.test(ip)) {
+        remarks.leftOut(
+            0,
+            ip,
+            "it seems to be outside the nodes' subnet, so the cloud cannot assign it: delete the"
+                + " private-ip, or replace it with a route that has 'loopback: true'");
+      } else if (!entry.getValue().matches("|32")) {
+        first = first.isEmpty() ? ip : first;
+        if (!contains(first + "/" + entry.getValue(), ip)) {
+          remarks.leftOut(
+              0, ip, "it is in another subnet than " + first + ": one interface cannot have both");
+        }
+      }
+    }
+  }
+
+  /** A subnet is at most a /16. A wider route may include the subnet, a narrower one hardly. */
+  static boolean isOutside(String ip, Set<String> nodes, Set<String> routes) {
+    String address = ImportedAddresses.IPV4.pattern();
+    return nodes.stream().anyMatch(node -> node.matches(address) && !contains(node + "/16", ip))
+        || routes.stream()
+            .anyMatch(
+                route -> route.matches(address + "/(1[7-9]|2.|3[01])") && contains(route, ip));
+  }
+
+  private static boolean contains(String network, String ip) {
+    String[] parts = network.split("/", 2);
+    return ((bits(parts[0]) ^ bits(ip)) >> (32 - Integer.parseInt(parts[1]))) == 0;
+  }
+
+  static long bits(String address) {
+    long bits = 0;
+    for (String octet : address.split("\\.", -1)) {
+      bits = (bits << 8) | Integer.parseInt(octet);
+    }
+    return bits;
+  }
+}

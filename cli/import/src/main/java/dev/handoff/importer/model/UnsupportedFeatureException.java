@@ -1,0 +1,16 @@
+package dev.handoff.importer.model;
+
+/** A Pacemaker feature that Handoff does not support. The message names it. */
+public final class UnsupportedFeatureException extends Exception {
+
+  private static final long serialVersionUID = 1;
+
+  public UnsupportedFeatureException(String what) {
+    super(what);
+  }
+
+  /** Returns the message, which is never null. */
+  public String reason() {
+    return String.valueOf(getMessage());
+  }
+}

@@ -1,0 +1,135 @@
+package dev.handoff.oci;
+
+import static dev.handoff.dispatch.EventJson.object;
+import static dev.handoff.dispatch.EventJson.text;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import dev.handoff.controller.Trigger;
+import dev.handoff.dispatch.EventJson;
+import dev.handoff.dispatch.OperatorEvent;
+import dev.handoff.events.Beat;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** An invocation payload. */
+sealed interface FunctionEvent {
+
+  /** An alarm, or an empty call from Resource Scheduler. Evaluates all clusters. */
+  record Schedule() implements FunctionEvent {}
+
+  /**
+   * An urgent or periodic call from beacons, direct or through Connector Hub. It only triggers an
+   * evaluation. The function reads the beats from the streams itself.
+   *
+   * @param clusters the clusters to evaluate
+   * @param trigger urgent beat or periodic call
+   * @param unreadable the error for each message that is not a beat
+   */
+  record Look(Set<String> clusters, Trigger trigger, List<String> unreadable)
+      implements FunctionEvent {
+    public Look {
+      clusters = Set.copyOf(clusters);
+      unreadable = List.copyOf(unreadable);
+    }
+  }
+
+  /** An operator command from the CLI. */
+  record Operator(OperatorEvent asked) implements FunctionEvent {}
+
+  /** A permission check from {@code handoff doctor}. */
+  record Doctor() implements FunctionEvent {}
+
+  /**
+   * Parses an event.
+   *
+   * @throws MalformedMessageException if its type is unknown; the message lists the expected types
+   */
+  static FunctionEvent parse(String json) throws MalformedMessageException {
+    if (json.stripLeading().startsWith("[")) {
+      return messages(json);
+    }
+    JsonObject event = json.isBlank() ? new JsonObject() : EventJson.parse(json);
+    if (event.isEmpty()) {
+      return new Schedule();
+    }
+    if (event.has("beat")) {
+      return new Look(Set.of(cluster(event, "beat")), Trigger.BEAT, List.of());
+    }
+    if (event.has("tick")) {
+      return new Look(Set.of(cluster(event, "tick")), Trigger.SCHEDULE, List.of());
+    }
+    if (event.has("operator")) {
+      return new Operator(OperatorEvent.parse(event.get("operator")));
+    }
+    if (event.has("doctor")) {
+      return new Doctor();
+    }
+    if (event.has("schedule") || event.get("alarmMetaData") instanceof JsonArray) {
+      return new Schedule();
+    }
+    throw new MalformedMessageException(
+        "neither a beacon's call (\"beat\", \"tick\"), nor a schedule's (\"schedule\"), nor an"
+            + " alarm's message (\"alarmMetaData\"), nor an operator's (\"operator\"), nor a check"
+            + " (\"doctor\"), nor messages of a stream (an array); it has "
+            + event.keySet());
+  }
+
+  private static String cluster(JsonObject event, String member) throws MalformedMessageException {
+    String cluster = text(object(event, member), "cluster");
+    if (cluster.isEmpty()) {
+      throw new MalformedMessageException("\"" + member + "\" must name a \"cluster\"");
+    }
+    return cluster;
+  }
+
+  /**
+   * Parses a Connector Hub batch: an array of objects, each with a base64 {@code value}.
+   *
+   * @see <a href="https://docs.oracle.com/en-us/iaas/Content/connector-hub/overview.htm">Connector
+   *     Hub</a>
+   */
+  private static FunctionEvent messages(String json) throws MalformedMessageException {
+    JsonArray array;
+    try {
+      array = JsonParser.parseString(json).getAsJsonArray();
+    } catch (JsonParseException | IllegalStateException e) {
+      throw new MalformedMessageException("the event is not a JSON array: " + e.getMessage(), e);
+    }
+    Set<String> clusters = new TreeSet<>();
+    List<String> unreadable = new ArrayList<>();
+    for (JsonElement message : array) {
+      try {
+        Beat beat = beat(message);
+        if (beat.urgent()) {
+          clusters.add(beat.cluster());
+        }
+      } catch (MalformedMessageException e) {
+        unreadable.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return new Look(clusters, Trigger.BEAT, unreadable);
+  }
+
+  private static Beat beat(JsonElement message) throws MalformedMessageException {
+    if (!(message instanceof JsonObject members)) {
+      throw new MalformedMessageException("a message of a stream must be an object");
+    }
+    try {
+      byte[] value = Base64.getDecoder().decode(text(members, "value"));
+      return Json.read(new String(value, StandardCharsets.UTF_8), Beat.class);
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException(
+          "a message whose value is not base64: " + e.getMessage(), e);
+    }
+  }
+}

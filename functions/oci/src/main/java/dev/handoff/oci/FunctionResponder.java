@@ -1,0 +1,65 @@
+package dev.handoff.oci;
+
+import dev.handoff.controller.Operator.Reply;
+import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.EvaluationSummary;
+import dev.handoff.dispatch.EvaluationsFailedException;
+import dev.handoff.dispatch.EventLog;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.JsonBuilder;
+import java.util.Map;
+
+/**
+ * Handles Oracle Cloud events.
+ *
+ * @param accepted the calls to handle; all others are refused without effect
+ */
+record FunctionResponder(Dispatcher dispatcher, AcceptedCalls accepted) {
+
+  /**
+   * Handles one event.
+   *
+   * @return JSON for the caller
+   * @throws CloudUnavailableException if the clusters cannot be listed
+   * @throws EvaluationsFailedException if some evaluations failed. The others have run. A beacon
+   *     retries on this error
+   */
+  String answer(FunctionEvent event, EventLog log) {
+    if (!accepted.include(event)) {
+      return refused(event, log);
+    }
+    return switch (event) {
+      case FunctionEvent.Schedule _ -> dispatcher.schedule(log);
+      case FunctionEvent.Look request -> evaluate(request, log);
+      case FunctionEvent.Operator(var asked) -> dispatcher.operate(asked, log);
+      case FunctionEvent.Doctor _ -> dispatcher.selfTest(log);
+    };
+  }
+
+  /**
+   * Returns a refusal instead of throwing. An operator with outdated installation settings sees the
+   * fix, and a node that sends commands does not trigger the failure alarm.
+   */
+  private String refused(FunctionEvent event, EventLog log) {
+    String call = event.getClass().getSimpleName();
+    log.error("refused-call", Map.of("call", call, "accepted", accepted.description()));
+    Reply refused =
+        new Reply.Refused(
+            "this function accepts only %s; Terraform's output 'deployment' names the other one"
+                .formatted(accepted.description()));
+    return Json.write(refused, Reply.class);
+  }
+
+  /** Malformed messages belong to no cluster, and a retry would not help. */
+  private String evaluate(FunctionEvent.Look request, EventLog log) {
+    for (String detail : request.unreadable()) {
+      log.error("bad-record", Map.of("detail", detail));
+    }
+    EvaluationSummary summary = dispatcher.evaluate(request.clusters(), request.trigger(), log);
+    if (!summary.failures().isEmpty()) {
+      throw new EvaluationsFailedException(summary.failures(), request.clusters().size());
+    }
+    return JsonBuilder.of("evaluated", summary.outcomes().size()).toString();
+  }
+}

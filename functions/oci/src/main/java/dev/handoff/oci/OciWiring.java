@@ -1,0 +1,85 @@
+package dev.handoff.oci;
+
+import com.oracle.bmc.auth.BasicAuthenticationDetailsProvider;
+import dev.handoff.controller.Ports;
+import dev.handoff.controller.port.ClusterStore;
+import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.SystemTime;
+import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.RetryingCaller;
+import dev.handoff.oci.client.Credentials;
+import dev.handoff.oci.client.OciClients;
+import dev.handoff.oci.client.OciSettings;
+import dev.handoff.oci.compute.OciFence;
+import dev.handoff.oci.network.OciAddresses;
+import dev.handoff.oci.network.TrialUpdates;
+import dev.handoff.oci.notifications.OciNotifier;
+import dev.handoff.oci.objectstorage.Bucket;
+import dev.handoff.oci.objectstorage.NodeObjects;
+import dev.handoff.oci.objectstorage.ObjectStorageClusterStore;
+import dev.handoff.oci.objectstorage.ObjectStorageFleet;
+import dev.handoff.oci.objectstorage.ObjectStorageJournal;
+import dev.handoff.oci.streaming.StreamingNodeChannel;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Factory;
+import jakarta.inject.Singleton;
+
+/**
+ * Builds the function from its configuration. Clients are created lazily: an evaluation that moves
+ * nothing needs no network or notification client.
+ */
+@Factory
+final class OciWiring {
+
+  @Singleton
+  OciSettings settings() {
+    return OciSettings.of(System.getenv());
+  }
+
+  @Singleton
+  AcceptedCalls accepted() {
+    return AcceptedCalls.of(System.getenv());
+  }
+
+  @Singleton
+  BasicAuthenticationDetailsProvider credentials() {
+    return Credentials.of(System.getenv());
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  OciClients clients(OciSettings settings, BasicAuthenticationDetailsProvider credentials) {
+    return new OciClients(settings, credentials);
+  }
+
+  @Singleton
+  Time time() {
+    return new SystemTime();
+  }
+
+  @Singleton
+  Ports ports(OciClients clients, Time time) {
+    RetryingCaller calls = new RetryingCaller(time);
+    Bucket bucket = new Bucket(clients, calls);
+    ClusterStore store = new ObjectStorageClusterStore(bucket, time);
+    return new Ports(
+        store,
+        new StreamingNodeChannel(clients, calls, new NodeObjects(bucket), time),
+        new OciAddresses(clients.virtualNetwork(), OciTimeouts.DEFAULT, time),
+        new ObjectStorageJournal(bucket),
+        (topic, alert) -> new OciNotifier(clients.notifications()).send(topic, alert),
+        node -> new OciFence(clients.compute(), OciTimeouts.DEFAULT, time).powerOff(node),
+        new ObjectStorageFleet(bucket, store),
+        time);
+  }
+
+  @Singleton
+  FunctionResponder responder(Ports ports, OciClients clients, Time time, AcceptedCalls accepted) {
+    return new FunctionResponder(
+        new Dispatcher(
+            ports,
+            spec -> new TrialUpdates(clients.virtualNetwork(), clients.compute(), time).of(spec)),
+        accepted);
+  }
+}

@@ -1,0 +1,278 @@
+package dev.handoff.simulation.node;
+
+import dev.handoff.beacon.loop.Action;
+import dev.handoff.beacon.loop.Event;
+import dev.handoff.beacon.loop.InspectionResult;
+import dev.handoff.beacon.loop.Measurement;
+import dev.handoff.beacon.loop.TaskResult;
+import dev.handoff.events.spec.Kind;
+import dev.handoff.events.spec.Service;
+import dev.handoff.simulation.node.SimulatedService.Health;
+import dev.handoff.simulation.world.SeededRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A machine's services, and what the beacon does to them. */
+final class SimulatedHost {
+
+  private static final Duration STEP = Duration.ofMillis(5);
+  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration FLAPS_AFTER = Duration.ofSeconds(20);
+
+  private final Machine machine;
+  private final SeededRandom random;
+  private final Map<String, SimulatedService> services = new TreeMap<>();
+
+  // Active faults of probes. They are counters, because faults may overlap.
+  int gatewaysLost;
+  int probesBlind;
+
+  /** Tasks under way, and what killing each does. */
+  private final Map<Long, Runnable> tasks = new HashMap<>();
+
+  SimulatedHost(Machine machine, SeededRandom random) {
+    this.machine = machine;
+    this.random = random;
+  }
+
+  SimulatedService service(String name) {
+    return services.computeIfAbsent(name, SimulatedService::new);
+  }
+
+  boolean runsAnything() {
+    return services.values().stream().anyMatch(service -> service.runs);
+  }
+
+  /** Ends all tasks and services at once. */
+  void powerOff() {
+    orphan();
+    services.values().forEach(service -> runs(service, false));
+  }
+
+  /** The beacon has died. Its tasks end without reporting a result. */
+  void orphan() {
+    tasks.clear();
+    services.values().forEach(service -> service.starts = false);
+  }
+
+  private void runs(SimulatedService service, boolean now) {
+    if (service.runs != now) {
+      service.runs = now;
+      service.generation++;
+      service.restarting = false;
+      if (now) {
+        service.health = Health.GOOD;
+      }
+      machine.serviceChanged(service.name, now);
+    }
+  }
+
+  void inspect(Action.Inspect action) {
+    SimulatedService service = service(action.service().name());
+    begin(
+        action.task(),
+        STEP.toNanos(),
+        () -> {
+          if (service.runs) {
+            service.instance = action.task();
+          }
+          InspectionResult seen =
+              service.runs ? new InspectionResult.Runs() : new InspectionResult.IsStopped();
+          InspectionResult found =
+              service.unknown > 0 ? new InspectionResult.Unclear("simulated: state unknown") : seen;
+          machine.feed(new Event.Inspected(action.task(), found));
+        },
+        () -> {});
+  }
+
+  void start(Action.Start action) {
+    SimulatedService service = service(action.service().name());
+    long task = action.task();
+    machine.truth().startedFromOutside(service.name, false);
+    runs(service, true);
+    service.instance = task;
+    service.starts = true;
+    Runnable killed =
+        () -> {
+          service.starts = false;
+          runs(service, false);
+          machine.feed(new Event.StartEnded(task, new TaskResult.Failed("killed by SIGKILL")));
+        };
+    if (service.startHangs > 0) {
+      machine.truth().markFaulted(service.name);
+      tasks.put(task, killed);
+      return;
+    }
+    begin(
+        task,
+        random.between(STEP, share(action.service().startTimeout())).toNanos(),
+        () -> {
+          service.starts = false;
+          if (service.startFails > 0) {
+            machine.truth().markFaulted(service.name);
+            runs(service, random.chance(0.3));
+            machine.feed(new Event.StartEnded(task, new TaskResult.Failed("simulated: no start")));
+          } else {
+            machine.feed(new Event.StartEnded(task, TaskResult.OK));
+            flapLater(action.service(), service);
+          }
+        },
+        killed);
+  }
+
+  private static Duration share(Duration timeout) {
+    Duration third = timeout.dividedBy(3);
+    return third.compareTo(STEP) < 0 ? STEP : third;
+  }
+
+  private void flapLater(Service spec, SimulatedService service) {
+    if (service.flaps > 0) {
+      long generation = service.generation;
+      machine.later(
+          random.between(STEP, FLAPS_AFTER).toNanos(),
+          () -> {
+            if (service.generation == generation && service.flaps > 0) {
+              crash(spec);
+            }
+          });
+    }
+  }
+
+  void stop(Action.Stop action) {
+    SimulatedService service = service(action.service().name());
+    long task = action.task();
+    Runnable gone =
+        () -> {
+          runs(service, false);
+          machine.feed(new Event.StopEnded(task, TaskResult.OK));
+        };
+    Runnable forced =
+        () -> {
+          if (service.stopFails == 0) {
+            gone.run();
+          }
+        };
+    if (service.stopFails > 0 || service.stopHangs > 0) {
+      tasks.put(task, forced);
+    } else {
+      begin(
+          task,
+          random.between(STEP, share(action.service().stopTimeout())).toNanos(),
+          gone,
+          forced);
+    }
+  }
+
+  void monitor(Action.RunMonitor action) {
+    SimulatedService service = service(action.service().name());
+    long task = action.task();
+    if (service.runs && service.health == Health.MUTE) {
+      tasks.put(task, () -> {});
+      return;
+    }
+    Duration timeout = action.monitor().timeout();
+    Duration max = SHORT.compareTo(timeout.dividedBy(2)) < 0 ? SHORT : timeout.dividedBy(2);
+    begin(
+        task,
+        random.between(1_000_000, max.toNanos()),
+        () -> machine.feed(new Event.Monitored(task, outcome(service))),
+        () -> {});
+  }
+
+  void probe(Action.RunProbe action) {
+    long task = action.task();
+    begin(
+        task,
+        random.between(1_000_000, action.probe().timing().timeout().dividedBy(2).toNanos()),
+        () -> {
+          Measurement measured =
+              probesBlind > 0
+                  ? new Measurement.Unknown("simulated: no permission")
+                  : new Measurement.Value(gatewaysLost > 0 ? "0" : "1000");
+          machine.feed(new Event.Probed(task, measured));
+        },
+        () -> {});
+  }
+
+  private static TaskResult outcome(SimulatedService service) {
+    if (service.unknown > 0) {
+      return new TaskResult.Unknown("simulated: no permission");
+    }
+    if (!service.runs) {
+      return new TaskResult.Failed("connection refused");
+    }
+    if (service.restarting) {
+      return new TaskResult.Unknown("is being restarted outside the cluster");
+    }
+    return service.health == Health.GOOD && service.dependencyLost == 0
+        ? TaskResult.OK
+        : new TaskResult.Failed("answered 503");
+  }
+
+  void kill(long task) {
+    Runnable how = tasks.remove(task);
+    if (how != null) {
+      machine.later(STEP.toNanos(), how);
+    }
+  }
+
+  void abandon(long task) {
+    tasks.remove(task);
+  }
+
+  private void begin(long task, long nanos, Runnable end, Runnable killed) {
+    tasks.put(task, killed);
+    machine.later(
+        nanos,
+        () -> {
+          if (tasks.remove(task) != null) {
+            end.run();
+          }
+        });
+  }
+
+  // Faults of services.
+
+  void crash(Service spec) {
+    SimulatedService service = service(spec.name());
+    if (service.runs) {
+      machine.truth().markFaulted(spec.name());
+      long instance = service.instance;
+      runs(service, false);
+      if (spec.kind() instanceof Kind.Supervised) {
+        tasks.remove(instance); // The start ends with the process.
+        service.starts = false;
+        machine.feed(new Event.ProcessExited(instance, "exited with 137"));
+      }
+    }
+  }
+
+  /** A socket, a package script or a person starts it; nobody can do that to a child process. */
+  void startFromOutside(Service spec) {
+    SimulatedService service = service(spec.name());
+    if (!service.runs && !(spec.kind() instanceof Kind.Supervised)) {
+      machine.truth().startedFromOutside(spec.name(), true);
+      runs(service, true);
+    }
+  }
+
+  /** The systemd driver reports a restart on purpose as a check without a result. */
+  void restartFromOutside(Service spec) {
+    SimulatedService service = service(spec.name());
+    if (service.runs && spec.kind() instanceof Kind.Systemd) {
+      service.restarting = true;
+      service.health = Health.GOOD;
+      machine.later(spec.startTimeout().toNanos(), () -> service.restarting = false);
+    }
+  }
+
+  void degrade(Service spec, Health health) {
+    SimulatedService service = service(spec.name());
+    if (service.runs) {
+      machine.truth().markFaulted(spec.name());
+      service.health = health;
+    }
+  }
+}
